@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.1.0</version></parent>
   <artifactId>core</artifactId>
   <name>AsynDGAN core</name>
   <description>The algorithm and its values</description>
@@ -11,5 +11,7 @@
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>nn</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>imaging</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -3,15 +3,13 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.1.0</version></parent>
   <artifactId>discriminator-worker</artifactId>
   <name>AsynDGAN discriminator-worker</name>
   <description>One site, a Micronaut application</description>
 
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>worker</artifactId></dependency>
-    <dependency><groupId>org.asyndgan</groupId><artifactId>privacy</artifactId></dependency>
-    <dependency><groupId>org.asyndgan</groupId><artifactId>intake</artifactId></dependency>
 
     <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

@@ -15,17 +15,6 @@ services:
     volumes: ["registry:/data"]
     healthcheck:
       test: ["CMD", "bash", "-c", "</dev/tcp/127.0.0.1/8080"]
-  provision:
-    command:
-      - provision
-      - --run=demo
-      - --brokers=kafka:9092
-      - --registry=http://registry:8080/apis/ccompat/v7
-      - --sites=cytology,fluorescence-a,fluorescence-b,tissue
-      - --image-size=64
-      - --channels=3
-      - --batch-size=4
-      - --dangerously-allow-plain-text
   generator:
     environment: *url
   site-cytology:

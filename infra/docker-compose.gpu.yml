@@ -9,7 +9,7 @@ x-gpu: &gpu
   # libtorch for CUDA, 0.9 GB, is too large for /tmp. What lies here counts as memory.
   tmpfs: ["/native:exec,mode=1777,size=4g"]
   environment:
-    ASYNDGAN_JAVA_OPTS: >-
+    JDK_JAVA_OPTIONS: >-
       -Dorg.bytedeco.javacpp.cachedir=/native/javacpp
       -Dasyndgan.engine.backend=${GPU_ENGINE:-torch}
       -Dasyndgan.engine.device=${GPU_DEVICE:-cuda}
@@ -25,15 +25,14 @@ x-gpu: &gpu
             capabilities: [gpu]
 
 services:
-  provision:
-    image: ${WORKER_GPU_IMAGE:-asyndgan/worker:cuda}
+  generator:
+    <<: *gpu
     build:
       target: worker-gpu
       args:
         MAVEN_FLAGS: ${GPU_MAVEN_FLAGS:--Ptorch-gpu}
         GPU_RUNTIME: ${GPU_RUNTIME:-nvidia/cuda:13.0.1-cudnn-runtime-ubuntu24.04}
         GPU_PACKAGES: ${GPU_PACKAGES-cuda-cupti-13-0}
-  generator: *gpu
   site-cytology: *gpu
   site-fluorescence-a: *gpu
   site-fluorescence-b: *gpu

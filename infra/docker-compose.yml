@@ -2,7 +2,7 @@
 #   docker compose -f infra/docker-compose.yml up          (or docker-compose, version 1.29)
 # It ends with a scored segmentation model in the volume "segmenter". Everything else survives down and up in volumes too.
 # JAVA_OPTS gives options to the Java of every worker, SEGMENTATION_STEPS and STEPS shorten the run, LOG_FORMAT=text is
-# for people.
+# for people. A run's settings never change: with other steps, give another RUN_NAME.
 #
 # Nothing leaves the network of this file but the ports published on 127.0.0.1 below, and inside it nothing is encrypted:
 # the setting DANGEROUSLY_ALLOW_PLAIN_TEXT says so. For more than one machine, with encryption, certificates and access
@@ -18,7 +18,16 @@ x-security: &security
 x-worker: &worker
   image: ${WORKER_IMAGE:-asyndgan/worker:local}
   <<: *security
-  restart: on-failure
+  # Workers wait for the broker by themselves. One that a newer worker has replaced must not return for ever.
+  restart: "on-failure:3"
+  # Time to save a snapshot.
+  stop_grace_period: 1m
+  # "down" stops the workers before these.
+  depends_on:
+    kafka:
+      condition: service_healthy
+    registry:
+      condition: service_healthy
   mem_limit: 3g
   pids_limit: 300
   # Kafka's and a few of the engine's native libraries are unpacked here, 30 MB; all 440 MB where the image lacks the
@@ -32,9 +41,10 @@ x-worker: &worker
     start_period: 60s
 
 x-run: &run
-  ASYNDGAN_LINK_RUN: &run-name demo
+  ASYNDGAN_RUN: ${RUN_NAME:-demo}
+  ASYNDGAN_STATE: /state
   ASYNDGAN_LINK_BROKERS: kafka:9092
-  ASYNDGAN_LINK_REGISTRY: &registry-url "http://registry:8081"
+  ASYNDGAN_LINK_REGISTRY: "http://registry:8081"
   ASYNDGAN_LINK_DANGEROUSLY_ALLOW_PLAIN_TEXT: "true"
   ASYNDGAN_HTTP_HOST: 0.0.0.0
   ASYNDGAN_HTTP_PORT: "8080"
@@ -44,26 +54,14 @@ x-run: &run
   ASYNDGAN_HTTP_LINGER: 15s
   ASYNDGAN_THREADS: "1"
   ASYNDGAN_LOG_FORMAT: ${LOG_FORMAT:-json}
-  ASYNDGAN_JAVA_OPTS: "${JAVA_OPTS:-}"
+  JDK_JAVA_OPTIONS: "${JAVA_OPTS:-}"
   OMP_NUM_THREADS: "1"
 
 x-site: &site-settings
   <<: *run
   ASYNDGAN_SITE_DATA: /data
-  ASYNDGAN_SITE_STATE: /state
-  ASYNDGAN_SITE_IMAGE_SIZE: &image-size "64"
-  ASYNDGAN_SITE_CHANNELS: &channels "3"
-  # As "./asyndgan demo" has it; all else is learnt by the defaults.
-  ASYNDGAN_SITE_DISCRIMINATOR: segmenting_patch
   # These images are public; the dashboard shows losses on them.
   ASYNDGAN_SITE_SEND_REAL_SCORES: "true"
-
-# The broker is named so that "down" stops the workers before it.
-x-site-order: &after-provisioning
-  kafka:
-    condition: service_healthy
-  provision:
-    condition: service_completed_successfully
 
 services:
   kafka:
@@ -83,8 +81,6 @@ services:
       KAFKA_CONTROLLER_QUORUM_VOTERS: "1@127.0.0.1:9099"
       KAFKA_LOG_DIRS: /var/lib/kafka/data
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: "false"
-      # A site that comes back after more than a week goes on where it was.
-      KAFKA_OFFSETS_RETENTION_MINUTES: "2147483647"
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: "1"
       KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: "1"
       KAFKA_TRANSACTION_STATE_LOG_MIN_ISR: "1"
@@ -120,48 +116,26 @@ services:
       timeout: 3s
       retries: 40
 
-  # Makes topics and registers schemas; finds them made when the stack comes up again.
-  provision:
-    image: ${WORKER_IMAGE:-asyndgan/worker:local}
-    build: &build
+  # Makes the run's topics and publishes its settings, which all other workers read.
+  generator:
+    <<: *worker
+    build:
       context: ..
       dockerfile: infra/image/Dockerfile
       target: worker
-    <<: *security
-    tmpfs: ["/tmp:exec,mode=1777"]
-    mem_limit: 512m
-    command: &provisioning
-      - provision
-      - --run=demo
-      - --brokers=kafka:9092
-      - --registry=http://registry:8081
+    command:
+      - generator
       - --sites=cytology,fluorescence-a,fluorescence-b,tissue
-      - --image-size=64
-      - --channels=3
-      - --dangerously-allow-plain-text
-    depends_on:
-      kafka:
-        condition: service_healthy
-      registry:
-        condition: service_healthy
-
-  generator:
-    <<: *worker
-    command: [generator]
-    environment:
-      <<: *run
-      ASYNDGAN_GENERATOR_STATE: /state
-      ASYNDGAN_GENERATOR_SITES: cytology,fluorescence-a,fluorescence-b,tissue
-      ASYNDGAN_GENERATOR_STEPS: "${STEPS:-800}"
+      - --steps=${STEPS:-800}
+      - --segmentation-steps=${SEGMENTATION_STEPS:-1000}
+      - --image-channels=3
+      - --discriminator-kind=segmenting_patch
       # On one machine no site is slower than another. Leave it out where sites are in other places.
-      ASYNDGAN_GENERATOR_MODE: sync
+      - --mode=sync
       # Cells have no up and down; bodies have, and need no such line.
-      ASYNDGAN_GENERATOR_MASK_AUGMENTATION: &symmetry dihedral
-      ASYNDGAN_GENERATOR_IMAGE_SIZE: *image-size
-      ASYNDGAN_GENERATOR_CHANNELS: *channels
-      ASYNDGAN_GENERATOR_PREVIEW_EVERY: "20"
+      - --image-symmetry=dihedral
+    environment: *run
     volumes: ["generator:/state"]
-    depends_on: *after-provisioning
 
   site-cytology:
     <<: *worker
@@ -170,7 +144,6 @@ services:
       <<: *site-settings
       ASYNDGAN_SITE_NAME: cytology
     volumes: ["site-cytology:/state", "../samples/nuclei/cytology:/data:ro"]
-    depends_on: *after-provisioning
 
   site-fluorescence-a:
     <<: *worker
@@ -179,7 +152,6 @@ services:
       <<: *site-settings
       ASYNDGAN_SITE_NAME: fluorescence-a
     volumes: ["site-fluorescence-a:/state", "../samples/nuclei/fluorescence-a:/data:ro"]
-    depends_on: *after-provisioning
 
   site-fluorescence-b:
     <<: *worker
@@ -188,7 +160,6 @@ services:
       <<: *site-settings
       ASYNDGAN_SITE_NAME: fluorescence-b
     volumes: ["site-fluorescence-b:/state", "../samples/nuclei/fluorescence-b:/data:ro"]
-    depends_on: *after-provisioning
 
   site-tissue:
     <<: *worker
@@ -197,21 +168,12 @@ services:
       <<: *site-settings
       ASYNDGAN_SITE_NAME: tissue
     volumes: ["site-tissue:/state", "../samples/nuclei/tissue:/data:ro"]
-    depends_on: *after-provisioning
 
   segmenter:
     <<: *worker
-    command: [segment]
-    environment:
-      <<: *run
-      ASYNDGAN_SEGMENTER_STATE: /state
-      ASYNDGAN_SEGMENTER_TEST_FOLDERS: /data
-      ASYNDGAN_SEGMENTER_IMAGE_SIZE: *image-size
-      ASYNDGAN_SEGMENTER_CHANNELS: *channels
-      ASYNDGAN_SEGMENTER_AUGMENTATION: *symmetry
-      ASYNDGAN_SEGMENTER_STEPS: "${SEGMENTATION_STEPS:-1000}"
+    command: [segment, --test=/data]
+    environment: *run
     volumes: ["segmenter:/state", "../samples/nuclei:/data:ro"]
-    depends_on: *after-provisioning
 
   # The page of the run while it trains, at http://127.0.0.1:8088; it only reads.
   live:
@@ -220,10 +182,8 @@ services:
     command: [live]
     environment:
       <<: *run
-      ASYNDGAN_LIVE_SITES: cytology,fluorescence-a,fluorescence-b,tissue
-      ASYNDGAN_JAVA_OPTS: "-Xmx512m"
+      JDK_JAVA_OPTIONS: "-Xmx512m"
     ports: ["127.0.0.1:${LIVE_PORT:-8088}:8080"]
-    depends_on: *after-provisioning
 
   prometheus:
     image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.0}
@@ -236,7 +196,6 @@ services:
       - --storage.tsdb.retention.time=30d
     volumes: ["./prometheus:/etc/prometheus:ro", "prometheus:/prometheus"]
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
-    depends_on: *after-provisioning
 
   grafana:
     image: ${GRAFANA_IMAGE:-grafana/grafana:12.1.1}

@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.1.0</version></parent>
   <artifactId>nn-torch</artifactId>
   <name>AsynDGAN nn-torch</name>
   <description>The networks of nn on libtorch; on the class path with profile torch or torch-gpu only</description>
@@ -72,13 +72,15 @@
               <testIncludes>
                 <include>org/asyndgan/nn/torch/**</include>
                 <include>org/asyndgan/nn/network/*.java</include>
-                <include>org/asyndgan/nn/optimizer/AdamTest.java</include>
                 <include>org/asyndgan/core/reference/ReferenceStepTest.java</include>
                 <include>org/asyndgan/core/simulation/TinySites.java</include>
               </testIncludes>
               <testExcludes>
-                <!-- what the nd4j backend needs, counted by hand -->
+                <!-- specific to the nd4j backend -->
                 <exclude>org/asyndgan/nn/network/MemoryTest.java</exclude>
+                <!-- these use no backend -->
+                <exclude>org/asyndgan/nn/network/SafeTensorsTest.java</exclude>
+                <exclude>org/asyndgan/nn/network/LearningRateTest.java</exclude>
               </testExcludes>
             </configuration>
           </execution>

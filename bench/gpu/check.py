@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Checks and times the engine torch on this machine, and prints one JSON object. run.sh starts it; see there.
+"""Checks and times the torch engine on this machine, and prints one JSON object. run.sh starts it; see there.
 
-Every check has a share of the time (BUDGET, 470 seconds). What fails or finds no time left says so in its place.
+The checks share BUDGET seconds (470). A check that fails or runs out of time reports the reason as its result.
 """
 import json
 import os
@@ -21,8 +21,8 @@ END = time.monotonic() + float(os.environ.get("BUDGET", "470"))
 SETTING = os.environ.get("SETTING", "C")
 TRAINING = os.environ.get(
     "TRAINING",
-    "--image-size 256 --width 64 --blocks 9 --dropout 0.5 --discriminator-width 64 --discriminator-layers 3 --steps 40"
-    " --segmentation-steps 40 --segmentation-width 32").split()
+    "--image-size 256 --generator-width 64 --generator-blocks 9 --generator-dropout 0.5 --discriminator-kind PATCH"
+    " --discriminator-width 64 --discriminator-layers 3 --steps 40 --segmentation-steps 40 --segmentation-width 32").split()
 OUT = Path(tempfile.mkdtemp(prefix="asyndgan-gpu-"))
 
 
@@ -38,21 +38,21 @@ def java_options():
         "-Dasyndgan.engine.backend=torch", f"-Dasyndgan.engine.device={DEVICE}"]
 
 
-def start(program, *arguments, words=""):
-    """A Java program of the folder. Gives a function that waits for it and returns what it printed."""
+def start(program, *arguments):
+    """Starts a packed Java program. Returns a function that waits for it and returns its output."""
     command = [f"{HERE}/jre/bin/java", "-Xmx8g", "-XX:+UseSerialGC", f"-Dorg.asyndgan.home={OUT}",
                *java_options(), "-cp", f"{HERE}/tests:{HERE}/lib/engine/*", program, *arguments]
-    return begin(command, words)
+    return begin(command)
 
 
-def begin(command, words=""):
+def begin(command):
     log = open(OUT / "log", "a")
     process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True, cwd=OUT,
                                start_new_session=True)
 
     def result():
         try:
-            output, _ = process.communicate(words, timeout=max(1, END - time.monotonic()))
+            output, _ = process.communicate(timeout=max(1, END - time.monotonic()))
         except subprocess.TimeoutExpired:
             os.killpg(process.pid, 9)
             process.wait()
@@ -65,10 +65,10 @@ def begin(command, words=""):
 
 
 def tail(output):
-    """What a failed program said last, on its screen or else in the log."""
+    """The last error line of a failed program, from its output or the log."""
     lines = [line for text in ((OUT / "log").read_text(errors="replace"), output) for line in text.splitlines() if line]
     reasons = [line for line in lines if re.search(r"ADG-\d|Exception|Error", line)]
-    return (reasons or lines or ["no word"])[-1]
+    return (reasons or lines or ["no output"])[-1]
 
 
 def last_line(output):
@@ -76,7 +76,7 @@ def last_line(output):
 
 
 def gpu(what):
-    """What nvidia-smi says of the first GPU; nothing where there is none."""
+    """Queries nvidia-smi about the first GPU; empty without one."""
     if not shutil.which("nvidia-smi"):
         return ""
     seen = subprocess.run(["nvidia-smi", f"--query-gpu={what}", "--format=csv,noheader,nounits"], capture_output=True, text=True)
@@ -84,7 +84,7 @@ def gpu(what):
 
 
 class Memory:
-    """The most that was in use at any second, MiB: of the GPU, or of the machine where there is none."""
+    """Peak memory in MiB, sampled every second: of the GPU, or of the host with DEVICE=cpu."""
 
     def __init__(self):
         self.most, self.before = 0, self.used()
@@ -103,9 +103,9 @@ class Memory:
             time.sleep(1)
 
     def peak(self):
-        """Since the last time it was asked."""
+        """The peak since the last call."""
         most, self.most = self.most, 0
-        return {"before": self.before, "most": most}
+        return {"before": self.before, "peak": most}
 
 
 def same_bits():
@@ -128,28 +128,20 @@ def compute():
         result["params"]["network"]: round(result["primaryMetric"]["score"], 3) for result in json.loads(table.read_text())}}
 
 
-def four_sites():
-    data = OUT / "data"
-    for site in sorted((HERE / "samples").glob("*/images")):
-        shutil.copytree(site.parent, data / site.parent.name)
-    shutil.copytree(site.parent, data / "fourth")
-    return data
-
-
 def end_to_end():
-    """Generator, four sites and segmentation trainer share the device; then the generator is computed again."""
+    """Generator, four sites and segmentation trainer share the device; then the run is replayed."""
     if not (HERE / "registry").exists():
         raise RuntimeError("the part for training is not here")
     environment = " ".join(java_options())
-    command = ["env", f"JAVA_HOME={HERE}/jre", f"ASYNDGAN_JAVA_OPTS={environment}", f"{HERE}/asyndgan", "--engine", "torch",
+    command = ["env", f"JAVA_HOME={HERE}/jre", f"JDK_JAVA_OPTIONS={environment}", f"{HERE}/asyndgan", "--engine", "torch",
                "--device", DEVICE]
     where = ["--runs", str(OUT / "runs")]
     began = time.monotonic()
-    trained = begin([*command, "train", "--run", "gpu", "--data", str(four_sites()), *where, "--no-baselines", "--no-live", "--accept-doubts", *TRAINING])()
+    trained = begin([*command, "train", "--run", "gpu", "--data", str(HERE / "samples"), *where, "--no-baselines", "--no-live", "--accept-doubts", *TRAINING])()
     seconds = time.monotonic() - began
     say("replay")
     replayed = begin([*command, "replay", "gpu", *where])()
-    return {"seconds": round(seconds), "said": trained.strip().splitlines()[-6:], "replay": last_line(replayed)}
+    return {"seconds": round(seconds), "output": trained.strip().splitlines()[-6:], "replay": last_line(replayed)}
 
 
 def main():

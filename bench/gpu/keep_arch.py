@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Copies a CUDA library with the machine code of some architectures only, which packs to a sixth.
+"""Copies a CUDA library with the machine code of some architectures only, which compresses to a sixth.
 
     keep_arch.py IN OUT 90[,80...]
 

@@ -1,15 +1,14 @@
 #!/usr/bin/env bash
-# Checks and times the engine torch on a machine with an NVIDIA GPU. NEVER RUN ON A GPU SO FAR: on CPUs only
-# (DEVICE=cpu), see docs/gpu.md.
+# Checks and times the torch engine on an NVIDIA GPU. It has not run on a GPU yet; see docs/gpu.md.
 #
-#   bench/gpu/run.sh pack FOLDER           in a clone: builds with profile torch-gpu, gathers what a bare machine needs
-#   bench/gpu/run.sh parts FOLDER [SIZE]   packs the folder into files of at most SIZE (58M) for a machine that takes no more;
-#                                          FOLDER.engine-* suffice but for the check that trains, which needs FOLDER.train-*
-#   FOLDER/run.sh check                    on the machine: every check within 8 minutes, one JSON object on standard output
+#   bench/gpu/run.sh pack FOLDER           in a clone: builds with profile torch-gpu and packs it with a Java runtime
+#   bench/gpu/run.sh parts FOLDER [SIZE]   compresses the folder into files of at most SIZE (58M); only the training
+#                                          check needs FOLDER.train-*, all checks need FOLDER.engine-*
+#   FOLDER/run.sh check                    on the GPU machine: runs all checks within 8 minutes, prints one JSON object
 #
-# The machine needs glibc 2.35, a driver for CUDA 13, and a Python environment with PyTorch for CUDA 13, whose CUDA and cuDNN
-# are used; no Java. DEVICE=cpu packs and checks the same on a CPU. ARCHITECTURES (90: H100, H200) says which GPUs' code is
-# packed, "all" for the whole library. The checks' own variables are in check.py.
+# The machine needs glibc 2.35, a driver for CUDA 13, and PyTorch for CUDA 13, which supplies CUDA and cuDNN.
+# DEVICE=cpu packs and checks for a CPU. ARCHITECTURES selects the GPU code to pack: 90 (H100, H200) by default, or "all".
+# check.py has more variables.
 set -euo pipefail
 
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd)
@@ -17,7 +16,7 @@ readonly here device=${DEVICE:-cuda} architectures=${ARCHITECTURES:-90}
 
 say() { printf '%s\n' "$*" >&2; }
 
-# Natives lie beside the jars, stripped: from jars each process would unpack its own.
+# Unpacks and strips the native libraries once, for all processes.
 pack_natives() { # FOLDER JAR...
   local native=$1/native jar library
   shift
@@ -25,7 +24,7 @@ pack_natives() { # FOLDER JAR...
   for jar in "$@"; do
     unzip -qojd "$native" "$jar" '*.so*'
   done
-  # LAPACK for Java, which nobody calls, and what talks to other machines' GPUs.
+  # Unused: LAPACK for Java and distributed training.
   rm -f "$native"/libjniopenblas_full.so "$native"/libjnitorch_gloo.so "$native"/libjnitorch_nccl.so
   ln -s libopenblas.so.0 "$native/libopenblas_nolapack.so.0"
   strip --strip-unneeded "$native"/*.so* 2>/dev/null || true
@@ -36,7 +35,7 @@ pack_natives() { # FOLDER JAR...
   fi
 }
 
-place() { # JAR PLACE: into the packed folder and its class path, once
+place() { # JAR SUBFOLDER: copies a jar and adds it to the class path, once
   local name=$2${1##*/}
   [[ -f "$folder/lib/$name" ]] || { cp "$1" "$folder/lib/$name" && names+=("lib/$name"); }
 }
@@ -58,9 +57,9 @@ pack() {
     $(tr ':' ' ' <"$home/bench/target/class-path$build"); do
     case "$jar" in
       */nd4j-native-*-linux-* | */nd4j-native-*-macosx-*) ;; # ND4J's natives are not loaded
-      */cuda-*-linux-*) ;; # CUDA for Java, which only libtorch's own code calls
+      */cuda-*-linux-*) ;; # CUDA's Java bindings are not used
       */pytorch-*-linux-* | */openblas-*-linux-* | */javacpp-*-linux-*) natives+=("$jar") ;;
-      */nn-* | */failure-* | */bench-* | */jmh-* | */jopt-simple-* | */commons-math3-* | */jackson-* | */nd4j-* | */javacpp-* | */openblas-* | */pytorch-* | */cuda-* | */slf4j-*)
+      */nn-* | */base-* | */bench-* | */jmh-* | */jopt-simple-* | */commons-math3-* | */jackson-* | */nd4j-* | */javacpp-* | */openblas-* | */pytorch-* | */cuda-* | */slf4j-*)
         place "$jar" engine/
         ;;
       *) place "$jar" '' ;;
@@ -87,7 +86,7 @@ parts() {
   say "On the machine: cat $name.engine-* | tar xJ, and the same with $name.train-*."
 }
 
-# Where a PyTorch environment keeps CUDA's libraries; nothing where there is none.
+# Prints the CUDA library folders of a PyTorch environment, if any.
 cuda_libraries() {
   python3 -c 'import nvidia, glob; print(":".join(glob.glob(list(nvidia.__path__)[0] + "/*/lib")))' 2>/dev/null || true
 }

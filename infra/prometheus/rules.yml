@@ -19,7 +19,7 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "Site {{ $labels.site }} takes no part: it is silent, suspended or has left."
+          summary: "Site {{ $labels.site }} takes no part: it is suspended, has left, or was revoked."
           action: "docs/deploy.md, A site is suspended"
       - alert: LossNotFinite
         expr: >
@@ -60,7 +60,7 @@ groups:
           summary: "Gradients of site {{ $labels.site }} are far longer than those of the others."
           action: "docs/deploy.md, A site is loud"
       - alert: DeadLetters
-        expr: increase(asyndgan_generator_unreadable_total[10m]) > 0 or increase(asyndgan_site_refused_total[10m]) > 0
+        expr: increase(asyndgan_generator_refused_total[10m]) > 0 or increase(asyndgan_site_refused_total[10m]) > 0
         labels: {severity: ticket}
         annotations:
           summary: "Records that cannot be read or must not be taken go to the topic of dead letters."

@@ -7,8 +7,7 @@ import { Browser } from './browser.mjs';
 async function shown(page) {
   await browser.widths(page, 'main img');
   await page.evaluate(() => scrollTo(0, 0));
-  await browser.until(page, () => /last event/.test(document.querySelector('#age').textContent)
-    && !/not connected/.test(document.querySelector('#age').textContent));
+  await browser.until(page, () => /last event/.test(document.querySelector('#age').textContent));
 }
 
 const [, , kind, url] = process.argv;
@@ -19,6 +18,8 @@ async function showsARun() {
   await browser.until(page, () => document.querySelector('#big-step').textContent.startsWith('400'));
   assert.equal(await browser.text(page, '#big-step'), '400 / 1,000');
   assert.equal(await browser.text(page, '#big-dice'), '0.872');
+  assert.equal(await browser.text(page, '#big-dice-label'), 'Dice on 32 test images');
+  assert.ok(await page.locator('#sites').evaluate((table) => table.offsetWidth <= table.parentElement.clientWidth), 'all columns fit');
   assert.match(await browser.text(page, '#badge'), /^(training|no step)$/);
   assert.equal(await page.locator('#sites tbody tr').count(), 4);
   assert.match(await browser.text(page, '#sites'), /charite\s+active/);
@@ -89,12 +90,10 @@ async function showsARun() {
   await browser.until(page, () => document.querySelector('#badge').textContent === 'disconnected');
   await browser.turn('ready to be connected');
   await browser.until(page, () => document.querySelector('#big-step').textContent.startsWith('450'));
-  await browser.until(page, () => /status silent/.test(document.querySelector('#feed').textContent));
-  await browser.until(page, () => /st-mary\s*silent/.test(document.querySelector('#sites').textContent));
+  await browser.until(page, () => /status left/.test(document.querySelector('#feed').textContent));
+  await browser.until(page, () => /st-mary\s*left/.test(document.querySelector('#sites').textContent));
   assert.equal(await browser.text(page, '#big-sites'), '3 of 4');
-  assert.match(await browser.text(page, '#alerts'), /Site st-mary is silent/);
-  const ids = await page.locator('#feed li').evaluateAll((items) => items.map((item) => item.dataset.id));
-  assert.equal(new Set(ids).size, ids.length);
+  assert.equal(await page.locator('#feed li', { hasText: 'refused at step 400' }).count(), 1);
 
   await browser.checkAccessibility(page);
   await page.locator('#zoom').selectOption('fit');
@@ -104,42 +103,12 @@ async function showsARun() {
   await browser.until(dark, () => document.querySelectorAll('#strip .probe').length === 4 && document.querySelector('#chart canvas'));
   await shown(dark);
   await browser.checkAccessibility(dark);
-  await dark.screenshot({ path: `${browser.screenshots}/live-dark.png`, fullPage: true });
+  await dark.screenshot({ path: `${browser.screenshots}/live-dark.png`, fullPage: true, clip: { x: 0, y: 0, width: 1280, height: 1750 } });
   const phone = await browser.open({ viewport: { width: 390, height: 844 }, deviceScaleFactor: 2 });
   await browser.until(phone, () => document.querySelectorAll('#strip .probe').length === 4);
   await browser.checkWidth(phone);
   await shown(phone);
   await phone.screenshot({ path: `${browser.screenshots}/live-phone.png` });
-}
-
-/** Over a real broker: the run goes on while it is watched, and the page's process is killed and started again. */
-async function followsARun() {
-  const page = await browser.open();
-  await browser.until(page, () => document.querySelector('#big-step').textContent.startsWith('40 '));
-  assert.equal(await page.locator('#sites tbody tr').count(), 4);
-  assert.equal(await browser.text(page, '#big-sites'), '4 of 4');
-
-  await browser.turn('ready for steps');
-  await browser.until(page, () => document.querySelector('#big-step').textContent.startsWith('60 '));
-  await browser.until(page, () => /st-mary\s*silent/.test(document.querySelector('#sites').textContent));
-  assert.equal(await browser.text(page, '#big-sites'), '3 of 4');
-  await page.locator('#slider').fill('1');
-  await browser.until(page, () => document.querySelector('#step').value === '20');
-  await browser.until(page, () => document.querySelector('#strip img').naturalWidth === 16);
-
-  await browser.turn('ready to be cut off');
-  await browser.until(page, () => document.querySelector('#badge').textContent === 'disconnected');
-  await browser.turn('ready to be connected');
-  await browser.until(page, () => document.querySelector('#big-step').textContent.startsWith('80 '));
-  await browser.until(page, () => /released at step 70/.test(document.querySelector('#feed').textContent));
-  assert.equal(await page.locator('#step').inputValue(), '20');
-
-  // Nothing lost and nothing twice, whichever process told it.
-  const items = await page.locator('#feed li').evaluateAll((all) => all.map((item) => [item.dataset.id, item.textContent]));
-  for (const once of [/released at step 45/, /released at step 70/, /status silent/]) {
-    assert.equal(items.filter(([, text]) => once.test(text)).length, 1, `${once} in ${JSON.stringify(items)}`);
-  }
-  assert.equal(new Set(items.map(([id]) => id)).size, items.length);
 }
 
 /** How long a reader waits, milliseconds: until all is there, and for the first move of the slider. */
@@ -167,4 +136,4 @@ async function showsALargeRun() {
   assert.ok(memory < 200 * 1024 * 1024, `the page uses ${memory} bytes`);
 }
 
-await browser.run({ run: showsARun, broker: followsARun, large: showsALargeRun }[kind]);
+await browser.run({ run: showsARun, large: showsALargeRun }[kind]);

@@ -21,10 +21,9 @@ await browser.run(async () => {
   assert.deepEqual(await browser.widths(page, '.probe img'), [64]);
   assert.match(await browser.text(page, '#batch'), /yours, most similar/);
   assert.equal(await page.locator('#gallery .probe').count(), 3);
-  assert.match(await browser.text(page, '#wire'), /Left: losses on real images\s+not sent/);
+  assert.match(await browser.text(page, '#wire'), /Outgoing: losses on real images\s+not sent/);
   assert.match(await browser.text(page, '#budget'), /without a privacy budget/);
-  assert.match(await browser.text(page, '#settings'), /asyndgan\.site\.image-size/);
-  assert.doesNotMatch(await browser.text(page, '#settings'), /mask-seed\s+1234567/);
+  assert.match(await browser.text(page, '#settings'), /asyndgan\.site\.mask-source[^]*run\.image\.size/);
   await page.locator('#zoom').selectOption('1');
   await page.locator('#opacity').fill('80');
   assert.equal(await page.locator('#batch .over').first().evaluate((image) => image.style.opacity), '0.8');
@@ -65,7 +64,7 @@ await browser.run(async () => {
 
   // Another page, even one that knows the address, changes nothing.
   const answers = await page.evaluate(async () => {
-    const post = (headers) => fetch('/api/wishes/leave', { method: 'POST', headers }).then((answer) => answer.status);
+    const post = (headers) => fetch('/api/participation/leave', { method: 'POST', headers }).then((answer) => answer.status);
     return [await post({}), await post({ 'X-AsynDGAN-Token': '0'.repeat(32) })];
   });
   assert.deepEqual(answers, [403, 403]);

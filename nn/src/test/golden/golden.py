@@ -114,10 +114,8 @@ def main():
                    networks.SegmentingDiscriminator(1, 6 if classwise else 4, 4, patches), x,
                    lambda z: segmenting_generator_loss(z, target, classwise), (0.5, 0.999))
     classes = ((uniform(2, 1, 2, 16, 16) + 1) * 1.5).floor().long()
-    for blocks in ("PLAIN", "LEAKY", "RESIDUAL"):
-        x = uniform(2, 0, 2, 1, 16, 16)
-        name = "unet" if blocks == "PLAIN" else "unet-" + blocks.lower()
-        record(name, networks.UNet(1, 3, 4, 2, blocks), x, lambda z: segmentation_loss(z, classes), (0.9, 0.999))
+    x = uniform(2, 0, 2, 1, 16, 16)
+    record("unet", networks.UNet(1, 3, 4, 2), x, lambda z: segmentation_loss(z, classes), (0.9, 0.999))
 
 
 if __name__ == "__main__":

@@ -118,27 +118,14 @@ class Discriminator(nn.Module):
         return self.model(x)
 
 
-class Residual(nn.Sequential):
-    """What the second convolution is given is added to what it makes of it, before its activation."""
-
-    def forward(self, x):
-        first = self[2](self[1](self[0](x)))
-        return self[5](first + self[4](self[3](first)))
-
-
 class UNet(nn.Module):
-    """blocks: PLAIN, LEAKY or RESIDUAL, as in UNetSettings.Blocks."""
-
-    def __init__(self, inputs, classes, width, depth, blocks="PLAIN"):
+    def __init__(self, inputs, classes, width, depth):
         super().__init__()
 
-        def activation():
-            return nn.ReLU() if blocks == "PLAIN" else nn.LeakyReLU(0.01)
-
         def twice(a, b):
-            return (Residual if blocks == "RESIDUAL" else nn.Sequential)(
-                nn.Conv2d(a, b, 3, padding=1), nn.InstanceNorm2d(b, affine=True), activation(),
-                nn.Conv2d(b, b, 3, padding=1), nn.InstanceNorm2d(b, affine=True), activation())
+            return nn.Sequential(
+                nn.Conv2d(a, b, 3, padding=1), nn.InstanceNorm2d(b, affine=True), nn.LeakyReLU(0.01),
+                nn.Conv2d(b, b, 3, padding=1), nn.InstanceNorm2d(b, affine=True), nn.LeakyReLU(0.01))
 
         widths = [width << n for n in range(depth + 1)]
         self.encoder = nn.ModuleList([twice(a, b) for a, b in zip([inputs] + widths, widths)])

@@ -2,7 +2,6 @@ package org.asyndgan.bench;
 
 import java.io.IOException;
 import java.util.stream.Stream;
-import org.asyndgan.bench.soak.SoakCommand;
 import org.asyndgan.command.Asyndgan;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -10,12 +9,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Where measurements start: {@code asyndgan bench COMMAND}. */
+/** The entry point of {@code asyndgan bench COMMAND}. */
 @Command(
         name = "asyndgan bench",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = {"Measures AsynDGAN, beside what one would otherwise use.", ""},
+        description = {"Runs the benchmarks and the soak test.", ""},
         subcommands = SoakCommand.class)
 public final class Bench implements Runnable {
 
@@ -29,7 +28,6 @@ public final class Bench implements Runnable {
         System.exit(commandLine().execute(arguments));
     }
 
-    /** The whole tree of measurements. */
     public static CommandLine commandLine() {
         return Asyndgan.commandLine(new Bench()).setUnmatchedOptionsArePositionalParams(true);
     }

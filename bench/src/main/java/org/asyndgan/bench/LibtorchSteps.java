@@ -41,7 +41,7 @@ public class LibtorchSteps {
         };
     }
 
-    /** Natives that a step made are freed with it, and none before it ends. */
+    /** The scope frees the step's native tensors. */
     @SuppressWarnings("try")
     void step() {
         try (var scope = new PointerScope()) {

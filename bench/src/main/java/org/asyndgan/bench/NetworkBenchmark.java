@@ -15,9 +15,9 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * One training step of each network, on AsynDGAN's engine and on libtorch with autograd.
  *
- * <p>{@link Network#GENERATOR}: forward with dropout 0.5, backward from a given image gradient, Adam. {@link
- * Network#DISCRIMINATOR}: forward and backward on real and synthetic pairs, Adam, then forward and the image gradient of
- * the synthetic ones through the updated network. {@link Network#UNET}: forward, backward from a given logit gradient,
+ * <p>{@link NetworkKind#GENERATOR}: forward with dropout 0.5, backward from a given image gradient, Adam. {@link
+ * NetworkKind#DISCRIMINATOR}: forward and backward on real and synthetic pairs, Adam, then forward and the image gradient of
+ * the synthetic ones through the updated network. {@link NetworkKind#UNET}: forward, backward from a given logit gradient,
  * Adam. All with InstanceNorm, in float32.
  */
 @State(Scope.Benchmark)
@@ -29,13 +29,12 @@ import org.openjdk.jmh.annotations.Warmup;
 public class NetworkBenchmark {
 
     @Param
-    public Network network;
+    public NetworkKind network;
 
     @Param
     public Setting setting;
 
-    /** Which network trains. */
-    public enum Network {
+    public enum NetworkKind {
         GENERATOR,
         DISCRIMINATOR,
         UNET

@@ -1,8 +1,11 @@
 package org.asyndgan.bench;
 
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.RunSettings;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -29,13 +32,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class PipelineBenchmark {
 
-    /** More than anybody waits for. */
-    static final long STEPS = 1_000_000;
-
-    static final int SIDE = 64;
-    static final int DISCRIMINATOR_WIDTH = 32;
-    static final double LEARNING_RATE = 0.0002;
-
+    private static final int SIDE = 64;
     private static final int PAIRS = 20;
 
     @Param
@@ -73,6 +70,18 @@ public class PipelineBenchmark {
     @Benchmark
     public void kafka(ThroughKafka training) {
         training.fold();
+    }
+
+    /** A run that is longer than any measurement. */
+    RunSettings run(FoldMode mode) {
+        return RunSettings.DEFAULT
+                .with(Map.of("name", "pipeline", "mode", mode, "steps", 1_000_000, "batchSize", networks.batch))
+                .with(Map.of("learningRate", 0.0002, "discriminator.learningRate", 0.0002))
+                .with(Map.of("image.size", SIDE, "image.symmetry", "dihedral"))
+                .with(Map.of("generator.width", networks.width, "generator.blocks", networks.blocks))
+                .with(Map.of("generator.dropout", 0.5, "generator.decoder", "transposed", "generator.siteCode", 0))
+                .with(Map.of("discriminator.kind", "patch", "discriminator.width", 32))
+                .with("discriminator.layers", networks.layers);
     }
 
     /** Makes a folder of images for each site. */

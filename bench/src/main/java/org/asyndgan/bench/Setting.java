@@ -1,6 +1,6 @@
 package org.asyndgan.bench;
 
-import org.asyndgan.bench.NetworkBenchmark.Network;
+import org.asyndgan.bench.NetworkBenchmark.NetworkKind;
 
 /** Sizes of the networks and their images. */
 public enum Setting {
@@ -44,7 +44,7 @@ public enum Setting {
      */
     record Size(int side, int channels, int width, int depth, int batch) {}
 
-    Size of(Network network) {
+    Size of(NetworkKind network) {
         return switch (network) {
             case GENERATOR -> new Size(side, channels, width, blocks, batch);
             case DISCRIMINATOR -> new Size(side, channels, this == DEMO ? 32 : width, LAYERS, batch);

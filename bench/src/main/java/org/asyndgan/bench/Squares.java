@@ -2,9 +2,9 @@ package org.asyndgan.bench;
 
 import java.nio.file.Path;
 import java.util.SplittableRandom;
-import org.asyndgan.imaging.folder.PngFile;
+import org.asyndgan.imaging.dataset.PngFile;
 
-/** Grey images of a bright square on noise, with its mask: for runs of which nobody wants the images. */
+/** Grey images of a bright square on noise, with its mask, as test data. */
 public final class Squares {
 
     private static final int NOISE = 40;

@@ -1,6 +1,7 @@
 /**
- * Measurements that a command repeats: {@code asyndgan bench COMMAND}.
+ * The soak test and the JMH benchmarks.
  *
- * <p>Never shipped: the product's class path knows nothing of this module.
+ * <p>{@code SoakCommand} kills workers during small runs and audits their journals. {@code NetworkBenchmark} times
+ * single networks, and {@code PipelineBenchmark} the whole training.
  */
 package org.asyndgan.bench;

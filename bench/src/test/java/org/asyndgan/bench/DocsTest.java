@@ -28,11 +28,8 @@ import picocli.CommandLine;
 /** Pages name nothing that is gone: files, sections, types, commands, flags. */
 class DocsTest {
 
-    /** Types of others that pages name, and one that stands for many. */
-    private static final Set<String> FOREIGN_TYPES = Set.of("StandardAuthorizer", "AvroX");
-
-    /** Before the name of a schema it makes that of the class which Avro generates. */
-    private static final String GENERATED = "Avro";
+    /** Types of others that pages name. */
+    private static final Set<String> FOREIGN_TYPES = Set.of("StandardAuthorizer", "JsonEncoder");
 
     /** Flags of others that pages name: those of Docker, Kafka, gdcmconv and infra/wild/run. */
     private static final Set<String> FOREIGN_FLAGS =
@@ -57,7 +54,7 @@ class DocsTest {
     static List<Path> pages() {
         try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
             return Stream.concat(
-                            Stream.of("README.md", "SECURITY.md", "CHANGELOG.md")
+                            Stream.of("README.md", "SECURITY.md", "CHANGELOG.md", "CONTRIBUTING.md")
                                     .map(ROOT::resolve),
                             docs.sorted())
                     .filter(file -> file.toString().endsWith(".md"))
@@ -114,8 +111,7 @@ class DocsTest {
     }
 
     private static boolean exists(String type, String method) {
-        boolean isGenerated = type.startsWith(GENERATED) && !TYPES.containsKey(type);
-        String source = TYPES.get(isGenerated ? type.substring(GENERATED.length()) : type);
+        String source = TYPES.get(type);
         return source != null
                 && (method == null
                         || Pattern.compile("\\b" + method + "\\b")
@@ -176,7 +172,7 @@ class DocsTest {
     void findsWhatItLooksFor() {
         assertThat(pages()).hasSizeGreaterThan(10);
         assertThat(TYPES).containsKeys("GeneratorLoop", "SiteGradient");
-        assertThat(command("soak", " --minutes 5")).isPresent();
+        assertThat(command("soak", " --kills 5")).isPresent();
         assertThat(command("letter", "")).isEmpty();
         assertThat(leadsSomewhere(ROOT.resolve("README.md"), "docs/nowhere.md")).isFalse();
         assertThat(leadsSomewhere(ROOT.resolve("README.md"), "#nowhere")).isFalse();

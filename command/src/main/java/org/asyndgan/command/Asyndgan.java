@@ -2,28 +2,7 @@ package org.asyndgan.command;
 
 import java.util.List;
 import java.util.Locale;
-import org.asyndgan.command.centre.ProvisionCommand;
-import org.asyndgan.command.centre.RegistryProxyCommand;
-import org.asyndgan.command.data.DatasetCommand;
-import org.asyndgan.command.data.ExportCommand;
-import org.asyndgan.command.data.ImportCommand;
-import org.asyndgan.command.data.InspectCommand;
-import org.asyndgan.command.experiment.ArmCommand;
-import org.asyndgan.command.experiment.ExperimentCommand;
-import org.asyndgan.command.experiment.GaussiansCommand;
-import org.asyndgan.command.local.DeadLettersCommand;
-import org.asyndgan.command.local.DemoCommand;
-import org.asyndgan.command.local.PrivacyCommand;
-import org.asyndgan.command.local.TrainCommand;
-import org.asyndgan.command.option.EngineOption;
-import org.asyndgan.command.option.HeapOption;
-import org.asyndgan.command.option.Preset;
 import org.asyndgan.command.progress.LogFile;
-import org.asyndgan.command.worker.GeneratorCommand;
-import org.asyndgan.command.worker.LiveCommand;
-import org.asyndgan.command.worker.ReplayCommand;
-import org.asyndgan.command.worker.SegmentCommand;
-import org.asyndgan.command.worker.SiteCommand;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,7 +11,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Where everything starts: {@code asyndgan SUBCOMMAND}. */
+/** The entry point: {@code asyndgan SUBCOMMAND}. */
 @Command(
         name = "asyndgan",
         mixinStandardHelpOptions = true,
@@ -42,7 +21,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footerHeading = "%n",
         footer = {
             "Start here:",
-            "  ./asyndgan demo                         four sites, four to five minutes",
+            "  ./asyndgan demo                         four sites, a few minutes",
             "  ./asyndgan train --data DIR --run NAME  the same on your images",
             "  ./asyndgan COMMAND --help               all its options, with an example",
             "  ./asyndgan bench --help                 benchmarks; soak, which kills workers at random moments"
@@ -62,7 +41,6 @@ public final class Asyndgan implements Runnable {
             SegmentCommand.class,
             DatasetCommand.class,
             LiveCommand.class,
-            ArmCommand.class,
             ImportCommand.class,
             InspectCommand.class,
             ExperimentCommand.class,
@@ -82,10 +60,10 @@ public final class Asyndgan implements Runnable {
         System.exit(run(arguments));
     }
 
-    /** Errors of the JVM that have a remedy are told as every other failure; picocli passes them on. */
+    /** Also reports the JVM errors that have a remedy, which picocli does not catch. */
     private static int run(String... arguments) {
         try {
-            return commandLine(arguments).execute(Preset.expand(arguments));
+            return commandLine(arguments).execute(arguments);
         } catch (LinkageError | OutOfMemoryError trouble) {
             LogFile.anywhere();
             LoggerFactory.getLogger(Asyndgan.class).error("{}", trouble.getMessage(), trouble);
@@ -99,31 +77,26 @@ public final class Asyndgan implements Runnable {
         return commandLine(new String[0]);
     }
 
-    /**
-     * The tree of commands with the one alone that the arguments name; with all where they name none. To look at every
-     * command's options takes longer than most commands.
-     */
+    /** Builds only the subcommand that the arguments name, if any: building all of them slows the start. */
     static CommandLine commandLine(String... arguments) {
         CommandLine root = new CommandLine(new Asyndgan());
         List<Class<?>> named = COMMANDS.stream()
-                .filter(command -> arguments.length > 0 && isNamed(arguments[0], command.getAnnotation(Command.class)))
+                .filter(command -> arguments.length > 0
+                        && arguments[0].equals(
+                                command.getAnnotation(Command.class).name()))
                 .toList();
-        // A command line of its own, because picocli lets a model transformer work in one alone.
+        // Picocli applies a model transformer only to a command with its own CommandLine.
         (named.isEmpty() ? COMMANDS : named).forEach(command -> root.addSubcommand(new CommandLine(command)));
         return complete(root);
     }
 
-    private static boolean isNamed(String word, Command command) {
-        return word.equals(command.name()) || List.of(command.aliases()).contains(word);
-    }
-
-    /** A tree of commands that reads its flags and tells its failures as this one does. */
+    /** Gives another root command the same common options and error handling. */
     public static CommandLine commandLine(Runnable root) {
         return complete(new CommandLine(root));
     }
 
     private static CommandLine complete(CommandLine root) {
-        return EngineOption.addTo(HeapOption.addTo(root))
+        return EngineOption.addTo(root)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true)
                 .setParameterExceptionHandler(Asyndgan::tellMisuse)

@@ -3,19 +3,17 @@ package org.asyndgan.command;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import org.asyndgan.failure.CodedException;
-import org.asyndgan.failure.JvmTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.JvmTrouble;
 
-/** How a failure is told on the screen: what its exception says, without its class and stack. */
+/** Turns an exception into one sentence for the screen. */
 final class Failures {
 
     private Failures() {}
 
     /**
-     * The sentence that people read.
-     *
-     * <p>It is the message of the first exception in the chain of causes that has a code; without one, the outermost
-     * message. Exceptions that nobody foresaw are told by class as well.
+     * The message of the first cause with a code, or else the outermost one. Unexpected exceptions also name their
+     * class.
      */
     static String sentence(Throwable failure) {
         return JvmTrouble.sentence(failure)
@@ -34,7 +32,7 @@ final class Failures {
         if (foreseen && !message.isBlank()) {
             return message;
         }
-        return "Something happened that should not: " + telling.getClass().getSimpleName()
-                + (message.isBlank() ? "" : ": " + message) + ". The log has the details.";
+        return "Unexpected error: " + telling.getClass().getSimpleName() + (message.isBlank() ? "" : ": " + message)
+                + ". The log has the details.";
     }
 }

@@ -16,13 +16,6 @@ class AsyndganTest {
     }
 
     @Test
-    void knowsACommandByItsOtherNameToo() {
-        CommandLine tree = Asyndgan.commandLine("gate");
-
-        assertThat(tree.getSubcommands()).containsOnlyKeys("registry-proxy", "gate");
-    }
-
-    @Test
     void tellsTheNamedCommandAsTheWholeTreeDoes() {
         for (String name : List.of("generator", "privacy")) {
             assertThat(usage(Asyndgan.commandLine(name), name))

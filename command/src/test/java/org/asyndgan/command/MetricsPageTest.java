@@ -19,10 +19,8 @@ import org.junit.jupiter.api.Test;
 /** What an operator reads of a metric, sees of it on a dashboard or is woken by exists in the program. */
 class MetricsPageTest {
 
-    private static final Pattern PREFIX = Pattern.compile("String PREFIX = \"(asyndgan\\.[a-z.]*)\"");
-    private static final Pattern METER =
-            Pattern.compile("PREFIX \\+ \"([a-z.]+)\"|(?:counter|gauge)\\(\\s*meters,\\s*\"([a-z.]+)\"");
-    private static final Pattern WHOLE = Pattern.compile("meters\\.[a-z]+\\(\"(asyndgan\\.[a-z.]+)\"");
+    private static final Pattern METER = Pattern.compile(
+            "\\.(?:counter|gauge|age|summary|stepHistogram|timer|builder)\\(\\s*\"(asyndgan\\.[a-z.]+)\"");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (asyndgan\\.[a-z.]+) \\| (asyndgan_[a-z_]+) \\|");
     private static final Pattern NAME = Pattern.compile("\\basyndgan_[a-z_]+");
     private static final Pattern SUFFIX = Pattern.compile("_(count|sum|max|bucket)$");
@@ -33,32 +31,15 @@ class MetricsPageTest {
     void thePageHasEveryMeterAndNoOther() {
         Set<String> meters = new TreeSet<>();
         try (Stream<Path> files = Files.walk(root, 12)) {
-            files.filter(file -> root.relativize(file)
-                            .toString()
-                            .matches("[a-z-]+/src/main/.*(Meters|Telemetry|Worker)\\.java"))
-                    .forEach(file -> addMeters(read(file), meters));
+            files.filter(file -> root.relativize(file).toString().matches("[a-z-]+/src/main/.*\\.java"))
+                    .flatMap(file -> METER.matcher(read(file)).results())
+                    .forEach(meter -> meters.add(meter.group(1)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
 
         assertThat(meters).contains("asyndgan.generator.step", "asyndgan.site.answers", "asyndgan.kafka.sent");
         assertThat(onPage(1)).isEqualTo(meters);
-    }
-
-    private static void addMeters(String source, Set<String> meters) {
-        Matcher whole = WHOLE.matcher(source);
-        while (whole.find()) {
-            meters.add(whole.group(1));
-        }
-        Matcher prefix = PREFIX.matcher(source);
-        if (!prefix.find()) {
-            return;
-        }
-        Matcher meter = METER.matcher(source);
-        while (meter.find()) {
-            String name = meter.group(1) == null ? meter.group(2) : meter.group(1);
-            meters.add(prefix.group(1) + name);
-        }
     }
 
     @Test

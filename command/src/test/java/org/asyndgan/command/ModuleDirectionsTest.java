@@ -3,133 +3,80 @@ package org.asyndgan.command;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
+import java.util.stream.Stream;
 
-/** Which module may know which; the only place that sees them all. */
+/** base ← nn, imaging ← core ← transport ← worker ← the four applications ← command. */
 @AnalyzeClasses(packages = "org.asyndgan", importOptions = ImportOption.DoNotIncludeTests.class)
 class ModuleDirectionsTest {
 
-    @ArchTest
-    static final ArchRule theEngineKnowsNobody = classes()
-            .that()
-            .resideInAPackage("org.asyndgan.nn..")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "org.asyndgan.failure..", "org.asyndgan.nn..", "org.nd4j..", "org.bytedeco..")
-            .because("nn knows no GAN and no Kafka, so that its numbers can be checked by themselves");
+    private static final String JACKSON = "com.fasterxml.jackson..";
 
     @ArchTest
-    static final ArchRule onlyTheKernelTouchesNd4j = noClasses()
-            .that()
-            .resideOutsideOfPackages("org.asyndgan.nn.kernel..", "org.asyndgan.nn.torch..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("org.nd4j..", "org.bytedeco..")
-            .because("layouts and native memory are the business of one package a backend");
+    static final ArchRule base = knowsOnly("base").because("every module depends on it");
 
     @ArchTest
-    static final ArchRule theAlgorithmKnowsOnlyTheEngine = classes()
-            .that()
-            .resideInAPackage("org.asyndgan.core..")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    "java..",
-                    "org.asyndgan.failure..",
-                    "org.asyndgan.core..",
-                    "org.asyndgan.imaging..",
-                    "org.asyndgan.nn..")
+    static final ArchRule nn = knowsOnly("nn", JACKSON, "com.sun.management", "org.nd4j..", "org.bytedeco..")
+            .because("its numbers must be checked without a GAN or Kafka");
+
+    @ArchTest
+    static final ArchRule imaging = knowsOnly("imaging", JACKSON, "com.twelvemonkeys..", "io.jhdf..")
+            .because("data sets, images and metrics need no network");
+
+    @ArchTest
+    static final ArchRule core = knowsOnly("core", JACKSON, "org.asyndgan.nn..", "org.asyndgan.imaging..")
             .because("the algorithm must run and be tested without Kafka, Avro or a framework");
 
     @ArchTest
-    static final ArchRule privacyKnowsOnlyMathematics = classes()
-            .that()
-            .resideInAPackage("org.asyndgan.privacy..")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    "java..",
-                    "javax.crypto..",
-                    "org.asyndgan.failure..",
-                    "org.asyndgan.privacy..",
-                    "org.apache.commons.math3..")
-            .because("what is promised to a data-protection officer must be read and checked by itself")
-            .allowEmptyShould(false);
+    static final ArchRule privacy = knowsOnly("core.privacy").because("an auditor must be able to read it by itself");
 
     @ArchTest
-    static final ArchRule imagingKnowsNoGan = classes()
-            .that()
-            .resideInAPackage("org.asyndgan.imaging..")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    "java..",
-                    "javax.imageio..",
-                    "com.fasterxml.jackson..",
-                    "com.twelvemonkeys.imageio..",
-                    "org.asyndgan.failure..",
-                    "org.asyndgan.imaging..",
-                    "org.asyndgan.nn..")
-            .because("data sets, images and metrics serve every part and change for reasons of their own");
-
-    @ArchTest
-    static final ArchRule aSitesPageHasNoWayToTheWire = noClasses()
-            .that()
-            .resideInAPackage("org.asyndgan.discriminator.page..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "org.asyndgan.transport..", "org.asyndgan.schemas..", "org.apache.kafka..", "java.net.http..")
-            .because("it shows real images, which nothing sends anywhere")
-            .allowEmptyShould(false);
-
-    @ArchTest
-    static final ArchRule intakeKnowsOnlyImaging = noClasses()
-            .that()
-            .resideInAPackage("org.asyndgan.intake..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("org.asyndgan.core..", "org.asyndgan.transport..", "org.asyndgan.experiment..")
-            .because("a file of a scanner becomes images without a GAN");
-
-    @ArchTest
-    static final ArchRule federationKnowsNoWorker = noClasses()
-            .that()
-            .resideInAPackage("org.asyndgan.federation..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("org.asyndgan.worker..", "org.asyndgan.command..")
-            .because("kits and rights are made before any worker runs");
-
-    @ArchTest
-    static final ArchRule transportKnowsNoApplication = noClasses()
-            .that()
-            .resideInAPackage("org.asyndgan.transport..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "org.asyndgan.worker..",
-                    "org.asyndgan.generator..",
-                    "org.asyndgan.discriminator..",
-                    "org.asyndgan.segmentation..",
-                    "org.asyndgan.command..",
-                    "io.micronaut..")
+    static final ArchRule transport = knowsNone(
+                    "transport", "org.asyndgan..worker..", "org.asyndgan.command..", "io.micronaut..")
             .because("adapters stand below the applications");
 
     @ArchTest
-    static final ArchRule workersDoNotKnowEachOther = slices().matching(
-                    "org.asyndgan.(generator|discriminator|segmentation|live)..")
+    static final ArchRule federation = knowsNone("federation", "org.asyndgan..worker..", "org.asyndgan.command..")
+            .because("kits and rights are made before any worker runs");
+
+    @ArchTest
+    static final ArchRule experiment = knowsNone("experiment", "org.asyndgan.transport..", "org.asyndgan.command..")
+            .because("comparisons run in one process");
+
+    @ArchTest
+    static final ArchRule sitePage = knowsNone(
+                    "discriminator.page",
+                    "org.asyndgan.transport..",
+                    "org.asyndgan.schemas..",
+                    "org.apache.kafka..",
+                    "java.net.http..")
+            .because("it shows real images, which nothing may send anywhere");
+
+    @ArchTest
+    static final ArchRule applications = slices().matching("org.asyndgan.(generator|discriminator|segmentation|live)..")
             .should()
             .notDependOnEachOther()
             .because("each runs in a process of its own, at another organisation");
 
     @ArchTest
-    static final ArchRule theAlgorithmKnowsNoClockOfItsOwn = noClasses()
+    static final ArchRule nativeCode = noClasses()
+            .that()
+            .resideOutsideOfPackages("org.asyndgan.nn.kernel..", "org.asyndgan.nn.torch..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.nd4j..", "org.bytedeco..")
+            .because("one package an engine handles native memory");
+
+    @ArchTest
+    static final ArchRule clocks = noClasses()
             .that()
             .resideInAPackage("org.asyndgan.core..")
             .should()
@@ -138,23 +85,41 @@ class ModuleDirectionsTest {
             .callMethod(System.class, "nanoTime")
             .orShould()
             .callMethod(Instant.class, "now")
-            .because("a run is replayed: time is handed in, and no decision but a record of the journal depends on it");
+            .because("a run must replay, so time is handed in");
 
     @ArchTest
-    static final ArchRule packagesOfTheEngineHaveNoCycles = slices().matching("org.asyndgan.nn.(*)..")
+    static final ArchRule cycles = slices().matching("org.asyndgan.(**)")
             .should()
             .beFreeOfCycles()
-            .because("a stranger reads them in one direction");
+            .because("packages are read in one direction");
 
     @ArchTest
-    static final ArchRule packagesOfTheAlgorithmHaveNoCycles = slices().matching("org.asyndgan.core.(*)..")
-            .should()
-            .beFreeOfCycles()
-            .because("a stranger reads them in one direction");
+    static void noTwoTypesShareAName(JavaClasses all) {
+        // A '$' marks nested types and the classes that Micronaut generates.
+        assertThat(all.stream().filter(type -> !type.getName().contains("$")).map(JavaClass::getSimpleName))
+                .filteredOn(name -> !name.equals("package-info"))
+                .doesNotHaveDuplicates();
+    }
 
-    @ArchTest
-    static final ArchRule packagesOfImagingHaveNoCycles = slices().matching("org.asyndgan.imaging.(*)..")
-            .should()
-            .beFreeOfCycles()
-            .because("a stranger reads them in one direction");
+    /** Beside the JDK, base and itself. */
+    private static ArchRule knowsOnly(String part, String... others) {
+        String own = "org.asyndgan." + part + "..";
+        String[] known = Stream.concat(Stream.of("java..", "javax..", "org.asyndgan.base", own), Stream.of(others))
+                .toArray(String[]::new);
+        return classes()
+                .that()
+                .resideInAPackage(own)
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(known);
+    }
+
+    private static ArchRule knowsNone(String part, String... others) {
+        return noClasses()
+                .that()
+                .resideInAPackage("org.asyndgan." + part + "..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(others);
+    }
 }

@@ -10,24 +10,55 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.transport.link.RunAdmin;
+import org.asyndgan.transport.log.LinkSettings;
+import org.asyndgan.worker.StateFolder;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A worker that is started with other settings than its state folder was made with ends before it looks for a broker. */
+/** A worker whose snapshots were computed by another engine ends and leaves them as they are. */
+@Tag("long")
 class OtherTrainingIT {
 
     private static final int SIDE = 32;
+    private static final RunSettings RUN =
+            RunSettings.DEFAULT.with("name", "third").with("image.size", SIDE);
+
+    private static LocalStack stack;
 
     @TempDir
     Path folder;
+
+    @BeforeAll
+    static void opensTheRun(@TempDir Path home) {
+        stack = LocalStack.open(home);
+        RunAdmin.open(
+                LinkSettings.plain(
+                        stack.broker().bootstrapServers(), stack.registry().url()),
+                RUN,
+                List.of(new SiteId("mercy")));
+    }
+
+    @AfterAll
+    static void stops() {
+        stack.close();
+    }
 
     @BeforeEach
     void writesADataSet() throws IOException {
@@ -39,51 +70,43 @@ class OtherTrainingIT {
 
     @Test
     void aGenerator() throws IOException {
-        refuses("generator", "generator", "asyndgan.generator.seed", "--sites=mercy");
+        refuses("generator", "generator", "--sites=mercy");
     }
 
     @Test
     void aSite() throws IOException {
-        refuses("site", "site-mercy", "asyndgan.site.seed", "--name=mercy", "--data=" + folder.resolve("data/mercy"));
+        refuses("site", "site-mercy", "--name=mercy", "--data=" + folder.resolve("data/mercy"));
     }
 
     @Test
     void aSegmentationTrainer() throws IOException {
-        refuses("segment", "segmenter", "asyndgan.segmenter.seed", "--test=" + folder.resolve("data"));
+        refuses("segment", "segmenter", "--test=" + folder.resolve("data"));
     }
 
-    private void refuses(String worker, String role, String setting, String... more) throws IOException {
-        Path state = folder.resolve("states").resolve(worker);
+    private void refuses(String worker, String role, String... more) throws IOException {
+        Path state = StateFolder.open(folder.resolve("state/third").resolve(role), RUN);
         TrainingIdentity then =
-                TrainingIdentity.of("third", role).with(setting, 1).with("engine", "another one, 3 threads");
-        new SnapshotFolder(state, 1, then, warning -> {}).save(7, out -> {});
+                TrainingIdentity.of(RUN, role.replace('-', ' ')).with("engine", "another one, 3 threads");
+        new SnapshotFolder(state, then, warning -> {}).save(7, Snapshot.of(Map.of()));
         Map<Path, String> before = files(state);
 
-        String said = start(worker, state, more);
+        String said = start(worker, more);
 
         assertThat(said)
-                .contains("The snapshots in " + state.toAbsolutePath() + " are of another training: " + setting
-                        + " was 1 and is now 2, engine was another one, 3 threads and is now " + Engine.fingerprint()
-                        + ". Start with the former values to go on, or with another state folder and another run to"
-                        + " begin anew; nothing was changed. (ADG-306)");
-        Map<Path, String> after = files(state);
-        // The ids of the masks are part of what is compared, and a log tells of the attempt.
-        after.keySet().removeIf(file -> file.endsWith("mask-secret") || file.endsWith("worker.log"));
-        assertThat(after).isEqualTo(before);
+                .contains(
+                        state.toString(),
+                        "engine was another one, 3 threads and is now " + Engine.fingerprint(),
+                        "(ADG-306)");
+        assertThat(files(state)).isEqualTo(before);
     }
 
-    /** A worker that would wait for brokers for good. */
-    private String start(String worker, Path state, String... more) {
+    private String start(String worker, String... more) {
         String[] arguments = {
             worker,
             "--run=third",
-            "--brokers=127.0.0.1:1",
-            "--registry=http://127.0.0.1:1",
-            "--http-port=0",
-            "--state=" + state,
-            "--image-size=" + SIDE,
-            "--width=4",
-            "--seed=2"
+            "--brokers=" + stack.broker().bootstrapServers(),
+            "--registry=" + stack.registry().url(),
+            "--state=" + folder.resolve("state")
         };
         PrintStream screen = System.err;
         ByteArrayOutputStream said = new ByteArrayOutputStream();

@@ -18,23 +18,13 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 import javax.imageio.ImageIO;
-import org.asyndgan.core.segmentation.SegmentationSettings;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.checkpoint.NetworkFile;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationTraining;
-import org.asyndgan.core.segmentation.augmentation.IntensityAugmentation;
-import org.asyndgan.core.segmentation.prediction.NetworkInputs;
-import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Fit;
-import org.asyndgan.imaging.dataset.IntensityScaling;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.label.ClassTable;
-import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.architecture.UNetSettings;
-import org.asyndgan.nn.export.SafeTensors;
-import org.asyndgan.nn.export.StateDictionary;
-import org.asyndgan.nn.optimizer.LearningRate;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -196,9 +186,9 @@ class PredictionTest {
 
         assertThat(predict())
                 .isEqualTo(failure("Image " + images.resolve("small.png") + " is " + (SIDE - 1) + " x " + SIDE
-                        + " pixels and holds no window of " + SIDE + " x " + SIDE
+                        + " pixels, too small for a crop of " + SIDE + " x " + SIDE
                         + ", which the network was trained on."
-                        + " Enlarge it, or use a network trained with fit resize. (ADG-209)"));
+                        + " Enlarge it, or use a network trained with --image-fit resize. (ADG-209)"));
     }
 
     @Test
@@ -260,8 +250,7 @@ class PredictionTest {
         assertThat(told.exitCode()).isEqualTo(1);
         assertThat(told.error())
                 .startsWith("The weights " + weights + " cannot be used (")
-                .endsWith(
-                        "). Name the network.safetensors that a segmentation trainer of this version wrote. (ADG-626)")
+                .endsWith("). Name the network.safetensors that a segmentation trainer wrote. (ADG-626)")
                 .hasLineCount(1);
     }
 
@@ -270,27 +259,25 @@ class PredictionTest {
         save(square(SIDE, SIDE, false), "one.png");
 
         assertThat(predict())
-                .isEqualTo(failure("There is no file " + weights + ". Name the network.safetensors that a segmentation"
-                        + " trainer wrote into its state folder. (ADG-626)"));
+                .isEqualTo(failure("The weights " + weights + " cannot be used (No such file or folder). Name the"
+                        + " network.safetensors that a segmentation trainer wrote. (ADG-626)"));
     }
 
     /** Trains a network on squares until it finds them, and writes it as a trainer would. */
     private void learn(int channels, Fit fit, int loadSize, int background, int value) throws IOException {
-        NetworkInputs inputs = new NetworkInputs(
-                new UNetSettings(channels, 2, 4, 1),
-                new DatasetSettings(SIDE, fit, loadSize, channels, IntensityScaling.NONE, Augmentation.NONE),
-                new ClassTable(List.of(background, value)));
-        try (UNet unet = new UNet(inputs.network(), 5)) {
-            SegmentationTraining training = new SegmentationTraining(
-                    unet,
-                    squares(channels),
-                    new SegmentationSettings(
-                            1, 60, 4, new LearningRate(0.02, 0.5), Augmentation.DIHEDRAL, IntensityAugmentation.NONE));
+        RunSettings run = RunSettings.DEFAULT
+                .with(Map.of(
+                        "image.size", SIDE, "image.channels", channels, "image.labels", List.of(background, value)))
+                .with(Map.of("image.fit", fit, "image.loadSize", loadSize, "image.scaling", "NONE"))
+                .with(Map.of("image.symmetry", "DIHEDRAL", "segmentation.augmentation", "none"))
+                .with(Map.of("segmentation.width", 4, "segmentation.depth", 1, "segmentation.batchSize", 4))
+                .with(Map.of("segmentation.steps", 90, "segmentation.learningRate", 0.02));
+        try (var training = new SegmentationTraining(run, List.of())) {
+            training.learnFrom(squares(channels));
             while (!training.isFinished()) {
                 training.step();
             }
-            SafeTensors.write(
-                    weights, StateDictionary.of(unet.parameters()), inputs.metadata(Map.of("run", "squares")));
+            NetworkFile.write(weights, "segmentation", run, training.parameters(), Map.of());
         }
     }
 

@@ -26,12 +26,12 @@ class PrivacyAuditIT {
         TinyTraining run = TinyTraining.in(folder);
         markHeldOut(folder.resolve("data"), 2);
         run.train("audited", "--no-baselines", "--no-live", "--accept-doubts");
-        Path path = folder.resolve("runs/audited");
+        Path path = run.runs().resolve("audited");
         List<String> before = inside(path);
 
-        TinyTraining.succeed(audit());
+        TinyTraining.succeed(audit(run));
 
-        JsonNode numbers = numbers();
+        JsonNode numbers = numbers(path);
         for (String site : List.of("mercy", "north")) {
             // Masks leave as they are unless a site says otherwise, so each is known again.
             assertThat(number(numbers, site, "masks: which case")).isEqualTo(1);
@@ -45,25 +45,24 @@ class PrivacyAuditIT {
         Files.delete(path.resolve("audit.json"));
         markHeldOut(path.resolve("data"), 1);
 
-        assertThat(TinyTraining.refused(audit())).contains("(ADG-325)");
+        assertThat(TinyTraining.refused(audit(run))).contains("(ADG-325)");
         assertThat(path.resolve("audit.json")).doesNotExist();
     }
 
-    private String[] audit() {
-        return new String[] {"privacy", "audit", "--run=audited", "--runs=" + folder.resolve("runs")};
+    private String[] audit(TinyTraining run) {
+        return new String[] {"privacy", "audit", "--run=audited", "--runs=" + run.runs()};
     }
 
-    private JsonNode numbers() throws IOException {
-        return new ObjectMapper()
-                .readTree(folder.resolve("runs/audited/audit.json").toFile());
+    private JsonNode numbers(Path run) throws IOException {
+        return new ObjectMapper().readTree(run.resolve("audit.json").toFile());
     }
 
     /** Area under an attack's curve, or the share that it got right. */
     private static double number(JsonNode numbers, String site, String attack) {
-        JsonNode area =
-                numbers.path(site).path("membership").path(attack).path("auc").path("value");
-        if (area.isNumber()) {
-            return area.asDouble();
+        for (JsonNode curve : numbers.path(site).path("membership")) {
+            if (curve.path("name").asText().equals(attack)) {
+                return curve.required("auc").required("value").asDouble();
+            }
         }
         for (JsonNode hits : numbers.path(site).path("other")) {
             if (hits.path("name").asText().equals(attack)) {

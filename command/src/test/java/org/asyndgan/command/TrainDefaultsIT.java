@@ -2,8 +2,11 @@ package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.report.NnUNetIntegrity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,9 +33,15 @@ class TrainDefaultsIT {
                 "--no-live",
                 "--accept-doubts");
 
-        assertThat(Files.readString(folder.resolve("runs/defaults/logs/generator.log")))
-                .contains("image-size=128")
-                .contains("rows-per-pass=0");
+        // Every step waits for every site, however long that takes.
+        assertThat(RunFolder.existing(folder.resolve("runs"), "defaults").run().values())
+                .containsEntry("mode", "SYNC")
+                .containsEntry("quorum", 0)
+                .containsEntry("deadline", 0.0);
+        JsonNode report = new ObjectMapper()
+                .readTree(folder.resolve("runs/defaults/report.json").toFile());
+        assertThat(report.get("sites").findValuesAsText("gradients")).containsExactly("2", "2");
+        assertThat(report.at("/training/generator/parameters").asLong()).isPositive();
         // Two sites of six pairs each, the last of which is for testing.
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))
                 .hasSize(10);

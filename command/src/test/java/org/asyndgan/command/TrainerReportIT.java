@@ -8,53 +8,54 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.localstack.LocalStack;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A hospital's own segmentation trainer, on a run that has ended. */
+/** What can be done with a run that has ended: an export, and a hospital's own segmentation trainer. */
 @Tag("long")
 class TrainerReportIT {
 
-    private static final List<String> ARMS = List.of("asyndgan", "real-mercy", "asyndgan+real-mercy");
+    private static final List<String> TRAINING_SETS = List.of("asyndgan", "real-mercy", "asyndgan+real-mercy");
 
     @TempDir
     Path folder;
 
     @Test
-    void saysWhatTheImagesAreWorthBesideItsOwnAndTrainsNothingTwice() throws IOException {
+    void saysWhatTheImagesAreWorthBesideItsOwnAlsoAfterARestart() throws IOException {
         TinyTraining tiny = TinyTraining.in(folder);
         tiny.train("first", "--no-baselines", "--no-live");
-        Path state = folder.resolve("state");
-        try (LocalStack stack = LocalStack.open(tiny.runs().resolve("first"))) {
-            segment(stack, state);
+        Path exported = folder.resolve("generator.safetensors");
+        Path generator = RunFolder.existing(tiny.runs(), "first").stateOf("generator");
+        TinyTraining.succeed("export", "--average", "--state=" + generator, "--out=" + exported);
+        assertThat(NetworkFile.read(exported).metadata()).containsKeys("site-code.mercy", "site-code.north");
 
-            JsonNode arms = arms(state);
-            assertThat(arms).extracting(arm -> arm.get("name").asText()).containsExactlyElementsOf(ARMS);
+        Path state = folder.resolve("state/first/segmenter");
+        try (LocalStack stack = LocalStack.open(tiny.runs().resolve("first"))) {
+            segment(stack);
+
+            JsonNode scores = scores(state);
+            assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactlyElementsOf(TRAINING_SETS);
             // Six pairs, of which the fifth is held out.
-            assertThat(arms.get(0).at("/score/images").asInt()).isEqualTo(1);
-            assertThat(arms.get(1).get("pairs").asInt()).isEqualTo(5);
+            assertThat(scores.get(0).at("/score/images").asInt()).isEqualTo(1);
+            assertThat(scores.get(1).get("pairs").asInt()).isEqualTo(5);
             assertThat(Files.readString(state.resolve("report.html")))
-                    .contains(
-                            "real images of mercy",
-                            "AsynDGAN’s images and real ones of mercy",
-                            "Together with the real images of mercy they give",
-                            "<span>synthetic</span>")
+                    .contains("asyndgan+real-mercy", "Together with the real images of mercy they give", ">synthetic<")
                     .doesNotContain("What went through Kafka", "{{");
-            Path both = state.resolve("asyndgan+real-mercy.safetensors");
-            var writtenAt = Files.getLastModifiedTime(both);
+            assertThat(state.resolve("asyndgan+real-mercy.safetensors")).exists();
             Files.delete(state.resolve("report.html"));
 
-            segment(stack, state);
+            segment(stack);
 
             assertThat(state.resolve("report.html")).exists();
-            assertThat(arms(state)).isEqualTo(arms);
-            assertThat(Files.getLastModifiedTime(both)).isEqualTo(writtenAt);
+            assertThat(scores(state)).isEqualTo(scores);
         }
     }
 
-    private void segment(LocalStack stack, Path state) {
+    private void segment(LocalStack stack) {
         TinyTraining.succeed(
                 "segment",
                 "--run=first",
@@ -63,15 +64,12 @@ class TrainerReportIT {
                 "--http-port=0",
                 "--test=" + folder.resolve("data/mercy"),
                 "--own-pairs",
-                "--state=" + state,
-                "--image-size=" + TinyTraining.SIDE,
-                "--steps=5",
-                "--width=4");
+                "--state=" + folder.resolve("state"));
     }
 
-    private static JsonNode arms(Path state) throws IOException {
+    private static JsonNode scores(Path state) throws IOException {
         return new ObjectMapper()
                 .readTree(state.resolve("report.json").toFile())
-                .get("arms");
+                .get("scores");
     }
 }

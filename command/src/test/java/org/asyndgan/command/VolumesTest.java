@@ -10,11 +10,11 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.asyndgan.command.option.LocalOptions;
+import java.util.Map;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
-import org.asyndgan.command.plan.RunSettings;
-import org.asyndgan.core.checkpoint.FolderTree;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,17 +61,17 @@ class VolumesTest {
                 "--name=mercy",
                 "--data=" + data,
                 "--state=" + folder.resolve("state"),
-                "--label-values=0,1",
+                "--image-labels=0,1",
                 "--image-size=" + SIDE,
                 "--dry-run=" + folder.resolve("leaves"));
 
         assertThat(said).contains("site mercy would publish 1 mask");
-        assertThat(folder.resolve("state/slices/mercy/intake.txt")).exists();
+        assertThat(folder.resolve("state")).isDirectoryRecursivelyContaining("glob:**/mercy/intake.txt");
     }
 
     @Test
     void aRunKeepsTheirSlicesAndNeedsThemNoMore() throws IOException {
-        RunSettings settings = LocalOptions.train().settings("first", data);
+        LocalSettings settings = new LocalSettings(data.toString(), List.of(), true, Map.of());
         RunFolder run = RunFolder.create(folder.resolve("runs"), "first");
         LocalData begun = LocalData.of(settings, run);
         FolderTree.remove(data);

@@ -52,7 +52,7 @@ class WrongInputTest {
         assertThat(train(data))
                 .isEqualTo(failure("Image " + data.resolve("mercy/images/3.png")
                         + " has no label: there is no 3 with an extension of PNG, TIFF or JPEG in "
-                        + data.resolve("mercy/labels") + ". Add the label, or take the image away. (ADG-204)"));
+                        + data.resolve("mercy/labels") + ". Add the label, or remove the image. (ADG-204)"));
     }
 
     @Test
@@ -62,7 +62,7 @@ class WrongInputTest {
         assertThat(train(data))
                 .isEqualTo(failure("Image " + data.resolve("north/images/2.png")
                         + " is 32 x 32 pixels, but its label " + data.resolve("north/labels/2.png")
-                        + " is 16 x 16. Both show the same pixels; export them again at one size. (ADG-205)"));
+                        + " is 16 x 16. Export both at the same size. (ADG-205)"));
     }
 
     @Test
@@ -73,8 +73,8 @@ class WrongInputTest {
 
         assertThat(train(data))
                 .isEqualTo(failure("Folder " + data.resolve("north/images")
-                        + " holds no PNG, TIFF or JPEG file. A site needs images, each with its label; ./asyndgan import makes them"
-                        + " of NIfTI and DICOM files. (ADG-203)"));
+                        + " holds no PNG, TIFF or JPEG file. A site needs images, each with its label; ./asyndgan import creates"
+                        + " them from NIfTI and DICOM files. (ADG-203)"));
     }
 
     @Test
@@ -93,38 +93,12 @@ class WrongInputTest {
     void aLabelValueThatOtherPartiesDoNotKnow() throws IOException {
         write("mercy", "labels", "1.png", 32, 7);
 
-        Told told = run(
-                "arm",
-                "--name=real-all",
-                "--data=" + data,
-                "--sites=mercy,north",
-                "--out=" + folder.resolve("score.json"),
-                "--label-values=0,255",
-                "--image-size=32",
-                "--fit=resize",
-                "--load-size=0",
-                "--channels=1",
-                "--intensity-scaling=percentile",
-                "--views-per-pair=1",
-                "--seed=1",
-                "--steps=1",
-                "--batch-size=1",
-                "--width=2",
-                "--depth=1",
-                "--symmetry=mirror",
-                "--segmentation-learning-rate=0.001",
-                "--segmentation-decay-from=0.5",
-                "--intensity-jitter=0",
-                "--segmentation-decay-power=1",
-                "--segmentation-changes=none",
-                "--segmentation-balance=0",
-                "--segmentation-average-flips=false",
-                "--segmentation-blocks=plain");
+        Told told = train(data, "--image-labels=0,255", "--image-size=32", "--steps=1", "--accept-doubts");
 
         assertThat(told)
-                .isEqualTo(failure("Label " + data.resolve("mercy/labels/1.png")
+                .isEqualTo(failure("Label " + folder.resolve("runs/first/data/mercy/labels/1.png")
                         + " holds the value 7, which is not among the run's label values 0, 255. Every value is a class: use the"
-                        + " same values at every site, or start the run with a table that has them all. (ADG-207)"));
+                        + " same values at every site, or list them all in --image-labels. (ADG-207)"));
     }
 
     @Test
@@ -165,7 +139,7 @@ class WrongInputTest {
                                 "experiment",
                                 "--data=" + data,
                                 "--out=" + folder.resolve("out"),
-                                "--segmentation-changes=spin=3@0.2")
+                                "--segmentation-augmentation=spin=3@0.2")
                         .error())
                 .startsWith(
                         "The augmentation \"spin=3@0.2\" is neither strong, standard, light, none nor a list of kinds");
@@ -183,38 +157,14 @@ class WrongInputTest {
     }
 
     @Test
-    void optionsOfAFederationWithoutItsFolder() {
-        assertThat(provision("--offline"))
-                .isEqualTo(misuse("--offline is for a federation; name its folder with --out.", "provision"));
-        assertThat(provision("--hosts=a.example.org"))
-                .isEqualTo(misuse("--hosts is for a federation; name its folder with --out.", "provision"));
-    }
-
-    @Test
-    void twoChangesOfAFederationAtOnce() {
-        String out = "--out=" + folder.resolve("federation");
-
-        assertThat(run("provision", out, "--add-site=north", "--revoke=mercy"))
-                .isEqualTo(misuse("--add-site and --revoke are two changes; make one after the other.", "provision"));
-        assertThat(run("provision", out, "--revoke=mercy", "--offline"))
-                .isEqualTo(misuse(
-                        "--revoke cannot be had --offline: it is the brokers that shut a site out.", "provision"));
-        assertThat(provision(out, "--dangerously-allow-plain-text"))
-                .isEqualTo(misuse(
-                        "--dangerously-allow-plain-text is for runs without --out; kits always encrypt.", "provision"));
-    }
-
-    @Test
     void settingsOfARunThatBringsItsOwn() {
-        assertThat(run("replay", "first", "--steps=5"))
+        assertThat(run("replay", "first", "--brokers=127.0.0.1:1"))
                 .isEqualTo(misuse(
-                        "Run first on this machine brings its settings along; leave out what sets"
-                                + " asyndgan.generator.steps.",
+                        "Run first on this machine brings its settings along; leave out all flags but --runs and --from-snapshot.",
                         "replay"));
         assertThat(run("dead-letters", "first", "--brokers=127.0.0.1:1"))
                 .isEqualTo(misuse(
-                        "RUN is on this machine, where --brokers, --registry, --kafka and --kit say nothing; leave them"
-                                + " out, or name a run elsewhere with --run.",
+                        "Name either a RUN on this machine or, with --kit or --brokers and --registry, a federation.",
                         "dead-letters"));
     }
 
@@ -222,7 +172,7 @@ class WrongInputTest {
     void aFolderForMasksWithoutImagesToFindThemIn() {
         assertThat(run("segment", "--out=" + folder))
                 .isEqualTo(misuse(
-                        "--weights, --out and --overwrite are of --predict; name the folder of new images with it, or"
+                        "--weights, --out and --overwrite need --predict; name the folder of new images with it, or"
                                 + " leave them out to train.",
                         "segment"));
     }
@@ -232,26 +182,25 @@ class WrongInputTest {
         Path file = Files.writeString(folder.resolve("file"), "in the way");
 
         assertThat(run("gaussians", "--steps=1", "--out=" + file.resolve("gaussians")))
-                .isEqualTo(failure("The folder " + file.resolve("gaussians")
-                        + " cannot be written: Not a directory. Choose a folder that you may write to with --out."
-                        + " (ADG-703)"));
+                .isEqualTo(failure("File " + file.resolve("gaussians/gaussians.json")
+                        + " cannot be written: Not a directory. Free space or fix the folder's permissions, and repeat"
+                        + " the command. (ADG-624)"));
     }
 
     @Test
     void aLivePageThatIsLeftOutAndOpened() {
         assertThat(train(data, "--no-live", "--open"))
-                .isEqualTo(failure("--open is of the live page, which --no-live leaves out; give one of them"));
+                .isEqualTo(failure("--open and --live-port need the live page; leave out --no-live"));
         assertThat(train(data, "--live-port=70000"))
                 .isEqualTo(failure("--live-port 70000 must be from 1 to 65535, or 0 for any that is free"));
     }
 
     @Test
     void aSettingThatHoldsForOneOfTheNetworksThatAreCompared() {
-        assertThat(train(data, "--set=asyndgan.segmenter.steps=5000"))
-                .isEqualTo(
-                        failure("--set asyndgan.segmenter.steps would hold for the U-Net on synthetic images alone and"
-                                + " not for those on real ones that it is compared with. Take an option that holds for all, such"
-                                + " as --segmentation-steps, or add --no-baselines"));
+        assertThat(train(data, "--set=asyndgan.segmenter.own-pairs=true"))
+                .isEqualTo(failure(
+                        "--set asyndgan.segmenter.own-pairs would hold for the U-Net on synthetic images alone, which"
+                                + " makes the comparison unfair; add --no-baselines"));
     }
 
     @Test
@@ -262,7 +211,7 @@ class WrongInputTest {
                 .isEqualTo(failure("Site all in " + data + " has the name that stands for all sites in the comparison."
                         + " Rename its folder, or add --no-baselines. (ADG-218)"));
         assertThat(run("experiment", "--data=" + data, "--out=" + folder.resolve("out")))
-                .isEqualTo(failure("Site all in " + data + " has the name that stands for all sites among the arms."
+                .isEqualTo(failure("Site all in " + data + " has the name that stands for all sites."
                         + " Rename its folder. (ADG-218)"));
     }
 
@@ -270,17 +219,6 @@ class WrongInputTest {
     void noSeedAtAll() {
         assertThat(run("experiment", "--data=" + data, "--out=" + folder.resolve("out"), "--seeds=0"))
                 .isEqualTo(failure("--seeds 0 must be 1 or more"));
-    }
-
-    private Told provision(String... more) {
-        List<String> all = new ArrayList<>(List.of(
-                "provision",
-                "--run=nuclei",
-                "--sites=mercy",
-                "--brokers=127.0.0.1:1",
-                "--registry=http://127.0.0.1:1"));
-        all.addAll(List.of(more));
-        return run(all.toArray(String[]::new));
     }
 
     private Told train(Path from, String... more) {

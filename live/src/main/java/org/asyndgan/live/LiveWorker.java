@@ -1,29 +1,80 @@
 package org.asyndgan.live;
 
-import java.util.HashMap;
-import java.util.Map;
-import org.asyndgan.live.web.LivePage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.Preview;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.live.view.RunView;
+import org.asyndgan.transport.link.RunCatalog;
+import org.asyndgan.transport.link.RunTail;
+import org.asyndgan.worker.RunContext;
+import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.Worker;
+import org.asyndgan.worker.WorkerRole;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.WorkerArguments;
 
-/** Serves the live page of one run until it is told to end. */
-public final class LiveWorker {
+/** Serves the live page of the named run, or else of whichever run is the newest. */
+public final class LiveWorker implements WorkerRole {
 
-    private LiveWorker() {}
+    private final ShownRun shown;
+    private final Optional<Path> tensorboard;
 
-    /** Flags such as {@code --asyndgan.http.port=8088} win over environment and files. */
-    public static void main(String[] arguments) {
-        System.exit(run(Worker.properties(arguments)));
+    private LiveWorker(Settings settings) {
+        this.shown = settings.bean(ShownRun.class);
+        this.tensorboard =
+                Optional.ofNullable(settings.bind(LiveProperties.class).tensorboard());
     }
 
-    /**
-     * Runs until the process is told to end.
-     *
-     * @param properties such as {@code asyndgan.live.sites}; they win over environment and files
-     * @return 0 when stopped in good order, 1 after a failure, which one sentence on stderr names
-     */
-    public static int run(Map<String, Object> properties) {
-        Map<String, Object> all = new HashMap<>(properties);
-        all.put(LivePage.PROPERTY, "true");
-        return Worker.run("live page", LiveSpec::of, all);
+    /** Takes settings such as {@code --asyndgan.http.port=8088}. */
+    public static void main(String[] arguments) {
+        System.exit(run(WorkerArguments.parse(arguments)));
+    }
+
+    /** Runs until the process is stopped, and returns the exit code. */
+    public static int run(WorkerArguments arguments) {
+        return Worker.run("live", arguments, LiveWorker::new);
+    }
+
+    @Override
+    public boolean followsNewestRun() {
+        return true;
+    }
+
+    /** Reads the run from its start, also after a lost connection, so that view and file get each record once. */
+    @Override
+    public RunTask open(RunContext context) {
+        RunSettings run = context.run();
+        List<SiteId> sites;
+        try (RunCatalog catalog = new RunCatalog(context.link())) {
+            sites = catalog.sitesOf(run);
+        }
+        RunTail<Object> tail = context.own(RunTail.all(context.link(), run, sites));
+        Optional<TensorBoardFile> board =
+                tensorboard.map(folder -> context.own(new TensorBoardFile(folder.resolve(run.name()))));
+        RunView view = new RunView(run, sites);
+        context.own(shown.show(view));
+        return () -> {
+            List<RunTail.Entry<Object>> entries = tail.pollEntries();
+            entries.forEach(entry -> add(entry, view, board));
+            board.ifPresent(TensorBoardFile::flush);
+            return entries.size();
+        };
+    }
+
+    private static void add(RunTail.Entry<Object> entry, RunView view, Optional<TensorBoardFile> board) {
+        if (entry.value() instanceof RunEvent event) {
+            view.event(event);
+            board.ifPresent(file -> file.event(event));
+        } else if (entry.value() instanceof FoldRecord record) {
+            view.record(record, entry.at());
+        } else if (entry.value() instanceof Preview preview) {
+            view.preview(preview, entry.at());
+            board.ifPresent(file -> file.preview(preview, entry.at()));
+        }
     }
 }

@@ -4,16 +4,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.live.view.Position;
-import org.asyndgan.live.view.ProbeImage;
 import org.asyndgan.live.view.RunView;
 
 /** Fills a view as a run would that has gone some way: made-up numbers, the same every time. */
@@ -24,8 +25,6 @@ final class FilledRun {
     private final RunView view;
     private final List<String> sites;
     private final Instant start;
-    private long journal;
-    private long events;
 
     FilledRun(RunView view, List<String> sites, Instant start) {
         this.view = view;
@@ -40,10 +39,10 @@ final class FilledRun {
     void begin(long steps) {
         event("generator", 0, "started", Map.of("steps", (double) steps, "batchSize", 4.0), Map.of("version", "0.1.0"));
         sites.forEach(site -> view.event(
-                new Position("nuclei.events." + site, 0),
                 new RunEvent("site/" + site, start, "started", 0, Map.of(), Map.of("loss", "CROSS_ENTROPY"))));
         List<FoldRecord.MemberChange> joined = sites.stream()
-                .map(site -> new FoldRecord.MemberChange(new SiteId(site), FoldRecord.Status.JOINED, 40))
+                .map(site -> new FoldRecord.MemberChange(
+                        new SiteId(site), FoldRecord.Status.JOINED, 40, false, Optional.empty(), 40))
                 .toList();
         record(0, List.of(), joined, 0);
         joined.forEach(change -> event(
@@ -69,15 +68,12 @@ final class FilledRun {
                 values.put("gradientNorm." + site, 0.02 + 0.01 * i);
             }
         }
-        view.event(
-                new Position("nuclei.events", events++),
-                new RunEvent("generator", at(step), "stepped", step, values, Map.of()));
+        view.event(new RunEvent("generator", at(step), "stepped", step, values, Map.of()));
         record(step, folds, List.of(), step);
     }
 
     private void record(long step, List<FoldRecord.Fold> folds, List<FoldRecord.MemberChange> joined, long next) {
         view.record(
-                new Position("nuclei.journal", journal++),
                 new FoldRecord(
                         new GeneratorVersion(1, step),
                         folds,
@@ -87,20 +83,19 @@ final class FilledRun {
                                 .map(site -> new BatchId(new SiteId(site), next))
                                 .toList(),
                         Map.of(),
-                        0.001,
-                        0,
-                        false),
+                        0),
                 at(step));
     }
 
-    /** The generator gives up waiting for a site, in journal and events. */
-    void silent(String site, long step) {
+    /** A site leaves, in journal and events. */
+    void left(String site, long step) {
         record(
                 step,
                 List.of(),
-                List.of(new FoldRecord.MemberChange(new SiteId(site), FoldRecord.Status.SILENT, 40)),
+                List.of(new FoldRecord.MemberChange(
+                        new SiteId(site), FoldRecord.Status.LEFT, 40, false, Optional.empty(), 40)),
                 step);
-        event("generator", step, "member", Map.of("images", 40.0), Map.of("site", site, "status", "silent"));
+        event("generator", step, "member", Map.of("images", 40.0), Map.of("site", site, "status", "left"));
     }
 
     /** Probe images that become less noisy with the steps. */
@@ -108,14 +103,12 @@ final class FilledRun {
         for (int probe = 0; probe < probes; probe++) {
             byte[] labels = labels(20 + 4 * probe, 32 - 3 * probe);
             view.preview(
-                    new Position("nuclei.previews", step * 64 + probe),
-                    new ProbeImage(
-                            step,
+                    new Preview(
+                            new GeneratorVersion(1, step),
                             probe,
-                            sites.get(probe % sites.size()),
+                            new SiteId(sites.get(probe % sites.size())),
                             LabelMap.of(SIZE, SIZE, 2, labels),
-                            1,
-                            pixels(labels, step, (double) step / steps)),
+                            EightBit.decode(pixels(labels, step, (double) step / steps), 1, SIZE, SIZE)),
                     at(step));
         }
     }
@@ -150,12 +143,13 @@ final class FilledRun {
     }
 
     void event(String source, long step, String type, Map<String, Double> values, Map<String, String> texts) {
-        view.event(new Position("nuclei.events", events++), new RunEvent(source, at(step), type, step, values, texts));
+        view.event(new RunEvent(source, at(step), type, step, values, texts));
     }
 
     void scored() {
         Map<String, Double> scores = new TreeMap<>();
         for (String suffix : List.of("", "." + sites.get(0), "." + sites.get(1))) {
+            scores.put("images" + suffix, suffix.isEmpty() ? 32.0 : 16.0);
             scores.put("dice" + suffix, 0.872);
             scores.put("sensitivity" + suffix, 0.923);
             scores.put("specificity" + suffix, 0.969);
@@ -166,15 +160,13 @@ final class FilledRun {
 
     void segmentation(long steps) {
         for (long step = 1; step <= steps; step++) {
-            view.event(
-                    new Position("nuclei.events", events++),
-                    new RunEvent(
-                            "segmenter",
-                            at(step),
-                            "trained",
-                            0,
-                            Map.of("segmentationStep", (double) step, "loss", 1.0 / step),
-                            Map.of()));
+            view.event(new RunEvent(
+                    "segmenter",
+                    at(step),
+                    "trained",
+                    0,
+                    Map.of("segmentationStep", (double) step, "loss", 1.0 / step),
+                    Map.of()));
         }
     }
 }

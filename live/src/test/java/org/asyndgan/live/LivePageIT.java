@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.live.view.RunView;
-import org.asyndgan.live.web.LivePage;
-import org.asyndgan.live.web.ShownRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -45,10 +45,10 @@ class LivePageIT {
     }
 
     @Test
-    void showsARunOfFourSitesOneOfThemSilentAndLosesNothingWhenCutOff() throws Exception {
+    void showsARunOfFourSitesOneOfWhichLeavesAndLosesNothingWhenCutOff() throws Exception {
         List<String> sites = List.of("charite", "lariboisiere", "mercy", "st-mary");
-        EmbeddedServer server = serve(sites, Browser.lastingPort());
-        FilledRun run = run(server, sites, Instant.now().minusSeconds(100));
+        EmbeddedServer server = serve(Browser.lastingPort());
+        FilledRun run = run(server, sites, 1000);
         run.begin(1000);
         for (long step = 1; step <= 400; step++) {
             run.step(step, step > 100 ? "st-mary" : "");
@@ -71,8 +71,8 @@ class LivePageIT {
         script.await("ready to be connected");
         // A server that is closed lets go of its port a moment later.
         await().atMost(Duration.ofMinutes(1)).until(() -> Browser.isFree(port));
-        EmbeddedServer again = serve(sites, port);
-        FilledRun second = run(again, sites, Instant.now().minusSeconds(100));
+        EmbeddedServer again = serve(port);
+        FilledRun second = run(again, sites, 1000);
         second.begin(1000);
         for (long step = 1; step <= 450; step++) {
             second.step(step, step > 100 ? "st-mary" : "");
@@ -81,7 +81,7 @@ class LivePageIT {
             }
         }
         second.event("generator", 400, "refused", Map.of(), Map.of("site", HOSTILE, "reason", HOSTILE));
-        second.silent("st-mary", 450);
+        second.left("st-mary", 450);
         second.segmentation(300);
         second.scored();
         script.say("done");
@@ -91,8 +91,8 @@ class LivePageIT {
     @Test
     void isUsableWithTwentyThousandStepsOfThreeHundredSites() throws Exception {
         List<String> sites = IntStream.range(0, 300).mapToObj(i -> "site-" + i).toList();
-        EmbeddedServer server = serve(sites, 0);
-        FilledRun run = run(server, sites, Instant.now().minusSeconds(2000));
+        EmbeddedServer server = serve(0);
+        FilledRun run = run(server, sites, 20_000);
         run.begin(20_000);
         long began = System.nanoTime();
         for (long step = 1; step <= 20_000; step++) {
@@ -122,19 +122,14 @@ class LivePageIT {
         assertThat(tests.waitFor()).as(said).isZero();
     }
 
-    private EmbeddedServer serve(List<String> sites, int port) {
+    private EmbeddedServer serve(int port) {
         ApplicationContext context = ApplicationContext.builder()
                 .deduceEnvironment(false)
+                .environments("live")
                 .banner(false)
                 .propertySources(PropertySource.of(
                         "test",
                         Map.of(
-                                LivePage.PROPERTY,
-                                "true",
-                                "asyndgan.live.sites",
-                                String.join(",", sites),
-                                "asyndgan.link.run",
-                                "nuclei",
                                 "asyndgan.link.brokers",
                                 "127.0.0.1:1",
                                 "asyndgan.link.registry",
@@ -146,9 +141,10 @@ class LivePageIT {
         return context.getBean(EmbeddedServer.class).start();
     }
 
-    private static FilledRun run(EmbeddedServer server, List<String> sites, Instant start) {
-        RunView view = server.getApplicationContext().getBean(ShownRun.class).view();
-        view.connection("connected");
-        return new FilledRun(view, sites, start);
+    private static FilledRun run(EmbeddedServer server, List<String> sites, long steps) {
+        RunSettings run = RunSettings.DEFAULT.with("name", "nuclei").with("steps", steps);
+        RunView view = new RunView(run, sites.stream().map(SiteId::new).toList());
+        server.getApplicationContext().getBean(ShownRun.class).show(view);
+        return new FilledRun(view, sites, Instant.now());
     }
 }

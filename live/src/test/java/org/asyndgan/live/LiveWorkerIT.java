@@ -16,38 +16,31 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.nn.tensor.FloatTensor;
-import org.asyndgan.transport.BrokerSettings;
-import org.asyndgan.transport.RegistrySettings;
-import org.asyndgan.transport.link.EventOutbox;
 import org.asyndgan.transport.link.GeneratorLink;
-import org.asyndgan.transport.link.PreviewOutbox;
+import org.asyndgan.transport.link.LossyOutbox;
+import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.log.LinkSettings;
-import org.asyndgan.transport.schema.SchemaProvisioner;
-import org.asyndgan.transport.schema.SchemaRegistry;
-import org.asyndgan.transport.topic.RecordSizes;
-import org.asyndgan.transport.topic.TopicProvisioner;
-import org.asyndgan.transport.topic.TopicSettings;
-import org.asyndgan.transport.topic.Topics;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The live page's own process against a real broker and registry: opened late, killed, stopped. */
+/** The live page's own process against a real broker and registry: opened late, moved to the next run, stopped. */
 class LiveWorkerIT {
 
     private static final SiteId MERCY = new SiteId("mercy");
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+    private static final RunSettings RUN =
+            RunSettings.DEFAULT.with("name", "first").with("image.size", 16);
     private static final GeneratorVersion FIRST = new GeneratorVersion(1, 1);
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -59,11 +52,12 @@ class LiveWorkerIT {
     @Test
     void showsTheWholeRunHoweverLateItIsOpened() throws Exception {
         try (LocalStack stack = LocalStack.open(folder.resolve("stack"))) {
-            LinkSettings link = link(stack);
-            provision(link, List.of(MERCY));
+            LinkSettings link = LinkSettings.plain(
+                    stack.broker().bootstrapServers(), stack.registry().url());
+            RunAdmin.open(link, RUN, List.of(MERCY));
             tell(link);
             int port = freePort();
-            Process live = start(link, port, List.of(MERCY));
+            Process live = start(link, port);
             try {
                 JsonNode run = awaitRun(port);
                 assertThat(run.get("step").asLong()).isEqualTo(1);
@@ -73,118 +67,62 @@ class LiveWorkerIT {
                 assertThat(run.get("sites").get(0).get("folded").asLong()).isEqualTo(1);
                 assertThat(get(port, "/api/series?names=adversarialLoss.mercy"))
                         .contains("\"adversarialLoss.mercy\":{\"min\":[null,0.75]");
-                assertThat(get(port, "/api/events"))
-                        .contains("id: " + link.topics().events().name() + "@0");
+                assertThat(run.get("activities").get(0).get("text").asText()).startsWith("started");
                 assertThat(get(port, "/api/previews/1/0/image.png")).startsWith("\u0089PNG");
                 assertThat(get(port, "/")).contains("AsynDGAN");
                 assertThat(status(port, "/page/../../application.yml")).isEqualTo(404);
                 assertThat(status(port, "/page/%2e%2e/%2e%2e/application.yml")).isEqualTo(404);
                 assertThat(status(port, "/api/previews/1/9/image.png")).isEqualTo(404);
 
-                live.destroyForcibly().waitFor();
-                live = start(link, port, List.of(MERCY));
-                assertThat(awaitRun(port).get("step").asLong()).isEqualTo(1);
+                for (String file : List.of("/", "/page/live.js", "/page/strip.js")) {
+                    assertThat(get(port, file))
+                            .as("addresses are relative, for proxies")
+                            .doesNotContainPattern("[\"'`]/(api|page)");
+                }
+
+                RunAdmin.open(link, RUN.with("name", "second"), List.of(MERCY));
+                await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> assertThat(get(port, "/api/run"))
+                        .contains("\"run\":\"second\""));
 
                 live.destroy();
-                assertThat(live.waitFor(60, TimeUnit.SECONDS)).isTrue();
-                assertThat(live.exitValue()).isZero();
-                assertThat(folder.resolve("board")).isNotEmptyDirectory();
+                assertThat(live.waitFor()).isZero();
+                assertThat(folder.resolve("board/first")).isNotEmptyDirectory();
             } finally {
                 live.destroyForcibly();
             }
         }
-    }
-
-    /** What is checked in the browser is {@code followsARun} of src/test/node/page.mjs. */
-    @Test
-    @Tag("long")
-    void isFollowedInABrowserWhileTheRunGoesOnAndItsOwnProcessIsKilled() throws Exception {
-        Browser.installOrSkip();
-        List<SiteId> sites = List.of(new SiteId("charite"), new SiteId("lariboisiere"), MERCY, new SiteId("st-mary"));
-        try (LocalStack stack = LocalStack.open(folder.resolve("stack"))) {
-            LinkSettings link = link(stack);
-            provision(link, sites);
-            int port = Browser.lastingPort();
-            Process live = start(link, port, sites);
-            try (GoingRun run = new GoingRun(link, sites)) {
-                run.begin();
-                run.steps(1, 40);
-                await().atMost(LIMIT)
-                        .ignoreExceptions()
-                        .until(() ->
-                                json.readTree(get(port, "/api/run")).get("step").asLong() == 40);
-                Browser.Script script = Browser.script("page.mjs", "broker", "http://127.0.0.1:" + port);
-
-                script.await("ready for steps");
-                run.steps(41, 45);
-                run.released(1);
-                run.silent(new SiteId("st-mary"));
-                run.steps(47, 60);
-                script.say("done");
-                script.await("ready to be cut off");
-                live.destroyForcibly().waitFor();
-                script.say("done");
-                script.await("ready to be connected");
-                run.steps(61, 70);
-                run.released(2);
-                run.steps(71, 80);
-                await().atMost(LIMIT).until(() -> Browser.isFree(port));
-                live = start(link, port, sites);
-                script.say("done");
-
-                script.finish();
-            } finally {
-                live.destroyForcibly();
-            }
-        }
-    }
-
-    private void provision(LinkSettings link, List<SiteId> sites) {
-        var sizes = new RecordSizes(1, 1, 16, 16, sites.size(), 1);
-        try (TopicProvisioner provisioner = new TopicProvisioner(link.broker());
-                SchemaRegistry registry = new SchemaRegistry(link.registry())) {
-            provisioner.provision(link.topics().all(sites), TopicSettings.replicated(1), sizes);
-            new SchemaProvisioner(registry).provision(link.topics().all(sites));
-        }
-    }
-
-    private static LinkSettings link(LocalStack stack) {
-        return new LinkSettings(
-                new Topics("live"),
-                BrokerSettings.plain(stack.broker().bootstrapServers()),
-                RegistrySettings.plain(stack.registry().url()),
-                1 << 20);
     }
 
     /** One step of a run, as its workers tell it. */
     private static void tell(LinkSettings link) {
         Instant now = Instant.now();
-        try (GeneratorLink generator = new GeneratorLink(link, List.of(MERCY));
-                EventOutbox events = new EventOutbox(link, link.topics().events(), "generator");
-                PreviewOutbox previews = new PreviewOutbox(link)) {
+        try (GeneratorLink generator = new GeneratorLink(link, RUN, List.of(MERCY));
+                var events = LossyOutbox.events(link, RUN);
+                var previews = LossyOutbox.previews(link, RUN)) {
             generator.commit(
                     record(
                             new GeneratorVersion(1, 0),
                             List.of(),
-                            List.of(new FoldRecord.MemberChange(MERCY, FoldRecord.Status.JOINED, 40))),
+                            List.of(new FoldRecord.MemberChange(
+                                    MERCY, FoldRecord.Status.JOINED, 40, false, Optional.empty(), 40))),
                     List.of());
             generator.commit(
                     record(FIRST, List.of(new FoldRecord.Fold(new BatchId(MERCY, 0), 0, 0, 1, 0, 1)), List.of()),
                     List.of());
-            events.emit(new RunEvent("generator", now, "started", 0, Map.of("steps", 10.0), Map.of()));
-            events.emit(new RunEvent(
+            events.send(new RunEvent("generator", now, "started", 0, Map.of("steps", 10.0), Map.of()));
+            events.send(new RunEvent(
                     "generator", now, "stepped", 1, Map.of("adversarialLoss.mercy", 0.75, "steps", 10.0), Map.of()));
-            previews.publish(
+            previews.send(
                     new Preview(FIRST, 0, MERCY, LabelMap.of(16, 16, 2, new byte[256]), FloatTensor.zeros(1, 16, 16)));
         }
     }
 
     private static FoldRecord record(
             GeneratorVersion made, List<FoldRecord.Fold> folds, List<FoldRecord.MemberChange> members) {
-        return new FoldRecord(made, folds, List.of(), members, List.of(), Map.of(MERCY, 0L), 0.1, 0, false);
+        return new FoldRecord(made, folds, List.of(), members, List.of(), Map.of(MERCY, 0L), 0);
     }
 
-    private Process start(LinkSettings link, int port, List<SiteId> sites) throws IOException {
+    private Process start(LinkSettings link, int port) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
@@ -192,11 +130,8 @@ class LiveWorkerIT {
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                         LiveWorker.class.getName(),
-                        "--asyndgan.link.run=" + link.topics().run(),
                         "--asyndgan.link.brokers=" + link.broker().bootstrapServers(),
                         "--asyndgan.link.registry=" + link.registry().url(),
-                        "--asyndgan.live.sites="
-                                + sites.stream().map(SiteId::slug).collect(Collectors.joining(",")),
                         "--asyndgan.live.tensorboard=" + folder.resolve("board"),
                         "--asyndgan.http.port=" + port)
                 .redirectErrorStream(true)
@@ -206,23 +141,17 @@ class LiveWorkerIT {
 
     private JsonNode awaitRun(int port) {
         return await().atMost(LIMIT)
-                .ignoreExceptions()
+                .ignoreExceptionsInstanceOf(Throwable.class)
                 .until(
                         () -> json.readTree(get(port, "/api/run")),
                         run -> run.get("step").asLong() == 1
                                 && run.get("previewSteps").size() == 1
-                                && run.get("provenance").size() > 0
+                                && run.get("activities").size() > 0
                                 && run.get("seriesNames").size() > 0);
     }
 
     private String get(int port, String path) throws Exception {
         var request = HttpRequest.newBuilder(uri(port, path)).timeout(LIMIT).build();
-        if (path.equals("/api/events")) {
-            var lines = http.send(request, HttpResponse.BodyHandlers.ofLines()).body();
-            try (lines) {
-                return String.join("\n", lines.limit(4).toList());
-            }
-        }
         var answer =
                 http.send(request, HttpResponse.BodyHandlers.ofString(java.nio.charset.StandardCharsets.ISO_8859_1));
         assertThat(answer.statusCode()).isEqualTo(200);

@@ -22,34 +22,28 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.generator.Arrival;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest.Presence;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.folder.SiteFolder;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.EightBit;
-import org.asyndgan.imaging.label.ClassTable;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.nn.tensor.FloatTensor;
-import org.asyndgan.transport.BrokerSettings;
-import org.asyndgan.transport.RegistrySettings;
+import org.asyndgan.transport.codec.Topic;
 import org.asyndgan.transport.link.GeneratorLink;
+import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.log.LinkSettings;
-import org.asyndgan.transport.schema.SchemaProvisioner;
-import org.asyndgan.transport.schema.SchemaRegistry;
-import org.asyndgan.transport.topic.RecordSizes;
-import org.asyndgan.transport.topic.Topic;
-import org.asyndgan.transport.topic.TopicProvisioner;
-import org.asyndgan.transport.topic.TopicSettings;
-import org.asyndgan.transport.topic.Topics;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +58,8 @@ class SitePageIT {
     private static final Path DATA =
             Path.of("../samples/nuclei/fluorescence-a").toAbsolutePath().normalize();
     private static final int SIDE = 64;
+    private static final RunSettings RUN =
+            RunSettings.DEFAULT.with(Map.of("name", "nuclei", "batchSize", 2, "discriminator.width", 4));
 
     private final TreeMap<Long, Presence> presented = new TreeMap<>();
     private final List<String> masks = new ArrayList<>();
@@ -81,12 +77,13 @@ class SitePageIT {
     @Test
     void showsWhatTheSiteDoesAndSendsNothingOfIt() throws Exception {
         try (LocalStack stack = LocalStack.open(folder.resolve("stack"))) {
-            LinkSettings link = link(stack);
-            provision(link);
+            LinkSettings link = LinkSettings.plain(
+                    stack.broker().bootstrapServers(), stack.registry().url());
+            RunAdmin.open(link, RUN, List.of(MERCY));
             int port = Browser.lastingPort();
             site = start(link, port);
-            try (GeneratorLink generator = new GeneratorLink(link, List.of(MERCY))) {
-                generator.gather().forEach(this::see);
+            try (GeneratorLink generator = new GeneratorLink(link, RUN, List.of(MERCY))) {
+                generator.gather(this::see);
                 generator.startAt(Map.of());
                 until(generator, () -> masks.size() >= 10);
 
@@ -144,7 +141,7 @@ class SitePageIT {
             presented.put(one.offset(), one.manifest().presence());
         } else if (arrival instanceof Arrival.Shared one) {
             masks.add(one.mask().id());
-        } else if (arrival instanceof Arrival.Answer) {
+        } else if (arrival instanceof Arrival.Answered) {
             answers++;
         }
     }
@@ -155,7 +152,7 @@ class SitePageIT {
                 throw new AssertionError("The site ended with " + site.exitValue() + ": "
                         + Files.readString(folder.resolve("site.log")));
             }
-            generator.poll().forEach(this::see);
+            generator.poll(this::see);
             return isSo.call();
         });
     }
@@ -163,7 +160,7 @@ class SitePageIT {
     /** As many polls as would have brought an answer several times over. */
     private void idle(GeneratorLink generator) {
         for (int i = 0; i < 100; i++) {
-            generator.poll().forEach(this::see);
+            generator.poll(this::see);
         }
     }
 
@@ -176,7 +173,7 @@ class SitePageIT {
             pixels[i] = (float) random.nextDouble(-1, 1);
         }
         generator.commit(
-                new FoldRecord(version, List.of(), List.of(), List.of(), List.of(id), Map.of(MERCY, 0L), 0, 0, false),
+                new FoldRecord(version, List.of(), List.of(), List.of(), List.of(id), Map.of(MERCY, 0L), 0),
                 List.of(new SyntheticBatch(
                         id,
                         version,
@@ -191,7 +188,7 @@ class SitePageIT {
         List<byte[]> lines = linesOfRealImages();
         Map<String, Integer> records = new TreeMap<>();
         for (ConsumerRecord<byte[], byte[]> record : records(stack, link)) {
-            records.merge(record.topic().substring(link.run().length() + 1), 1, Integer::sum);
+            records.merge(record.topic().replaceAll("^asyndgan[.]|[.]nuclei$", ""), 1, Integer::sum);
             String value = text(record.value());
             assertThat(value).doesNotContain("PNG");
             for (byte[] line : lines) {
@@ -203,7 +200,13 @@ class SitePageIT {
         assertThat(records).containsEntry("gradients.mercy", 5).doesNotContainKey("dead.mercy");
         assertThat(records.keySet())
                 .containsExactlyInAnyOrder(
-                        "journal", "synthetic.mercy", "sites.mercy", "masks.mercy", "gradients.mercy", "events.mercy");
+                        "runs",
+                        "journal",
+                        "synthetic.mercy",
+                        "sites.mercy",
+                        "masks.mercy",
+                        "gradients.mercy",
+                        "events.mercy");
     }
 
     private static List<byte[]> linesOfRealImages() {
@@ -245,7 +248,7 @@ class SitePageIT {
         }
         assertThat(partitions)
                 .extracting(TopicPartition::topic)
-                .containsExactlyInAnyOrderElementsOf(link.topics().all(List.of(MERCY)).stream()
+                .containsExactlyInAnyOrderElementsOf(link.topics(RUN).all(List.of(MERCY)).stream()
                         .map(Topic::name)
                         .toList());
         List<ConsumerRecord<byte[], byte[]>> all = new ArrayList<>();
@@ -279,42 +282,16 @@ class SitePageIT {
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                         DiscriminatorWorker.class.getName(),
-                        "--asyndgan.link.run=" + link.topics().run(),
                         "--asyndgan.link.brokers=" + link.broker().bootstrapServers(),
                         "--asyndgan.link.registry=" + link.registry().url(),
                         "--asyndgan.site.name=mercy",
                         "--asyndgan.site.data=" + DATA,
-                        "--asyndgan.site.state=" + folder.resolve("state"),
-                        "--asyndgan.site.mask-seed=1234567",
-                        "--asyndgan.site.label-values=0,255",
-                        "--asyndgan.site.image-size=" + SIDE,
-                        "--asyndgan.site.channels=1",
-                        "--asyndgan.site.batch-size=2",
-                        "--asyndgan.site.width=4",
-                        "--asyndgan.site.layers=2",
-                        "--asyndgan.site.log-every=1",
+                        "--asyndgan.state=" + folder.resolve("state"),
                         "--asyndgan.http.port=" + port)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("site.log").toFile());
         // What a test is told so (asyndgan.screenshots) is no setting of a worker.
         worker.environment().remove("JAVA_TOOL_OPTIONS");
         return worker.start();
-    }
-
-    private static void provision(LinkSettings link) {
-        var sizes = new RecordSizes(2, 1, SIDE, SIDE, 1, 1);
-        try (TopicProvisioner provisioner = new TopicProvisioner(link.broker());
-                SchemaRegistry registry = new SchemaRegistry(link.registry())) {
-            provisioner.provision(link.topics().all(List.of(MERCY)), TopicSettings.replicated(1), sizes);
-            new SchemaProvisioner(registry).provision(link.topics().all(List.of(MERCY)));
-        }
-    }
-
-    private static LinkSettings link(LocalStack stack) {
-        return new LinkSettings(
-                new Topics("nuclei"),
-                BrokerSettings.plain(stack.broker().bootstrapServers()),
-                RegistrySettings.plain(stack.registry().url()),
-                1 << 20);
     }
 }

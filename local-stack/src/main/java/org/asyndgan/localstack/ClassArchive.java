@@ -2,79 +2,124 @@ package org.asyndgan.localstack;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /**
- * Flags with which a JVM maps its libraries' classes from an archive, instead of reading and checking each of them.
+ * A class data sharing (CDS) archive: child JVMs map their libraries' classes instead of parsing and verifying them.
  *
- * <p>{@code ./asyndgan} makes the archives and names their folder. Without a folder, or with one that lacks the archive,
- * there are no flags; a JVM whose class path or version is not the archive's ignores it without a word.
+ * <p>An archive matches one JVM and one list of jars. It is made on first use, from a class list that {@code
+ * infra/record-classes} has recorded. If it cannot be made, as in a read-only installation, children start without it.
  */
 public final class ClassArchive {
 
-    /** System property that names the folder of the archives. */
-    static final String PROPERTY = "org.asyndgan.archives";
+    private static final Set<Path> TRIED = ConcurrentHashMap.newKeySet();
 
-    /** The libraries of the worker's archive in their order, as a class path; beside the archive where it is needed. */
-    private static final String LIBRARIES = "class-path";
+    private final Path folder;
+    private final String name;
+    private final List<String> libraries;
+    private final List<String> classPath;
 
-    private static final int WARNS_OF_AOT = 24;
-
-    private ClassArchive() {}
-
-    /** @param kind of process: {@code worker} or {@code registry} */
-    public static List<String> flags(String kind) {
-        String folder = System.getProperty(PROPERTY, "");
-        return folder.isEmpty()
-                ? List.of()
-                : flags(Path.of(folder), kind, Runtime.version().feature());
+    ClassArchive(Path folder, String name, List<String> libraries, List<String> classPath) {
+        this.folder = folder;
+        this.name = name;
+        this.libraries = libraries;
+        this.classPath = classPath;
     }
 
-    /**
-     * This process's class path as a worker gets it: an archive is for class paths that begin as its own does, and those of
-     * tests do not.
-     */
-    public static String classPath() {
-        String folder = System.getProperty(PROPERTY, "");
-        String own = System.getProperty("java.class.path");
-        Path libraries = Path.of(folder).resolve(LIBRARIES);
-        return folder.isEmpty() || !Files.isReadable(libraries) ? own : beginningAs(libraries, own);
+    /** Makes the missing archives in parallel, which is faster than each on its first use. */
+    public static void makeAll() {
+        var registry = CompletableFuture.runAsync(ofRegistry()::flags);
+        ofWorkers().flags();
+        registry.join();
     }
 
-    /** The same files, with the libraries at the beginning if they are all there. */
-    static String beginningAs(Path libraries, String classPath) {
+    /** For children with this JVM's class path. The build's own jars are not archived: they change too often. */
+    public static ClassArchive ofWorkers() {
+        List<String> all = List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
+        List<String> libraries = all.stream()
+                .filter(entry -> entry.endsWith(".jar") && !entry.contains("/target/"))
+                .toList();
+        return new ClassArchive(besideRegistry(), "libraries", libraries, all);
+    }
+
+    static ClassArchive ofRegistry() {
+        List<String> runner = List.of(RegistryHome.runner().toString());
+        return new ClassArchive(
+                besideRegistry(),
+                "registry",
+                runner,
+                List.of(RegistryHome.classes().toString()));
+    }
+
+    private static Path besideRegistry() {
+        return RegistryHome.runner().toAbsolutePath().getParent().resolveSibling("archives");
+    }
+
+    /** The child's class path, which must begin with the archived jars. */
+    public String classPath() {
+        return Stream.concat(libraries.stream(), classPath.stream())
+                .distinct()
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** The child's JVM flags. Blocks for some seconds if the archive has to be made. */
+    public List<String> flags() {
+        Path archive = folder.resolve(name + "-" + key() + ".jsa");
         try {
-            Set<String> files = new LinkedHashSet<>(entries(Files.readString(libraries)));
-            List<String> given = entries(classPath);
-            if (!given.containsAll(files)) {
-                return classPath;
+            if (!Files.exists(archive) && TRIED.add(archive)) {
+                dump(archive);
             }
-            files.addAll(given);
-            return String.join(File.pathSeparator, files);
-        } catch (IOException unreadable) {
-            return classPath;
-        }
-    }
-
-    private static List<String> entries(String classPath) {
-        return List.of(classPath.strip().split(File.pathSeparator, -1));
-    }
-
-    static List<String> flags(Path folder, String kind, int feature) {
-        Path archive = folder.resolve(kind + ".jsa");
-        if (!Files.isReadable(archive)) {
+        } catch (IOException notWritable) {
             return List.of();
         }
-        List<String> flags = new ArrayList<>(
-                List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
-        if (feature >= WARNS_OF_AOT) {
-            flags.add("-Xlog:aot=off");
+        // ./asyndgan takes the newest archive for its own JVM.
+        archive.toFile().setLastModified(System.currentTimeMillis());
+        return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable") : List.of();
+    }
+
+    private String key() {
+        List<String> jars = libraries.stream()
+                .map(File::new)
+                .map(jar -> jar + " " + jar.length() + " " + jar.lastModified())
+                .toList();
+        return Integer.toHexString(
+                Objects.hash(System.getProperty("java.home"), Runtime.version().toString(), jars));
+    }
+
+    private void dump(Path archive) throws IOException {
+        Path classes = Files.createTempFile(Files.createDirectories(folder), name, ".classes");
+        Path partial = Path.of(classes + ".partial");
+        try (InputStream list = new GZIPInputStream(ClassArchive.class.getResourceAsStream(name + ".classes.gz"))) {
+            Files.write(classes, list.readAllBytes());
+            Process dump = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-Xshare:dump",
+                            "-Xmx1g",
+                            "-XX:SharedClassListFile=" + classes,
+                            "-XX:SharedArchiveFile=" + partial,
+                            "-cp",
+                            String.join(File.pathSeparator, libraries))
+                    .redirectErrorStream(true)
+                    .redirectOutput(folder.resolve(name + ".log").toFile())
+                    .start();
+            if (dump.onExit().join().exitValue() == 0) {
+                Files.move(partial, archive, StandardCopyOption.ATOMIC_MOVE);
+            }
+        } finally {
+            Files.deleteIfExists(classes);
+            Files.deleteIfExists(partial);
         }
-        return flags;
     }
 }

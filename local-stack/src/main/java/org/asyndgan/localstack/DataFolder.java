@@ -8,18 +8,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.asyndgan.failure.FileTrouble;
+import org.asyndgan.base.FileTrouble;
 import org.asyndgan.localstack.LocalStackException.Trouble;
 
 /**
- * A folder that a broker or registry keeps its data in, held by one of them at a time.
+ * The data folder of a broker or registry, with an exclusive lock.
  *
- * <p>Kafka has a lock of its own, but takes it late: a second broker on the same folder destroys the first one's
- * metadata log before it notices (seen with 4.3.1).
+ * <p>Kafka takes its own lock too late: a second broker on the same folder corrupts the first one's metadata log before
+ * it notices (seen with 4.3.1).
  */
 final class DataFolder {
 
-    /** Folders held in this process: a file lock alone tells processes apart, not threads. */
+    /** Folders locked by this process; a file lock only excludes other processes. */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private static final long MEBIBYTE = 1 << 20;
@@ -41,7 +41,7 @@ final class DataFolder {
         return path.resolve(name);
     }
 
-    /** How much the disk has left, such as {@code  (its disk has 3 MiB left)}; nothing where nobody knows. */
+    /** Free space for a message, such as {@code (its disk has 3 MiB left)}; empty if unknown. */
     String space() {
         try {
             return " (its disk has " + Files.getFileStore(path).getUsableSpace() / MEBIBYTE + " MiB left)";
@@ -51,10 +51,9 @@ final class DataFolder {
     }
 
     /**
-     * Makes the folder where it does not exist yet, and keeps everybody else out.
+     * Creates the folder if needed and locks it.
      *
-     * @return lets others in when it is closed
-     * @throws LocalStackException if the folder cannot be made or written to, or another holds it
+     * @throws LocalStackException if the folder is not writable or is already locked
      */
     Hold hold() {
         if (!HELD.add(path)) {
@@ -97,7 +96,7 @@ final class DataFolder {
                 null);
     }
 
-    /** While it is open, nobody else uses the folder. */
+    /** The lock on the folder; closing releases it. */
     final class Hold implements AutoCloseable {
 
         private final FileChannel file;
@@ -111,7 +110,7 @@ final class DataFolder {
             try {
                 file.close();
             } catch (IOException released) {
-                // The operating system gives the lock back in any case.
+                // The operating system releases the lock anyway.
             } finally {
                 HELD.remove(path);
             }

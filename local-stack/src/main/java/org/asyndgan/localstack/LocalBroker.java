@@ -18,14 +18,13 @@ import org.apache.kafka.metadata.storage.Formatter;
 import org.asyndgan.localstack.LocalStackException.Trouble;
 
 /**
- * One real Kafka broker, its own KRaft controller, inside this process.
+ * An embedded single-node Kafka broker in KRaft mode.
  *
- * <p>Topics are never created on the fly, transactions work, a topic takes records as big as its own
- * {@code max.message.bytes} says (up to 100 MB), and a consumer group does not wait for latecomers.
- * It listens on 127.0.0.1 only; unless it was opened {@linkplain #secured secured}, there is neither encryption nor
- * authentication.
+ * <p>Topic auto-creation is off, transactions are supported, and records may reach the topic's
+ * {@code max.message.bytes} (up to 100 MB). It listens on 127.0.0.1 only, without encryption or authentication unless
+ * it is {@linkplain #secured secured}.
  *
- * <p>Kafka's internal classes are used here and nowhere else. Not thread-safe.
+ * <p>Not thread-safe.
  */
 public final class LocalBroker implements AutoCloseable {
 
@@ -47,7 +46,7 @@ public final class LocalBroker implements AutoCloseable {
         this.controllerPort = LoopbackPort.free();
     }
 
-    /** One that is not started yet, on a port that is free now. */
+    /** Creates a broker on a free port without starting it. */
     static LocalBroker prepare(Path folder) {
         return new LocalBroker(folder, LoopbackPort.free(), Optional.empty());
     }
@@ -58,12 +57,11 @@ public final class LocalBroker implements AutoCloseable {
     }
 
     /**
-     * A started broker.
+     * Starts a broker.
      *
-     * @param folder for its data, made where it does not exist; one that a broker has used before is taken up again
-     * @param port to listen on at 127.0.0.1
-     * @throws LocalStackException if the port is taken, the folder is not writable or in use by another
-     *     broker, or the broker does not start for another reason
+     * @param folder data folder; created if missing, and existing data is reused
+     * @param port on 127.0.0.1
+     * @throws LocalStackException if the port is taken, the folder is locked or not writable, or start-up fails
      */
     public static LocalBroker open(Path folder, int port) {
         var broker = new LocalBroker(folder, port, Optional.empty());
@@ -72,7 +70,7 @@ public final class LocalBroker implements AutoCloseable {
     }
 
     /**
-     * A started broker that wants certificates and passwords and refuses what nobody has allowed.
+     * Starts a broker with TLS, authentication and deny-by-default ACLs.
      *
      * @param security folder with {@code broker.properties}, whose listeners are SITES, ADMIN and CONTROLLER, and the
      *     key stores that it names
@@ -84,17 +82,16 @@ public final class LocalBroker implements AutoCloseable {
         return broker;
     }
 
-    /** Where the operator of a secured broker logs in. */
+    /** The address of a secured broker's admin listener. */
     public String adminServers() {
         return "127.0.0.1:" + adminPort;
     }
 
-    /** Where its controller listens, the same before and after a stop. */
     int controllerPort() {
         return controllerPort;
     }
 
-    /** What clients take as {@code bootstrap.servers}; the same before and after a stop. */
+    /** The clients' {@code bootstrap.servers}; stable across restarts. */
     public String bootstrapServers() {
         return "127.0.0.1:" + port;
     }
@@ -112,10 +109,10 @@ public final class LocalBroker implements AutoCloseable {
         LoopbackPort.requireFree(port, "broker");
         LoopbackPort.requireFree(controllerPort, "broker's controller");
         if (security.isPresent()) {
-            LoopbackPort.requireFree(adminPort, "broker's operator");
+            LoopbackPort.requireFree(adminPort, "broker's admin listener");
         }
         hold = folder.hold();
-        BrokerEnd.watch();
+        BrokerExitGuard.watch();
         KafkaRaftServer starting = null;
         try {
             format();
@@ -129,19 +126,19 @@ public final class LocalBroker implements AutoCloseable {
     }
 
     /**
-     * Insists that the broker has not given up since it was started.
+     * Checks that the broker has had no fatal error since it started.
      *
-     * @throws LocalStackException ADG-112 if it has, which it does when it cannot write to its folder
+     * @throws LocalStackException ADG-112 if it has, which happens when it cannot write to its folder
      */
     public void requireHealthy() {
-        if (BrokerEnd.isWished()) {
+        if (BrokerExitGuard.isExitRequested()) {
             throw gaveUp();
         }
     }
 
-    /** Stops a running broker in good order; its data stay. Does nothing to a stopped one. */
+    /** Shuts down gracefully and keeps the data. Idempotent. */
     public void stop() {
-        if (server != null && BrokerEnd.isWished()) {
+        if (server != null && BrokerExitGuard.isExitRequested()) {
             abandon(server);
             server = null;
         } else if (server != null) {
@@ -152,13 +149,12 @@ public final class LocalBroker implements AutoCloseable {
         }
     }
 
-    /** As {@link #stop()}. */
     @Override
     public void close() {
         stop();
     }
 
-    /** A broker that failed half way may not end in good order either, so this does not wait for ever. */
+    /** Shuts down with a timeout, because a failed broker may hang. */
     private void abandon(KafkaRaftServer halfStarted) {
         if (halfStarted != null) {
             CompletableFuture.runAsync(halfStarted::shutdown)
@@ -202,8 +198,8 @@ public final class LocalBroker implements AutoCloseable {
         }
 
         settings.put("auto.create.topics.enable", "false");
-        // A run may be taken up again after weeks.
-        settings.put("offsets.retention.minutes", Integer.toString(Integer.MAX_VALUE));
+        // A run may be resumed after weeks.
+        settings.put("log.retention.ms", "-1");
         settings.put("group.initial.rebalance.delay.ms", "0");
 
         // A single broker cannot replicate, and gains nothing from many partitions of its own topics.
@@ -212,15 +208,14 @@ public final class LocalBroker implements AutoCloseable {
         settings.put("transaction.state.log.replication.factor", "1");
         settings.put("transaction.state.log.min.isr", "1");
         settings.put("transaction.state.log.num.partitions", "1");
-        // Kafka's own 20 ms are what the second of two transactions waits if the first one's markers are not written
-        // yet.
+        // With the default, a transaction waits 20 ms if the previous one's markers are not written yet.
         settings.put("add.partitions.to.txn.retry.backoff.ms", "1");
 
-        // The system's buffers grow with the records; Kafka's own hold a batch of images in pieces.
+        // Let the operating system size the buffers; Kafka's defaults are smaller than a batch of images.
         settings.put("socket.send.buffer.bytes", "-1");
         settings.put("socket.receive.buffer.bytes", "-1");
 
-        // Few threads and little memory: it shares two cores with the networks that train.
+        // Few threads and little memory: the broker shares the machine with training.
         settings.put("num.network.threads", "2");
         settings.put("num.io.threads", "2");
         settings.put("background.threads", "2");
@@ -246,13 +241,13 @@ public final class LocalBroker implements AutoCloseable {
     private LocalStackException gaveUp() {
         return new LocalStackException(
                 Trouble.FOLDER_NOT_WRITABLE,
-                "The local broker cannot write to its folder " + folder.path() + " any more and has given up"
+                "The local broker cannot write to its folder " + folder.path() + " any more and has stopped"
                         + folder.space() + ". Free space, or move the run to a larger disk, and start it again.",
                 null);
     }
 
     private LocalStackException notStarted(Exception failed) {
-        if (BrokerEnd.isWished()) {
+        if (BrokerExitGuard.isExitRequested()) {
             return gaveUp();
         }
         return new LocalStackException(

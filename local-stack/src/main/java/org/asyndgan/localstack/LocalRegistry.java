@@ -1,6 +1,5 @@
 package org.asyndgan.localstack;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,11 +13,10 @@ import java.util.concurrent.TimeUnit;
 import org.asyndgan.localstack.LocalStackException.Trouble;
 
 /**
- * A real schema registry that speaks Confluent's API (Apicurio Registry), as a child process.
+ * A Confluent-compatible schema registry (Apicurio Registry) in a child process.
  *
- * <p>It keeps its schemas in a file of the data folder and writes what it has to say to {@code registry.log}
- * there. Its default compatibility is FULL. It ends with this process, however this process ends. No
- * authentication, hence 127.0.0.1 only.
+ * <p>Schemas and {@code registry.log} are in the data folder. The default compatibility is FULL. The child always exits
+ * with this process. It has no authentication, so it listens on 127.0.0.1 only.
  *
  * <p>Not thread-safe.
  */
@@ -41,7 +39,7 @@ public final class LocalRegistry implements AutoCloseable {
         this.port = port;
     }
 
-    /** One that is not started yet, on a port that is free now. */
+    /** Creates a registry on a free port without starting it. */
     static LocalRegistry prepare(Path folder) {
         return new LocalRegistry(folder, LoopbackPort.free());
     }
@@ -52,13 +50,12 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     /**
-     * A registry that answers.
+     * Starts a registry and waits until it responds.
      *
-     * @param folder for its data and its log, made where it does not exist; one that a registry has used before
-     *     is taken up again
+     * @param folder for its data and its log, created if missing; existing data is reused
      * @param port to listen on at 127.0.0.1
-     * @throws LocalStackException if the port is taken, the folder is not writable, the registry's program is
-     *     missing, or the registry does not answer within 3 minutes
+     * @throws LocalStackException if the port is taken, the folder is not writable, the registry's program is missing,
+     *     or the registry does not answer within 3 minutes
      */
     public static LocalRegistry open(Path folder, int port) {
         var registry = new LocalRegistry(folder, port);
@@ -66,7 +63,7 @@ public final class LocalRegistry implements AutoCloseable {
         return registry;
     }
 
-    /** What clients take as {@code schema.registry.url}; the same before and after a stop. */
+    /** The clients' {@code schema.registry.url}; stable across restarts. */
     public String url() {
         return "http://127.0.0.1:" + port + "/apis/ccompat/v7";
     }
@@ -101,7 +98,7 @@ public final class LocalRegistry implements AutoCloseable {
         }
     }
 
-    /** Stops a running registry in good order; its data stay. Does nothing to a stopped one. */
+    /** Shuts down gracefully and keeps the data. Idempotent. */
     public void stop() {
         if (process != null) {
             end(process);
@@ -113,7 +110,6 @@ public final class LocalRegistry implements AutoCloseable {
         }
     }
 
-    /** As {@link #stop()}. */
     @Override
     public void close() {
         stop();
@@ -141,29 +137,30 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     private List<String> command() {
-        var classPath = RegistryHome.runner() + File.pathSeparator + RegistryHome.classes();
+        var archive = ClassArchive.ofRegistry();
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ClassArchive.flags("registry"));
+        command.addAll(archive.flags());
         command.addAll(List.of(
                 "-Xmx256m",
-                // Enumerations are looked up in capitals, which Turkish writes in another way.
+                // The registry upper-cases enum names, which fails in a Turkish locale.
                 "-Duser.language=en",
                 "-Duser.country=US",
-                // It serves a handful of requests a run: a quick start is worth more than fast code.
+                // It serves few requests per run, so start-up time matters more than throughput.
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dfile.encoding=UTF-8",
                 "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port,
-                "-Dquarkus.datasource.jdbc.url=jdbc:h2:file:" + folder.resolve("registry"),
+                // Relative to the data folder, whose path may hold characters that a JDBC URL cannot.
+                "-Dquarkus.datasource.jdbc.url=jdbc:h2:file:./registry",
                 "-Dquarkus.datasource.jdbc.initial-size=1",
                 "-Dquarkus.datasource.jdbc.min-size=1",
                 "-Dquarkus.datasource.jdbc.max-size=4",
-                // Confluent's registry takes two spellings of one schema for one schema; so shall this.
+                // Compare schemas in canonical form, as Confluent's registry does.
                 "-Dregistry.ccompat.use-canonical-hash=true",
                 "-cp",
-                classPath,
+                archive.classPath(),
                 RegistryMain.class.getName()));
         return command;
     }

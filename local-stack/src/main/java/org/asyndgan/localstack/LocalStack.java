@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * A local broker and a local registry, started at once, since each waits more than it works.
+ * A local broker and a local schema registry, started in parallel.
  *
  * <p>Not thread-safe.
  */
@@ -20,7 +20,7 @@ public final class LocalStack implements AutoCloseable {
     }
 
     /**
-     * Both of them running on free ports, with their data in {@code broker} and {@code registry} under the folder.
+     * Starts both on free ports, with their data in the subfolders {@code broker} and {@code registry}.
      *
      * @throws LocalStackException if one of them does not start; the other is stopped again
      */
@@ -30,17 +30,14 @@ public final class LocalStack implements AutoCloseable {
         return stack;
     }
 
-    /**
-     * Both of them as they will be, with their addresses, but not started yet; so that others who need them can be
-     * started beside them.
-     */
+    /** Assigns the addresses without starting the servers, so that clients can be launched in parallel. */
     public static LocalStack prepare(Path folder) {
         return new LocalStack(
                 LocalBroker.prepare(folder.resolve("broker")), LocalRegistry.prepare(folder.resolve("registry")));
     }
 
     /**
-     * Starts both at once.
+     * Starts both in parallel.
      *
      * @throws LocalStackException if one of them does not start; the other is stopped again
      */
@@ -60,17 +57,15 @@ public final class LocalStack implements AutoCloseable {
         }
     }
 
-    /** The broker, running until it is stopped. */
     public LocalBroker broker() {
         return broker;
     }
 
-    /** The registry, running until it is stopped. */
     public LocalRegistry registry() {
         return registry;
     }
 
-    /** Stops both; their data stay. */
+    /** Stops both and keeps their data. */
     @Override
     public void close() {
         registry.close();
@@ -82,7 +77,7 @@ public final class LocalStack implements AutoCloseable {
             registryStarts.join();
             registry.close();
         } catch (CompletionException notStartedEither) {
-            // The broker's trouble is told; one is enough to act on.
+            // Only the broker's failure is reported.
         }
     }
 }

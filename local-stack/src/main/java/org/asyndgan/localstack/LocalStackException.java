@@ -1,7 +1,7 @@
 package org.asyndgan.localstack;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
 /** The local broker or registry cannot run; the message says why and what to do. */
 public final class LocalStackException extends CodedException {
@@ -9,7 +9,6 @@ public final class LocalStackException extends CodedException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** What keeps a local broker or registry from running. */
     enum Trouble {
         PORT_TAKEN("ADG-111"),
         FOLDER_NOT_WRITABLE("ADG-112"),

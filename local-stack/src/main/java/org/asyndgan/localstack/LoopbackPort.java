@@ -8,13 +8,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.asyndgan.localstack.LocalStackException.Trouble;
 
-/** Ports on 127.0.0.1. */
+/** Finds free ports on 127.0.0.1. */
 final class LoopbackPort {
 
     /**
-     * Free ports are taken below the range from which operating systems give ports to outgoing
-     * connections (32768 on Linux). Inside it, a client that keeps knocking at a stopped broker's port can
-     * be given that very port as its own end, connect to itself and so keep the broker from coming back.
+     * Ports are chosen below the ephemeral range (from 32768 on Linux). In that range, a client that retries a stopped
+     * broker can connect to itself (TCP self-connect) and block the broker's restart.
      */
     private static final int LOWEST = 20_000;
 
@@ -28,7 +27,7 @@ final class LoopbackPort {
 
     private LoopbackPort() {}
 
-    /** A port that nobody listens on at this moment, another one at each call. */
+    /** A currently unused port, different on each call. */
     static int free() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int port = LOWEST + Math.floorMod(NEXT.getAndIncrement(), HIGHEST - LOWEST);

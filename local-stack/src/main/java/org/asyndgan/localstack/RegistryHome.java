@@ -9,21 +9,20 @@ import java.util.stream.Stream;
 import org.asyndgan.localstack.LocalStackException.Trouble;
 
 /**
- * Where the registry's distribution lies unpacked.
+ * Locates the unpacked registry distribution.
  *
- * <p>The build of this module unpacks it into {@code local-stack/target/registry}; an installation may have it as
- * {@code registry} beside the folder of its jars. It is looked for from the place of this class upwards, so a
- * clone that has been built needs no setting.
+ * <p>The build unpacks it into {@code local-stack/target/registry}; an installation may have it as {@code registry}
+ * next to its jar folder. The search goes upwards from the location of this class.
  */
 final class RegistryHome {
 
-    /** System property that names the folder where it is to be found elsewhere. */
+    /** System property that overrides the search. */
     static final String PROPERTY = "asyndgan.registry.home";
 
     private RegistryHome() {}
 
     /**
-     * The jar that starts the registry; its libraries lie beside it.
+     * The registry's launcher jar.
      *
      * @throws LocalStackException if there is none
      */

@@ -3,16 +3,14 @@ package org.asyndgan.localstack;
 import java.io.IOException;
 
 /**
- * Main class of the registry's process: runs the registry until it is told to stop or its parent is gone.
+ * Main class of the registry process; exits when the parent process does.
  *
- * <p>The parent holds the other end of this process's standard input. It closes when the parent ends, however it
- * ends, {@code kill -9} included; so no registry outlives the run it was started for.
+ * <p>Standard input is a pipe from the parent. It closes whenever the parent exits, even on {@code kill -9}.
  */
 final class RegistryMain {
 
     private RegistryMain() {}
 
-    /** Runs the registry; takes no arguments. */
     public static void main(String[] arguments) throws ReflectiveOperationException {
         var watch = new Thread(RegistryMain::endWithParent, "parent-watch");
         watch.setDaemon(true);
@@ -25,10 +23,10 @@ final class RegistryMain {
     private static void endWithParent() {
         try {
             while (System.in.read() >= 0) {
-                // The parent never writes; whatever comes here means nothing.
+                // Discard input until the end of the stream.
             }
         } catch (IOException gone) {
-            // As good as the end of the stream.
+            // Treat as the end of the stream.
         }
         System.exit(0);
     }

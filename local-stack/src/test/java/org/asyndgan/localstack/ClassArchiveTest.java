@@ -2,10 +2,12 @@ package org.asyndgan.localstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,39 +17,30 @@ class ClassArchiveTest {
     Path folder;
 
     @Test
-    void isMappedWithoutAWordOfWhatDoesNotFit() throws IOException {
-        Path archive = Files.createFile(folder.resolve("worker.jsa"));
+    void letsAChildMapItsLibraries() throws IOException {
+        ClassArchive archive = ClassArchive.ofRegistry();
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        command.addAll(archive.flags());
+        command.addAll(List.of(
+                "-Xlog:class+load", "-cp", archive.classPath(), "--dry-run", "io.quarkus.runner.GeneratedMain"));
 
-        assertThat(ClassArchive.flags(folder, "worker", 17))
-                .containsExactly(
-                        "-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
+        byte[] loaded = new ProcessBuilder(command).start().getInputStream().readAllBytes();
+
+        assertThat(new String(loaded, StandardCharsets.UTF_8)).contains("GeneratedMain source: shared objects file");
     }
 
     @Test
-    void isSilencedByTheNameThatNewerJavasHaveForIt() throws IOException {
-        Files.createFile(folder.resolve("worker.jsa"));
+    void putsTheArchivedJarsFirst() {
+        var archive = new ClassArchive(folder, "libraries", List.of("a.jar"), List.of("classes", "a.jar"));
 
-        assertThat(ClassArchive.flags(folder, "worker", 24)).endsWith("-Xlog:aot=off");
+        assertThat(archive.classPath()).isEqualTo("a.jar:classes");
     }
 
     @Test
-    void isDoneWithoutWhereThereIsNone() throws IOException {
-        Files.createFile(folder.resolve("worker.jsa"));
+    void givesNoFlagsIfItCannotBeWritten() throws IOException {
+        Path noFolder = Files.createFile(folder.resolve("file"));
 
-        assertThat(ClassArchive.flags(folder, "registry", 17)).isEmpty();
-    }
-
-    @Test
-    void hasItsLibrariesAtTheBeginningOfAClassPathThatHoldsThem() throws IOException {
-        Path libraries = Files.writeString(folder.resolve("class-path"), path("/m/b.jar", "/m/a.jar") + "\n");
-
-        assertThat(ClassArchive.beginningAs(libraries, path("/own/classes", "/m/a.jar", "/m/c.jar", "/m/b.jar")))
-                .isEqualTo(path("/m/b.jar", "/m/a.jar", "/own/classes", "/m/c.jar"));
-        assertThat(ClassArchive.beginningAs(libraries, path("/own/classes", "/m/a.jar")))
-                .isEqualTo(path("/own/classes", "/m/a.jar"));
-    }
-
-    private static String path(String... files) {
-        return String.join(File.pathSeparator, files);
+        assertThat(new ClassArchive(noFolder, "libraries", List.of("a.jar"), List.of()).flags())
+                .isEmpty();
     }
 }

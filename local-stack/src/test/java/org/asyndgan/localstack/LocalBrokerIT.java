@@ -63,12 +63,12 @@ class LocalBrokerIT {
             assertThatThrownBy(broker::requireHealthy)
                     .isInstanceOf(LocalStackException.class)
                     .hasMessageStartingWith(
-                            "The local broker cannot write to its folder " + folder + " any more and has given up")
+                            "The local broker cannot write to its folder " + folder + " any more and has stopped")
                     .hasMessageEndingWith(
                             ". Free space, or move the run to a larger disk, and start it again. (ADG-112)");
 
             // In truth this broker is well: it ends in good order, and has written its last before the folder goes.
-            BrokerEnd.watch();
+            BrokerExitGuard.watch();
         }
     }
 

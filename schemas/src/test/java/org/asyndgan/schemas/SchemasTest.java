@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
-import org.apache.avro.specific.SpecificRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +24,8 @@ class SchemasTest {
     private static final Path RELEASED = Path.of("src/released/avro");
 
     /** What messages are made of; they are read first. */
-    private static final List<String> PARTS = List.of("Tensor", "RejectionKind", "PrivacyStatement");
+    private static final List<String> PARTS =
+            List.of("LabelsField", "PrivacyField", "RejectionField", "TensorField", "VersionField");
 
     static Stream<String> messages() throws IOException {
         return files(CURRENT)
@@ -36,18 +36,7 @@ class SchemasTest {
     @ParameterizedTest
     @MethodSource("messages")
     void everyFieldIsDocumented(String message) throws Exception {
-        assertThat(undocumented(Contract.of(type(message)))).isEmpty();
-    }
-
-    @ParameterizedTest
-    @MethodSource("messages")
-    void theJavaNameIsNoPartOfTheContract(String message) throws Exception {
-        Schema contract = Contract.of(type(message));
-        Schema inJava = (Schema) type(message).getMethod("getClassSchema").invoke(null);
-
-        assertThat(contract.getFullName()).isEqualTo("org.asyndgan.schemas." + message);
-        assertThat(contract.toString()).doesNotContain("Avro", "aliases", "avro.java");
-        assertThat(inJava.getAliases()).containsExactly(contract.getFullName());
+        assertThat(undocumented(schemas(CURRENT).get(message))).isEmpty();
     }
 
     @Test
@@ -100,10 +89,6 @@ class SchemasTest {
         }
     }
 
-    private static Class<? extends SpecificRecord> type(String message) throws ClassNotFoundException {
-        return Class.forName("org.asyndgan.schemas.Avro" + message).asSubclass(SpecificRecord.class);
-    }
-
     private static List<String> undocumented(Schema schema) {
         return switch (schema.getType()) {
             case RECORD ->
@@ -118,6 +103,10 @@ class SchemasTest {
                         .toList();
             case ENUM -> schema.getDoc() == null ? List.of(schema.getName()) : List.of();
             case ARRAY -> undocumented(schema.getElementType());
+            case UNION ->
+                schema.getTypes().stream()
+                        .flatMap(type -> undocumented(type).stream())
+                        .toList();
             default -> List.of();
         };
     }

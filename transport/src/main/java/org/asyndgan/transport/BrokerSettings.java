@@ -1,7 +1,9 @@
 package org.asyndgan.transport;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 
 /**
  * How to reach the Kafka cluster.
@@ -30,6 +32,25 @@ public record BrokerSettings(String bootstrapServers, Duration timeout, Map<Stri
     /** Without encryption and authentication. */
     public static BrokerSettings plain(String bootstrapServers) {
         return new BrokerSettings(bootstrapServers, USUAL_TIMEOUT, Map.of());
+    }
+
+    /** The properties that all Kafka clients share, in a new map. The name shows in the broker's logs. */
+    public Map<String, Object> properties(String name) {
+        Map<String, Object> properties = new HashMap<>(client);
+        properties.put("bootstrap.servers", bootstrapServers);
+        properties.put("client.id", name);
+        properties.putIfAbsent("default.api.timeout.ms", Math.toIntExact(timeout.toMillis()));
+        properties.putIfAbsent("request.timeout.ms", Math.toIntExact(timeout.toMillis()));
+        properties.putIfAbsent("enable.metrics.push", false);
+        // The operating system sizes the buffers. Kafka's 64 KiB allow only 2 MB/s at a round trip of 30 ms.
+        properties.putIfAbsent("receive.buffer.bytes", -1);
+        properties.putIfAbsent("send.buffer.bytes", -1);
+        return properties;
+    }
+
+    /** A new admin client, which the caller closes. */
+    public Admin admin(String name) {
+        return Faults.call(() -> Admin.create(properties(name)), this, "connecting");
     }
 
     /** The address and the names of the further settings, not their values. */

@@ -1,37 +1,40 @@
 package org.asyndgan.transport;
 
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a record from outside holds.
+ * The content of a record from outside.
  *
- * @param <T> the value, or on the way to it the Avro message
+ * @param <T> the type of its topic's values
  */
 public sealed interface Decoded<T> {
 
-    /** @param value all that could be checked without knowing the run's state has been */
-    record Valid<T>(T value) implements Decoded<T> {}
-
-    /** A record that belongs to the dead letters. */
-    sealed interface Refused<T> extends Decoded<T> {
-
-        /** Completes the sentence "the record …"; short, whatever the record holds. */
-        String reason();
+    /** Maps the value, or else the reason why there is none. */
+    default <R> R fold(Function<T, R> ofValue, Function<String, R> ofReason) {
+        return this instanceof Valid<T> valid
+                ? ofValue.apply(valid.value())
+                : ofReason.apply(((Refused<T>) this).reason());
     }
 
-    /** The bytes hold a message, but it says something that it must not. */
-    record Invalid<T>(String reason) implements Refused<T> {}
+    default Optional<T> valid() {
+        return fold(Optional::of, reason -> Optional.empty());
+    }
 
-    /** The bytes hold no message, and never will. */
-    record Unreadable<T>(String reason) implements Refused<T> {}
+    /** A value that agrees with the run file. Checks that need the state of the run are still to be made. */
+    record Valid<T>(T value) implements Decoded<T> {}
 
-    /** Decodes further what could be decoded so far. */
-    default <U> Decoded<U> then(Function<T, Decoded<U>> further) {
-        if (this instanceof Valid<T> valid) {
-            return further.apply(valid.value());
+    /**
+     * A record that holds no such value, and never will.
+     *
+     * @param reason completes the sentence "the record …"; cut to one line of {@value #MAX_REASON} characters
+     */
+    record Refused<T>(String reason) implements Decoded<T> {
+
+        public static final int MAX_REASON = 300;
+
+        public Refused {
+            reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{Cc}", "?");
         }
-        return this instanceof Invalid<T> invalid
-                ? new Invalid<>(invalid.reason())
-                : new Unreadable<>(((Unreadable<T>) this).reason());
     }
 }

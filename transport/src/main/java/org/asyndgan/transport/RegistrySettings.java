@@ -2,7 +2,7 @@ package org.asyndgan.transport;
 
 import java.time.Duration;
 import java.util.Map;
-import org.asyndgan.failure.PrintedUrl;
+import org.asyndgan.base.PrintedUrl;
 
 /**
  * How to reach the schema registry.

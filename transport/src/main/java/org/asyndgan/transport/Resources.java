@@ -5,11 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What was opened and must be closed: connections, native memory.
- *
- * <p>Closed in the reverse order, also where only some of it could be opened. One that cannot be closed is logged and
- * keeps no other from being closed, because by then the work is done or has failed for a reason of its own. Not
- * thread-safe.
+ * Closes resources in reverse order. A failure to close one is logged, and the others are still closed. Not thread-safe.
  */
 public final class Resources implements AutoCloseable {
 

@@ -1,7 +1,7 @@
 package org.asyndgan.transport;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
 /** The broker, the registry or their set-up does not allow to go on; the message says why and what to do. */
 public final class TransportException extends CodedException {
@@ -15,13 +15,11 @@ public final class TransportException extends CodedException {
         BROKER_UNREACHABLE("ADG-101", true),
         /** No registry answers; it may later. */
         REGISTRY_UNREACHABLE("ADG-102", true),
-        /** The largest record of the run does not fit its topic. */
-        TOPIC_LIMIT_TOO_SMALL("ADG-103", false),
         /** The registry holds a schema that the run's own is not compatible with. */
         SCHEMA_INCOMPATIBLE("ADG-104", false),
         /** The registry does not know a schema yet. */
         SCHEMA_NOT_REGISTERED("ADG-105", false),
-        /** A topic does not exist yet. */
+        /** A topic of the run was deleted, or never made. */
         TOPIC_MISSING("ADG-106", false),
         /** A topic exists, but not as the run needs it. */
         TOPIC_UNSUITABLE("ADG-107", false),
@@ -33,8 +31,8 @@ public final class TransportException extends CodedException {
         WORKER_FENCED("ADG-121", false),
         /** One record is larger than the limit. */
         RECORD_TOO_LARGE("ADG-122", false),
-        /** A record that the journal names can no longer be read. */
-        RECORD_SPOILT("ADG-123", false),
+        /** A journal record, or a gradient that it names, cannot be decoded. */
+        RECORD_UNREADABLE("ADG-123", false),
         /** The broker failed in another way, such as a transaction that it gave up. */
         BROKER_FAILED("ADG-125", true),
         /** A transaction is open that nobody can end but an administrator. */
@@ -42,14 +40,18 @@ public final class TransportException extends CodedException {
         /** The run has a site that this worker was not told of. */
         SITE_NOT_NAMED("ADG-127", false),
         /** The site has shared other masks in this run before. */
-        OTHER_MASKS_SHARED("ADG-128", false);
+        OTHER_MASKS_SHARED("ADG-128", false),
+        /** A run of this name has other settings. */
+        OTHER_RUN_SETTINGS("ADG-129", false),
+        /** The federation has no such run. */
+        NO_SUCH_RUN("ADG-130", false);
 
         private final String code;
-        private final boolean passes;
+        private final boolean isRetriable;
 
-        Trouble(String code, boolean passes) {
+        Trouble(String code, boolean isRetriable) {
             this.code = code;
-            this.passes = passes;
+            this.isRetriable = isRetriable;
         }
     }
 
@@ -63,6 +65,6 @@ public final class TransportException extends CodedException {
 
     /** Whether the same may succeed later with nothing changed here. */
     public boolean isRetriable() {
-        return trouble.passes;
+        return trouble.isRetriable;
     }
 }

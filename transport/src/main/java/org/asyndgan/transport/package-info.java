@@ -1,11 +1,8 @@
 /**
- * The way to the outside: Kafka, Avro and the schema registry behind the ports of core.
+ * Connection settings and errors, shared by the three packages that put Kafka behind the ports of core.
  *
- * <p>{@link org.asyndgan.transport.topic} knows which topics a run has, {@link
- * org.asyndgan.transport.schema} turns records into bytes and back, {@link org.asyndgan.transport.codec} values into
- * records and back, {@link org.asyndgan.transport.log} reads and writes topics, and {@link org.asyndgan.transport.link}
- * has the ports. Whatever is wrong with the outside
- * world ends as a {@link org.asyndgan.transport.TransportException} with a code; whatever is wrong with
- * a single record is a value.
+ * <p>{@code codec} names the topics and converts values to bytes, {@code log} reads and writes topics, and {@code link}
+ * implements the ports. A failure of broker or registry is a {@link org.asyndgan.transport.TransportException}. An invalid
+ * record is a value, {@link org.asyndgan.transport.Decoded}.
  */
 package org.asyndgan.transport;

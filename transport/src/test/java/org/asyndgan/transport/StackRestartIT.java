@@ -3,73 +3,66 @@ package org.asyndgan.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.confluent.kafka.schemaregistry.avro.AvroSchema;
+import io.confluent.kafka.schemaregistry.client.CachedSchemaRegistryClient;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.schemas.AvroMask;
-import org.asyndgan.transport.Decoded.Valid;
-import org.asyndgan.transport.schema.AvroReader;
-import org.asyndgan.transport.schema.AvroWriter;
-import org.asyndgan.transport.schema.SchemaProvisioner;
-import org.asyndgan.transport.schema.SchemaRegistry;
-import org.asyndgan.transport.topic.RecordSizes;
-import org.asyndgan.transport.topic.TopicProvisioner;
-import org.asyndgan.transport.topic.TopicSettings;
-import org.asyndgan.transport.topic.Topics;
+import org.asyndgan.transport.codec.Channel;
+import org.asyndgan.transport.codec.SchemaRegistry;
+import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.codec.Topics;
+import org.asyndgan.transport.log.TopicProvisioner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** What needs a broker or registry that no other test has used. */
 @Tag("long")
 class StackRestartIT {
 
-    private static final Topics RUN = new Topics("kept");
     private static final SiteId MERCY = new SiteId("mercy");
-    private static final RecordSizes SIZES = new RecordSizes(1, 1, 2, 3, 1, 1);
+    private static final Topic<SiteId> TOPIC = Topics.revoked("kept");
+    private static final Decoded<SiteId> READ = new Decoded.Valid<>(MERCY);
 
     @Test
     void topicsSchemasAndRecordsSurviveARestartOfBrokerAndRegistry(@TempDir Path folder) throws Exception {
-        try (var first = LocalStack.open(folder)) {
-            fill(first);
-            first.broker().stop();
-            assertNobodyAnswersAt(first.broker().bootstrapServers());
+        try (var first = LocalStack.open(folder);
+                var provisioner =
+                        new TopicProvisioner(BrokerSettings.plain(first.broker().bootstrapServers()));
+                var registry = new SchemaRegistry(
+                        RegistrySettings.plain(first.registry().url()))) {
+            assertThatThrownBy(() -> registry.write(TOPIC, MERCY))
+                    .hasMessageContainingAll("RevocationMessage", "ADG-105");
+            assertRefusesAnIncompatibleSchema(registry, first.registry().url());
+            provisioner.provision(List.of(TOPIC));
+            Records.send(first.broker().bootstrapServers(), TOPIC.name(), registry.write(TOPIC, MERCY));
         }
 
         try (var second = LocalStack.open(folder);
-                var provisioner = new TopicProvisioner(
-                        BrokerSettings.plain(second.broker().bootstrapServers()));
                 var registry = new SchemaRegistry(
-                        RegistrySettings.plain(second.registry().url()));
-                var reader = new AvroReader<>(AvroMask.class, registry)) {
-            var masks = RUN.masks(MERCY);
-            provisioner.check(RUN.all(List.of(MERCY)), SIZES);
-            new SchemaProvisioner(registry).check(RUN.all(List.of(MERCY)));
-            assertThat(reader.read(masks, Records.first(second.broker().bootstrapServers(), masks.name())))
-                    .isEqualTo(new Valid<>(Messages.mask()));
+                        RegistrySettings.plain(second.registry().url()))) {
+            byte[] bytes = Records.first(second.broker().bootstrapServers(), TOPIC.name());
+            assertThat(registry.read(TOPIC, bytes)).isEqualTo(READ);
+
+            second.registry().close();
+
+            assertThat(registry.read(TOPIC, bytes)).as("with the cached schema").isEqualTo(READ);
+            assertThatThrownBy(registry::requireAnswer).hasMessageContainingAll("cannot be reached", "ADG-102");
         }
     }
 
-    private static void fill(LocalStack stack) throws Exception {
-        var topics = RUN.all(List.of(MERCY));
-        try (var provisioner =
-                        new TopicProvisioner(BrokerSettings.plain(stack.broker().bootstrapServers()));
-                var registry = new SchemaRegistry(
-                        RegistrySettings.plain(stack.registry().url()));
-                var writer = new AvroWriter(registry)) {
-            provisioner.provision(topics, TopicSettings.replicated(1), SIZES);
-            new SchemaProvisioner(registry).provision(topics);
-            var masks = RUN.masks(MERCY);
-            Records.send(stack.broker().bootstrapServers(), masks.name(), writer.write(masks, Messages.mask()));
-        }
-    }
+    /** The schema of dead letters is registered last, so all others are there afterwards. */
+    private static void assertRefusesAnIncompatibleSchema(SchemaRegistry registry, String url) throws Exception {
+        String subject = Channel.DEAD.subject();
+        try (var client = new CachedSchemaRegistryClient(url, 10)) {
+            client.register(
+                    subject, new AvroSchema(Channel.DEAD.schema().toString().replace("long", "boolean")));
+            client.updateCompatibility(subject, "NONE");
 
-    private static void assertNobodyAnswersAt(String address) {
-        var settings = new BrokerSettings(address, Duration.ofSeconds(1), Map.of());
-        try (var provisioner = new TopicProvisioner(settings)) {
-            assertThatThrownBy(provisioner::requireBroker).hasMessageEndingWith("(ADG-101)");
+            assertThatThrownBy(registry::register).hasMessageContainingAll(subject, "ADG-104");
+            assertThat(client.getAllVersions(subject)).containsExactly(1);
         }
     }
 }

@@ -1,10 +1,10 @@
 package org.asyndgan.worker;
 
-import org.asyndgan.failure.CodedException;
-import org.asyndgan.failure.JvmTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.JvmTrouble;
 
 /**
- * What a person is told of an exception that ended a worker.
+ * The message for an exception that ended a worker.
  *
  * @param sentence what happened, why, what to do; with the code of its section in docs/troubles.md
  * @param isExplained false for an exception nobody foresaw, whose stack trace is needed

@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * A request that a worker or a run stop, from Ctrl-C, SIGTERM, the end of the parent process, or a test.
  *
- * <p>Thread-safe. Who is asked ends the turn it is in, saves its state and leaves.
+ * <p>Thread-safe. The worker completes its turn, saves its state and ends.
  */
 public final class StopSignal implements AutoCloseable {
 
-    private static final Duration PUT_AWAY_LIMIT = Duration.ofSeconds(60);
+    private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(60);
 
     private final CountDownLatch requested = new CountDownLatch(1);
-    private final CountDownLatch putAway = new CountDownLatch(1);
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicReference<String> reason = new AtomicReference<>("");
 
     /** A signal that Ctrl-C and SIGTERM give; the process then waits until it is closed, at most a minute. */
@@ -27,7 +27,7 @@ public final class StopSignal implements AutoCloseable {
 
     private void endProcess() {
         request("the process was told to end");
-        await(putAway, PUT_AWAY_LIMIT);
+        await(closed, SHUTDOWN_LIMIT);
     }
 
     /**
@@ -63,9 +63,9 @@ public final class StopSignal implements AutoCloseable {
         }
     }
 
-    /** Everything has been put away: the process may end. */
+    /** Shutdown is complete: the process may end. */
     @Override
     public void close() {
-        putAway.countDown();
+        closed.countDown();
     }
 }

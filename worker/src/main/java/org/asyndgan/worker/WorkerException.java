@@ -1,7 +1,7 @@
 package org.asyndgan.worker;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
 /** A worker cannot go on; the message says what, why and what to do. */
 public final class WorkerException extends CodedException {

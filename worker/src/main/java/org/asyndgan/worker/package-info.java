@@ -1,8 +1,7 @@
 /**
- * What the three workers have in common: settings, the run loop, health, metrics, the process.
+ * The life cycle that generator, site, trainer and live page share.
  *
- * <p>{@link org.asyndgan.worker.Worker} runs one of them from its settings to its exit code. A worker
- * itself is an {@link org.asyndgan.worker.WorkerSpec}, checked before anything connects, and the {@link
- * org.asyndgan.worker.Agent} that the spec opens on the worker's own thread.
+ * <p>{@link org.asyndgan.worker.Worker} owns the process. {@link org.asyndgan.worker.WorkerLoop} waits for brokers and for a
+ * run, lets the application's {@link org.asyndgan.worker.WorkerRole} open a {@link org.asyndgan.worker.RunTask}, and turns it.
  */
 package org.asyndgan.worker;

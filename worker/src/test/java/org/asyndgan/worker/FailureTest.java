@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.imaging.folder.DatasetException;
+import org.asyndgan.imaging.dataset.DatasetException;
 import org.junit.jupiter.api.Test;
 
 class FailureTest {
@@ -43,7 +43,7 @@ class FailureTest {
     void saysHowToGiveJavaMoreMemory() {
         assertThat(Failure.of("site", new OutOfMemoryError("Java heap space")))
                 .isEqualTo(new Failure(
-                        "Memory ran out (Java heap space). Give Java more with --heap 4g, or use smaller"
+                        "Memory ran out (Java heap space). Give Java more with JDK_JAVA_OPTIONS=-Xmx4g, or use smaller"
                                 + " batches or images; a worker's state is that of its last snapshot. (ADG-610)",
                         true));
     }
@@ -56,7 +56,7 @@ class FailureTest {
                 .isEqualTo(new Failure(
                         "A native library cannot be loaded (/tmp/libzstd-jni.so: failed to map segment). Libraries are"
                                 + " unpacked into the temporary folder and into ~/.javacpp; if those are full or forbid"
-                                + " programs (noexec), name others with ASYNDGAN_JAVA_OPTS=\"-Djava.io.tmpdir=DIR"
+                                + " programs (noexec), name others with JDK_JAVA_OPTIONS=\"-Djava.io.tmpdir=DIR"
                                 + " -Dorg.bytedeco.javacpp.cachedir=DIR\". (ADG-619)",
                         true));
     }

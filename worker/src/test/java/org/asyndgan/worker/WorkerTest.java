@@ -3,7 +3,6 @@ package org.asyndgan.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,12 +12,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
+import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,76 +38,30 @@ class WorkerTest {
     }
 
     @Test
-    void servesHealthAndMetricsUntilItIsStopped() throws Exception {
+    void waitsAtItsStartForBrokersAndSaysWhy() throws Exception {
         int port = freePort();
-        CompletableFuture<Integer> code = CompletableFuture.supplyAsync(
-                () -> new Worker("watch", it -> new Watch(), stop).run(Map.of("asyndgan.http.port", port)));
+        Map<String, Object> flags = Map.of("asyndgan.http.port", port);
+        CompletableFuture<Integer> code = CompletableFuture.supplyAsync(() -> run(flags));
 
-        await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> get(port, "/health")
-                .contains("looked out"));
+        await().forever()
+                .ignoreExceptions()
+                .until(() -> code.isDone() || get(port, "/health").matches("(?=.*DOWN).*has no connection.*"));
+        assertThat(code).as("%s", stderr).isNotDone();
         String health = get(port, "/health");
         String metrics = get(port, "/prometheus");
         stop.request("the test has seen enough");
 
-        assertThat(code.get(10, TimeUnit.SECONDS)).isEqualTo(Worker.DONE);
+        assertThat(code.get()).isEqualTo(Worker.DONE);
         assertThat(health)
-                .contains("\"status\":\"UP\"")
-                .contains("\"waitingFor\":\"ships\"")
-                .contains("not connected yet");
-        assertThat(metrics).contains("asyndgan_watch_looks_total 1.0");
+                .contains("\"waitingFor\":\"brokers and registry\"", "Kafka broker at 127.0.0.1:1", "(ADG-101)");
+        assertThat(metrics)
+                .contains("asyndgan_worker_waits ", "asyndgan_kafka_sent_bytes_total ", "asyndgan_state_free_bytes ");
         assertThat(stderr.toString(StandardCharsets.UTF_8)).isEmpty();
-    }
-
-    @Test
-    void takesItsWorkUpAgainWhenTheBrokerComesBack() {
-        Voyage voyage = new Voyage(Trouble.BROKER_UNREACHABLE, 1);
-
-        int code = new Worker("voyage", it -> voyage, stop).run(Map.of());
-
-        assertThat(code).isEqualTo(Worker.DONE);
-        assertThat(voyage.embarked).isEqualTo(2);
-        assertThat(stderr.toString(StandardCharsets.UTF_8)).isEmpty();
-    }
-
-    @Test
-    void servesItsLastNumbersForAWhileWhenItsWorkIsDone() throws Exception {
-        int port = freePort();
-        CompletableFuture<Integer> code = CompletableFuture.supplyAsync(
-                () -> new Worker("voyage", it -> new Voyage(Trouble.BROKER_UNREACHABLE, 1), stop)
-                        .run(Map.of("asyndgan.http.port", port, "asyndgan.http.linger", "5m")));
-
-        await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> get(port, "/prometheus")
-                .contains("asyndgan_voyage_harbours_total 1.0"));
-        assertThat(code).isNotDone();
-        stop.request("the test has seen enough");
-
-        assertThat(code.get(10, TimeUnit.SECONDS)).isEqualTo(Worker.DONE);
-    }
-
-    @Test
-    void doesNotWaitForWhatNeverPasses() {
-        Voyage voyage = new Voyage(Trouble.WORKER_FENCED, 1);
-
-        int code = new Worker("voyage", it -> voyage, stop).run(Map.of());
-
-        assertThat(code).isEqualTo(Worker.FAILED);
-        assertThat(voyage.embarked).isEqualTo(1);
-        assertThat(stderr.toString(StandardCharsets.UTF_8)).isEqualTo("A storm. (ADG-121)" + System.lineSeparator());
-    }
-
-    @Test
-    void doesNotWaitForABrokerThatNeverAnswered() {
-        Voyage voyage = new Voyage(Trouble.BROKER_UNREACHABLE, 0);
-
-        int code = new Worker("voyage", it -> voyage, stop).run(Map.of());
-
-        assertThat(code).isEqualTo(Worker.FAILED);
-        assertThat(stderr.toString(StandardCharsets.UTF_8)).isEqualTo("A storm. (ADG-101)" + System.lineSeparator());
     }
 
     @Test
     void failsWithOneSentence() {
-        int code = new Worker("watch", it -> new Watch(), stop).run(Map.of("asyndgan.threads", "many"));
+        int code = run(Map.of("asyndgan.threads", "many"));
 
         assertThat(code).isEqualTo(Worker.FAILED);
         assertThat(stderr.toString(StandardCharsets.UTF_8))
@@ -121,8 +72,7 @@ class WorkerTest {
     @Test
     void failsWithOneSentenceWhenItsPortIsTaken() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
-            int code = new Worker("watch", it -> new Watch(), stop)
-                    .run(Map.of("asyndgan.http.port", taken.getLocalPort()));
+            int code = run(Map.of("asyndgan.http.port", taken.getLocalPort()));
 
             assertThat(code).isEqualTo(Worker.FAILED);
             assertThat(stderr.toString(StandardCharsets.UTF_8))
@@ -135,8 +85,9 @@ class WorkerTest {
 
     @Test
     void readsFlags() {
-        assertThat(Worker.properties("--asyndgan.link.run=nuclei", "--asyndgan.exit-with-parent"))
-                .containsEntry("asyndgan.link.run", "nuclei")
+        assertThat(WorkerArguments.parse("--asyndgan.run=nuclei", "--asyndgan.exit-with-parent")
+                        .flags())
+                .containsEntry("asyndgan.run", "nuclei")
                 .containsEntry("asyndgan.exit-with-parent", true);
     }
 
@@ -155,95 +106,14 @@ class WorkerTest {
                 .body();
     }
 
-    /** Looks out for ships that never come. */
-    private static final class Watch implements WorkerSpec {
-
-        @Override
-        public Introduction introduction() {
-            return new Introduction("watch", Map.of(), "");
-        }
-
-        @Override
-        public Agent open(WorkerContext context) {
-            return new Agent() {
-                @Override
-                public void begin() {
-                    context.meters().counter("asyndgan.watch.looks").increment();
-                    context.progress().did("looked out", "ships");
-                }
-
-                @Override
-                public int turn() {
-                    return 0;
-                }
-
-                @Override
-                public boolean isDone() {
-                    return false;
-                }
-
-                @Override
-                public void finish() {}
-
-                @Override
-                public void leave() {}
-            };
-        }
-    }
-
-    /** Meets one storm: before it is under way, or in the first turn. */
-    private static final class Voyage implements WorkerSpec, Agent {
-
-        private final Trouble trouble;
-        private final int calmTurns;
-        private int embarked;
-        private int turns;
-        private MeterRegistry meters;
-
-        Voyage(Trouble trouble, int calmTurns) {
-            this.trouble = trouble;
-            this.calmTurns = calmTurns;
-        }
-
-        @Override
-        public Introduction introduction() {
-            return new Introduction("voyage", Map.of(), "");
-        }
-
-        @Override
-        public Agent open(WorkerContext context) {
-            embarked++;
-            meters = context.meters();
-            return this;
-        }
-
-        @Override
-        public void begin() {
-            if (calmTurns == 0) {
-                throw new TransportException(trouble, "A storm.", null);
-            }
-        }
-
-        @Override
-        public int turn() {
-            turns++;
-            if (turns == calmTurns) {
-                throw new TransportException(trouble, "A storm.", null);
-            }
-            return 1;
-        }
-
-        @Override
-        public boolean isDone() {
-            return turns > calmTurns;
-        }
-
-        @Override
-        public void finish() {
-            meters.counter("asyndgan.voyage.harbours").increment();
-        }
-
-        @Override
-        public void leave() {}
+    /** Runs a worker against ports where nothing listens. */
+    private int run(Map<String, Object> flags) {
+        Map<String, Object> all = new HashMap<>(flags);
+        all.put("asyndgan.link.brokers", "127.0.0.1:1");
+        all.put("asyndgan.link.registry", "http://127.0.0.1:1");
+        WorkerRole role = context -> {
+            throw new AssertionError("There is no run to open");
+        };
+        return Worker.run("test", WorkerArguments.of(all), settings -> role, stop);
     }
 }

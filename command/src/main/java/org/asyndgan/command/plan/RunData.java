@@ -11,18 +11,18 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.core.checkpoint.FolderTree;
-import org.asyndgan.failure.FileTrouble;
-import org.asyndgan.imaging.folder.DatasetFolder;
-import org.asyndgan.imaging.folder.DatasetJson;
-import org.asyndgan.imaging.folder.PairFile;
-import org.asyndgan.imaging.folder.SiteFolder;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.SiteFolder;
 
 /**
- * The pairs that a run stands on: a data set of links to the user's files in the run's folder, and of the slices that were cut for it.
+ * A run's fixed data set: links to the user's files, and the slices that were cut for it.
  *
- * <p>Its manifest says what each pair is for, and {@code SHA256SUMS}, as {@code sha256sum} writes it, what each file held. So images
- * that are added later do not count, and one that is gone or changed is told.
+ * <p>A manifest records the split and {@code SHA256SUMS} the contents. Files added later are ignored, and a changed or
+ * missing file is an error.
  */
 final class RunData {
 
@@ -69,11 +69,7 @@ final class RunData {
             Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
             FolderTree.remove(run.slices());
         } catch (IOException refused) {
-            throw new RunException(
-                    "ADG-703",
-                    "The links to the run's images cannot be written to " + folder + ": " + FileTrouble.reason(refused)
-                            + ". Choose a folder on another disk with --runs.",
-                    refused);
+            throw run.notWritable(refused);
         }
     }
 

@@ -3,30 +3,27 @@ package org.asyndgan.command.plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.asyndgan.core.protocol.RunSettings;
 
 /**
- * What the log of a run on this machine takes of the disk. All of it is kept, so that the run can be replayed.
+ * Disk space for the Kafka log of a local run. All of it is kept, so that the run can be replayed.
  *
  * @param log bytes of all synthetic images and gradients, before they are compressed
- * @param free bytes that the disk has left; the largest number where nobody knows
+ * @param free bytes that the disk has left; {@code Long.MAX_VALUE} if unknown
  */
 public record RunDisk(long log, long free) {
 
-    /** An image at 8 bits a value, its gradient at 16. */
-    private static final long BYTES_OF_VALUE = 3;
+    /** One byte for an image's element and one for its gradient. */
+    private static final long BYTES_PER_ELEMENT = 2;
 
-    /**
-     * Looks at the disk that will have the run's folder.
-     *
-     * @param settings with every choice made
-     */
-    public static RunDisk of(RunSettings settings, LocalData data) {
-        long side = settings.images().size();
-        long images = settings.training().imagesDrawn(data.sites().size());
-        return new RunDisk(images * data.images().channels() * side * side * BYTES_OF_VALUE, free(settings.runs()));
+    /** @param folder on the disk that will hold the run */
+    public static RunDisk of(RunSettings run, int sites, Path folder) {
+        long elements =
+                (long) run.image().channels() * run.image().size() * run.image().size();
+        return new RunDisk(RunPlan.imagesDrawn(run, sites) * elements * BYTES_PER_ELEMENT, free(folder));
     }
 
-    /** Bytes left on the disk that has a folder, or will have it; the largest number where nobody knows. */
+    /** Free bytes on the disk of a folder, which need not exist; {@code Long.MAX_VALUE} if unknown. */
     public static long free(Path folder) {
         Path there = folder.toAbsolutePath();
         while (!Files.exists(there)) {
@@ -35,16 +32,12 @@ public record RunDisk(long log, long free) {
         try {
             return Files.getFileStore(there).getUsableSpace();
         } catch (IOException unknown) {
-            // No reason to refuse a run: whatever is wrong with the folder is said where it is written to.
+            // The first write reports what is wrong with the folder.
             return Long.MAX_VALUE;
         }
     }
 
-    /**
-     * Insists that the log fits.
-     *
-     * @throws RunException ADG-710 if it does not
-     */
+    /** @throws RunException ADG-710 if the log does not fit */
     public void require() {
         if (log > free) {
             throw new RunException(

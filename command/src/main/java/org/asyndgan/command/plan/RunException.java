@@ -1,7 +1,7 @@
 package org.asyndgan.command.plan;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
 /** A run on this machine cannot begin or go on; the message says what, why and what to do. */
 public final class RunException extends CodedException {

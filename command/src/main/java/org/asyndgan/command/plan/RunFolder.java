@@ -1,5 +1,6 @@
 package org.asyndgan.command.plan;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -7,53 +8,51 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.asyndgan.core.checkpoint.FolderTree;
-import org.asyndgan.failure.FileTrouble;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.WholeFile;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.transport.log.LinkSettings;
 
 /**
- * The folder of one run: {@code data}, {@code broker}, {@code registry}, {@code generator}, {@code sites/NAME}, {@code
- * segmenter}, {@code arms}, {@code logs}, {@code run.json}, {@code report.json}, {@code report.html}.
+ * The folder of a run on this machine: settings, data, the broker's log, the workers' state and logs, and the report.
+ * Methods that write throw {@link RunException} ADG-703 if they cannot.
  *
  * @param path absolute
  */
 public record RunFolder(Path path) {
 
-    private static final String BEGUN = "begun";
-    private static final String RELEASED = "released";
-    private static final Set<String> OURS = Set.of(
-            "slices",
-            "data",
-            "data.new",
-            "broker",
-            "registry",
-            "generator",
-            "sites",
-            "segmenter",
-            "arms",
-            "logs",
-            "run.json");
-    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,39}");
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String LOCAL = "local.json";
+
+    /** Marks a folder that this class made. No other folder with contents is ever replaced. */
+    private static final String MARKER = ".asyndgan-run";
+
+    /** All that the folder can hold before the generator's first step. */
+    private static final Set<String> BEFORE_FIRST_STEP =
+            Set.of("slices", "data", "data.new", "broker", "registry", "state", "logs", "run.json", LOCAL, MARKER);
 
     /**
-     * Makes the folder of a new run; one that failed before its first step is no run and gives way.
+     * Makes the folder of a new run. It replaces a run that failed before its first step.
      *
-     * @throws RunException ADG-701 if the name cannot be one, ADG-702 if there is such a run already, ADG-703 if
-     *     the folder cannot be made
+     * @throws RunException ADG-702 if there is such a run already
      */
     public static RunFolder create(Path runs, String name) {
-        if (!NAME.matcher(name).matches()) {
-            throw new RunException(
-                    "ADG-701",
-                    "\"" + name + "\" cannot name a run, because topics are named after it: use"
-                            + " lower-case letters, digits and '-', at most 40, starting with a letter or digit.");
-        }
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (Files.exists(runs) && !Files.isDirectory(runs)) {
             throw new RunException(
                     "ADG-703", "The place for runs, " + runs + ", is a file. Name a folder with --runs.");
+        }
+        if (folder.path.toString().contains(",")) {
+            throw new RunException(
+                    "ADG-703",
+                    "Kafka cannot keep its log in " + folder.path
+                            + ", a path with a comma. Choose another with --runs.");
         }
         try {
             if (folder.isLeftOver()) {
@@ -61,29 +60,21 @@ public record RunFolder(Path path) {
             }
             Files.createDirectories(folder.path.getParent());
             Files.createDirectory(folder.path);
+            Files.createFile(folder.path.resolve(MARKER));
             Files.createDirectory(folder.path.resolve("logs"));
             return folder;
         } catch (FileAlreadyExistsException exists) {
             throw new RunException(
                     "ADG-702",
-                    "There is a run " + name + " already, in " + folder.path
-                            + ". Go on where it was with --resume, choose another name with --run, or remove that folder"
-                            + " first.",
+                    "There is a run " + name + " already, in " + folder.path + ". Begin a new one with --run "
+                            + freeName(runs, name) + ", or continue it with --resume and unchanged settings.",
                     exists);
         } catch (IOException refused) {
-            throw new RunException(
-                    "ADG-703",
-                    "The run's folder " + folder.path + " cannot be made: " + FileTrouble.reason(refused)
-                            + ". Choose a folder that you may write to with --runs.",
-                    refused);
+            throw folder.notWritable(refused);
         }
     }
 
-    /**
-     * The folder of a run that was made before.
-     *
-     * @throws RunException ADG-322 if there is no such run
-     */
+    /** @throws RunException ADG-322 if there is no such run */
     public static RunFolder existing(Path runs, String name) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (!Files.isRegularFile(folder.settings())) {
@@ -93,123 +84,6 @@ public record RunFolder(Path path) {
                             + ". Name a run that demo or train has made there, or say with --runs where it is.");
         }
         return folder;
-    }
-
-    /**
-     * The folder of a run that was interrupted.
-     *
-     * @param settings with which it shall go on
-     * @throws RunException ADG-709 if there is no such run, or it was begun with other settings
-     */
-    public static RunFolder resume(RunSettings settings) {
-        RunFolder folder =
-                new RunFolder(settings.runs().toAbsolutePath().normalize().resolve(settings.name()));
-        if (!Files.isRegularFile(folder.settings())) {
-            throw new RunException(
-                    "ADG-709",
-                    "There is no run " + settings.name() + " in " + settings.runs()
-                            + " to go on with. Leave --resume away to begin it, or say with --runs where it is.");
-        }
-        settings.differenceFrom(RunSettings.keptIn(folder)).ifPresent(difference -> {
-            throw new RunException(
-                    "ADG-709",
-                    "Run " + settings.name() + " was begun with other settings: " + difference
-                            + ". Go on with those it was begun with, or begin another run.");
-        });
-        return folder;
-    }
-
-    /**
-     * The settings of a run to go on with, with what was chosen when it was begun in place of what is left to choose.
-     *
-     * @throws RunException ADG-709 if its settings cannot be read
-     */
-    public static RunSettings asBegun(RunSettings settings) {
-        RunFolder folder =
-                new RunFolder(settings.runs().toAbsolutePath().normalize().resolve(settings.name()));
-        if (!Files.isRegularFile(folder.settings())) {
-            return settings;
-        }
-        RunSettings begun = RunSettings.keptIn(folder);
-        RunSettings sized = settings.images().size() == 0
-                ? settings.withImageSize(begun.images().size())
-                : settings;
-        RunSettings shown = sized.images().symmetry() == null
-                ? sized.withSymmetry(begun.images().symmetry())
-                : sized;
-        RunSettings augmented = shown.training().networks().discriminatorAugmentation() == null
-                ? shown.withAugmentation(begun.training().networks().discriminatorAugmentation())
-                : shown;
-        return augmented.training().steps() == 0
-                ? augmented.withSteps(begun.training().steps())
-                : augmented;
-    }
-
-    /** Removes the folder of a run that was refused before it started. */
-    public void discard() {
-        try {
-            FolderTree.remove(path);
-        } catch (IOException kept) {
-            // It gives way to the next run of its name.
-        }
-    }
-
-    /** Whether nothing was learned in it and nobody is at work in it. */
-    private boolean isLeftOver() throws IOException {
-        if (!Files.isDirectory(path) || Files.exists(path.resolve(BEGUN)) || isDone() || isInUse()) {
-            return false;
-        }
-        try (Stream<Path> entries = Files.list(path)) {
-            return entries.allMatch(entry -> OURS.contains(entry.getFileName().toString()));
-        }
-    }
-
-    private boolean isInUse() throws IOException {
-        Path lock = path.resolve("broker").resolve("in-use.lock");
-        if (!Files.exists(lock)) {
-            return false;
-        }
-        try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE)) {
-            return file.tryLock() == null;
-        } catch (OverlappingFileLockException heldByThisProcess) {
-            return true;
-        }
-    }
-
-    /** Notes that the generator has made its first step: from now on the folder holds something. */
-    public void markBegun() {
-        mark(BEGUN);
-    }
-
-    /** Notes that the generator has released its images: generator and sites have done their part. */
-    public void markReleased() {
-        mark(RELEASED);
-    }
-
-    public boolean isReleased() {
-        return Files.exists(path.resolve(RELEASED));
-    }
-
-    private void mark(String name) {
-        try {
-            Files.write(path.resolve(name), new byte[0]);
-        } catch (IOException refused) {
-            throw new RunException(
-                    "ADG-703",
-                    "The run's folder " + path + " cannot be written to: " + FileTrouble.reason(refused)
-                            + ". Free space, then go on with" + " --resume.",
-                    refused);
-        }
-    }
-
-    /** Whether the run has come to its report. */
-    public boolean isDone() {
-        return Files.exists(report());
-    }
-
-    /** The page that a run ends with. */
-    public Path report() {
-        return path.resolve("report.html");
     }
 
     /** A name that is not taken yet: the stem itself, or the stem with the first free number. */
@@ -230,17 +104,97 @@ public record RunFolder(Path path) {
         return name;
     }
 
-    /** Folder of the generator's snapshots. */
-    public Path generator() {
-        return path.resolve("generator");
+    /** The addresses of the broker and registry of a local run. */
+    public static LinkSettings link(LocalStack stack) {
+        return LinkSettings.plain(
+                stack.broker().bootstrapServers(), stack.registry().url());
     }
 
-    public Path site(String site) {
-        return path.resolve("sites").resolve(site);
+    /** Writes the settings of a new run. */
+    public void keep(RunSettings run, LocalSettings local) {
+        write(LOCAL, JSON.valueToTree(local).toPrettyString());
+        write("run.json", run.toJson());
     }
 
-    public Path segmenter() {
-        return path.resolve("segmenter");
+    /** @throws RunException ADG-322 if {@code run.json} cannot be read */
+    public RunSettings run() {
+        try {
+            return RunSettings.fromJson(Files.readString(settings()));
+        } catch (IOException | IllegalArgumentException broken) {
+            throw unreadable(settings(), broken);
+        }
+    }
+
+    /** @throws RunException ADG-322 if {@code local.json} cannot be read */
+    public LocalSettings local() {
+        try {
+            return JSON.readValue(path.resolve(LOCAL).toFile(), LocalSettings.class);
+        } catch (IOException broken) {
+            throw unreadable(path.resolve(LOCAL), broken);
+        }
+    }
+
+    /** @throws RunException ADG-709 naming the first setting that differs from those that were kept */
+    public void requireUnchanged(RunSettings run, LocalSettings local) {
+        requireEqual(run().values(), run.values());
+        requireEqual(local().values(), local.values());
+    }
+
+    private void requireEqual(Map<String, Object> kept, Map<String, Object> asked) {
+        for (String setting :
+                Stream.concat(kept.keySet().stream(), asked.keySet().stream()).toList()) {
+            if (!Objects.equals(kept.get(setting), asked.get(setting))) {
+                String name = run().name();
+                throw new RunException(
+                        "ADG-709",
+                        "Run " + name + " was begun with " + setting + " " + kept.getOrDefault(setting, "unset")
+                                + ", not " + asked.getOrDefault(setting, "unset") + ", and a run never changes. Begin"
+                                + " a new one with --run " + freeName(path.getParent(), name) + " and without --resume;"
+                                + " --initial-weights takes over an exported generator.");
+            }
+        }
+    }
+
+    /** Removes the folder of a run that was refused before it started. */
+    public void discard() {
+        try {
+            FolderTree.remove(path);
+        } catch (IOException kept) {
+            // The next run of this name replaces it.
+        }
+    }
+
+    /** Notes the generator's first step; from now on no new run replaces the folder. */
+    public void markBegun() {
+        write("begun", "");
+    }
+
+    public Path settings() {
+        return path.resolve("run.json");
+    }
+
+    /** The file that is written last: a run that has it is over. */
+    public Path report() {
+        return path.resolve("report.html");
+    }
+
+    /** What all workers are given as {@code --state}. */
+    public Path state() {
+        return path.resolve("state");
+    }
+
+    /** @param role {@code generator}, {@code site-NAME} or {@code segmenter} */
+    public Path stateOf(String role) {
+        return state().resolve(run().name()).resolve(role);
+    }
+
+    public Path data() {
+        return path.resolve("data");
+    }
+
+    /** @param role of a child process, or {@code command} */
+    public Path log(String role) {
+        return path.resolve("logs").resolve(role + ".log");
     }
 
     /** Where volumes are cut before their slices are kept. */
@@ -248,31 +202,49 @@ public record RunFolder(Path path) {
         return path.resolve("slices");
     }
 
-    /** The images that it stands on. */
-    public Path data() {
-        return path.resolve("data");
+    /** Writes a file of the folder whole or not at all. */
+    public void write(String name, String text) {
+        try {
+            WholeFile.write(path.resolve(name), file -> Files.writeString(file, text));
+        } catch (IOException refused) {
+            throw notWritable(refused);
+        }
     }
 
-    /** Where the segmentation trainer writes its score. */
-    public Path score() {
-        return segmenter().resolve("score.json");
+    RunException notWritable(IOException cause) {
+        return new RunException(
+                "ADG-703",
+                "The folder " + path + " cannot be written: " + FileTrouble.reason(cause)
+                        + ". Free space or fix its permissions, then start again.",
+                cause);
     }
 
-    /** Where an arm on real images writes its score. */
-    public Path arm(String name) {
-        return path.resolve("arms").resolve(name + ".json");
+    private static RunException unreadable(Path file, Exception cause) {
+        return new RunException(
+                "ADG-322",
+                file + " cannot be read: " + cause.getMessage() + ". Restore it, or begin a new run.",
+                cause);
     }
 
-    /**
-     * The log of a child process, or of the command itself.
-     *
-     * @param process such as {@code site-mercy}
-     */
-    public Path log(String process) {
-        return path.resolve("logs").resolve(process + ".log");
+    private boolean isLeftOver() throws IOException {
+        if (!Files.isDirectory(path) || isInUse()) {
+            return false;
+        }
+        Set<String> own = Files.exists(path.resolve(MARKER)) ? BEFORE_FIRST_STEP : Set.of();
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.allMatch(entry -> own.contains(entry.getFileName().toString()));
+        }
     }
 
-    public Path settings() {
-        return path.resolve("run.json");
+    private boolean isInUse() throws IOException {
+        Path lock = path.resolve("broker").resolve("in-use.lock");
+        if (!Files.exists(lock)) {
+            return false;
+        }
+        try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+            return file.tryLock() == null;
+        } catch (OverlappingFileLockException heldByThisProcess) {
+            return true;
+        }
     }
 }

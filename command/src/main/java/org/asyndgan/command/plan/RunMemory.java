@@ -1,17 +1,16 @@
 package org.asyndgan.command.plan;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.asyndgan.core.generator.GeneratorSettings;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.network.MemoryNeed;
 
 /**
- * What the networks of a run on this machine need of memory, worked out before anything is started.
+ * The estimated memory of a local run's networks.
  *
- * <p>Each worker has a process of its own, and looks again with its images beside its networks.
+ * <p>Each worker checks again in its own process, with its images included.
  *
  * @param generator with as many images as it evaluates at once
  * @param discriminator of one site, with a batch of real and one of synthetic images
@@ -23,33 +22,16 @@ public record RunMemory(MemoryNeed generator, MemoryNeed discriminator, MemoryNe
     private static final double MEBIBYTE = 1 << 20;
     private static final double GIBIBYTE = 1 << 30;
 
-    /** @param channels of the images */
-    static RunMemory of(RunSettings settings, int channels, int classes, int sites) {
-        RunNetworks networks = RunNetworks.of(settings, channels, classes);
-        int batch = settings.training().batchSize();
-        int side = settings.images().size();
-        int rows = GeneratorSettings.usualRowsPerPass(batch, side);
+    public static RunMemory of(RunSettings run, int sites) {
+        int side = run.image().size();
         return new RunMemory(
-                ResnetGenerator.memory(networks.generator(), rows, side, side),
-                networks.discriminator().memory(2 * batch, side, side),
-                UNet.memory(networks.uNet(), settings.segmentation().batchSize(), side, side),
+                ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side),
+                run.discriminatorNetwork().memory(2 * run.batchSize(), side, side),
+                SegmentationTraining.memory(run),
                 sites);
     }
 
-    /** @param data that the run trains on */
-    public static RunMemory of(RunSettings settings, LocalData data) {
-        return of(
-                settings,
-                data.images().channels(),
-                data.summary().classes().classes(),
-                data.sites().size());
-    }
-
-    /**
-     * Insists that each process can have what it needs.
-     *
-     * @throws RunException ADG-610 with one sentence if one cannot
-     */
+    /** @throws RunException ADG-610 if one process cannot have what it needs */
     public void require() {
         for (MemoryNeed need : List.of(generator, discriminator, uNet)) {
             need.shortage().ifPresent(sentence -> {
@@ -60,14 +42,8 @@ public record RunMemory(MemoryNeed generator, MemoryNeed discriminator, MemoryNe
 
     /** Such as "Memory of the networks: generator 410 MiB, discriminators 40 MiB each, U-Net 880 MiB; 1.4 GiB in all". */
     public String describe() {
-        List<String> parts = new ArrayList<>();
-        parts.add("generator " + size(bytes(generator)));
-        parts.add(
-                sites == 1
-                        ? "discriminator " + size(bytes(discriminator))
-                        : "discriminators " + size(bytes(discriminator)) + " each");
-        parts.add("U-Net " + size(bytes(uNet)));
-        return "Memory of the networks: " + String.join(", ", parts) + "; "
+        return "Memory of the networks: generator " + size(bytes(generator)) + ", discriminators "
+                + size(bytes(discriminator)) + " each, U-Net " + size(bytes(uNet)) + "; "
                 + size(bytes(generator) + sites * bytes(discriminator) + bytes(uNet)) + " in all";
     }
 

@@ -1,128 +1,123 @@
 package org.asyndgan.command.plan;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.Consumer;
-import org.asyndgan.core.folding.FoldMode;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.DiscriminatorAugmentation;
+import org.asyndgan.experiment.TrainingSet;
+import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.Fit;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
 
 /**
- * Chooses the size of the images and the number of steps where nobody did, so that a run ends in the time that there is.
+ * Chooses the settings that nobody gave, from the images and the speed of this machine.
  *
- * <p>The largest of some sizes is taken at which {@value #MOST_STEPS} steps ({@value #MOST_ASYNC_STEPS} asynchronous ones) and
- * the U-Nets fit. Smaller images with all steps are worth more than larger ones with fewer, which are not drawn to their
- * end. Where somebody gave the hours, what is left of them goes to a schedule up to {@value #LONGER} times as long.
- *
- * @param settings with every choice made
- * @param forecast of this machine, by some steps of the networks
+ * @param given paths of the settings that stay as they are
+ * @param hours that the run may take; empty for one hour and the usual number of steps at most
  */
-public record RunPlan(RunSettings settings, RunForecast forecast) {
+public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings local) {
 
-    /** The schedule that the defaults were chosen with, each step of a gradient of every site. */
-    static final long MOST_STEPS = 4000;
+    /** The schedule that the defaults were chosen with. A sync step folds a gradient of every site. */
+    private static final long SYNC_STEPS = 4000;
 
-    /** As a rule a step folds a gradient of one site. */
-    static final long MOST_ASYNC_STEPS = 10_000;
+    /** The longest schedule that was measured, as a multiple of the usual one (docs/experiments.md). */
+    private static final long LONGER = 10;
 
-    /** Of the longest schedule that was tried: 40,000 steps, each of a gradient of every site (docs/experiments.md). */
-    static final long LONGER = 10;
+    /** Fewer steps draw nothing useful, so a run rather ends late. */
+    private static final long LEAST_STEPS = 1000;
 
-    /** With fewer nothing is drawn as a rule: rather too late than for nothing. */
-    static final long LEAST_STEPS = 1000;
+    private static final List<Integer> SIZES = List.of(128, 96, 64);
 
-    private static final List<Integer> SIDES = List.of(128, 96, 64);
-    private static final int UNIT = 8;
-
-    /** Says whether there is anything to choose. */
-    public static boolean isNeeded(RunSettings settings) {
-        return settings.training().steps() == 0 || settings.images().size() == 0;
+    public RunPlan {
+        if (!(hours.orElse(1) > 0)) {
+            throw new IllegalArgumentException("--hours must be above 0, such as 0.5");
+        }
     }
 
     /**
-     * Makes every choice, by some steps of the networks on this machine.
+     * Makes every choice. If size or steps are open, it times the networks for a few seconds.
      *
-     * @param settings with 0 where steps or size of the images shall be chosen
-     * @param time that the run may take
-     * @param notes is told what was chosen and how long the run is expected to take
+     * @param notes receives the choices and the expected time, a sentence each
      */
-    public static RunPlan settle(RunSettings settings, LocalData data, TimeLimit time, Consumer<String> notes) {
-        RunNetworks networks = RunNetworks.of(
-                settings, data.images().channels(), data.summary().classes().classes());
-        RunForecast forecast = new RunForecast(
-                StepTimes.measure(networks, StepTimes.clock()),
-                data.sites().size(),
-                Runtime.getRuntime().availableProcessors());
-        RunSettings chosen = choose(settings, shorterSide(settings.images(), data.summary()), forecast, time);
-        describe(settings, chosen, forecast, time).ifPresent(notes);
-        notes.accept(forecast.describe(chosen));
-        return new RunPlan(chosen, forecast);
+    public RunSettings settle(RunSettings asked, LocalData data, Consumer<String> notes) {
+        DatasetSummary images = data.summary();
+        int sites = data.sites().size();
+        RunSettings run = choose(asked, "image.channels", images.channels());
+        run = choose(run, "image.labels", images.classes().values());
+        run = choose(run, "image.symmetry", images.symmetry());
+        if (!given.containsAll(Set.of("steps", "image.size"))) {
+            int uNets = 1
+                    + (local.baselines()
+                            ? TrainingSet.baselines(data.siteNames()).size()
+                            : 0);
+            int cores = Runtime.getRuntime().availableProcessors();
+            RunForecast forecast = new RunForecast(StepTimes.measure(run), sites, uNets, cores);
+            run = withSchedule(run, shorterSide(run, images), forecast);
+            notes.accept(forecast.describe(run) + "; --hours, --image-size and --steps change it");
+        }
+        run = withAugmentation(run, sites, images.pairs(Split.TRAIN));
+        notes.accept("Shown to the networks " + run.image().symmetry().words() + " (--image-symmetry)"
+                + (run.discriminator().augmented() ? ", to discriminators augmented (--discriminator-augmented)" : ""));
+        if (run.image().symmetry() == Augmentation.DIHEDRAL
+                && run.discriminator().kind() == DiscriminatorKind.CLASSWISE_PATCH) {
+            notes.accept("If these are nuclei, --discriminator-kind segmenting_patch gives better images");
+        }
+        return run;
     }
 
-    /**
-     * The settings with every choice made.
-     *
-     * @param settings with 0 where steps or size of the images shall be chosen
-     * @param shorterSide that the images have, pixels
-     * @param time that the run may take
-     */
-    static RunSettings choose(RunSettings settings, int shorterSide, RunForecast forecast, TimeLimit time) {
-        RunSettings chosen = settings;
-        for (int side : sides(settings, shorterSide)) {
-            RunSettings sized = settings.withImageSize(side);
-            long fitting = fitting(sized, forecast, time);
-            long steps = settings.training().steps();
-            long most = settings.training().mode() == FoldMode.SYNC ? MOST_STEPS : MOST_ASYNC_STEPS;
-            // Under differential privacy each step more is paid for with noise in all.
-            long longest = time.isGiven() && !settings.hasDifferentialPrivacy() ? LONGER * most : most;
-            chosen = sized.withSteps(steps > 0 ? steps : Math.max(LEAST_STEPS, Math.min(longest, fitting)));
-            if (fitting >= (steps > 0 ? steps : most)) {
-                return chosen;
+    /** Takes the largest size at which the usual steps fit into the time: steps are worth more than pixels. */
+    RunSettings withSchedule(RunSettings asked, int shorterSide, RunForecast forecast) {
+        long usual = asked.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
+        // Under differential privacy more steps mean more noise in each.
+        long most = hours.isPresent() && !local.hasDifferentialPrivacy() ? LONGER * usual : usual;
+        RunSettings run = asked;
+        for (int size : sizes(asked, shorterSide)) {
+            run = choose(asked, "image.size", size);
+            long fitting = forecast.stepsWithin(hours.orElse(1) * 3600, run);
+            run = choose(run, "steps", Math.max(LEAST_STEPS, Math.min(most, fitting)));
+            if (fitting >= (given.contains("steps") ? asked.steps() : usual)) {
+                break;
             }
         }
-        return chosen;
+        return run;
     }
 
-    private static long fitting(RunSettings settings, RunForecast forecast, TimeLimit time) {
-        double left = time.seconds() - forecast.uNets(settings) - forecast.training(settings.withSteps(0));
-        return (long) (left / forecast.step(settings));
+    /** The noise of differential privacy prevents overfitting by itself. */
+    RunSettings withAugmentation(RunSettings run, int sites, int images) {
+        double timesSeen =
+                (double) imagesDrawn(run, sites) / images / run.image().views();
+        return choose(
+                run,
+                "discriminator.augmented",
+                !local.hasDifferentialPrivacy() && DiscriminatorAugmentation.helps(timesSeen));
     }
 
-    /** Sizes to choose from, the largest first; never above what the images have. */
-    private static List<Integer> sides(RunSettings settings, int shorterSide) {
-        if (settings.images().size() != 0) {
-            return List.of(settings.images().size());
-        }
-        int unit = Math.max(UNIT, 1 << settings.segmentation().depth());
-        List<Integer> sides = SIDES.stream()
-                .filter(side -> side <= shorterSide && side % unit == 0)
+    /** For all sites together; an async step usually folds one gradient. */
+    static long imagesDrawn(RunSettings run, int sites) {
+        return run.steps() * run.batchSize() * (run.mode() == FoldMode.SYNC ? sites : 1);
+    }
+
+    private RunSettings choose(RunSettings run, String path, Object value) {
+        return given.contains(path) ? run : run.with(path, value);
+    }
+
+    private static List<Integer> sizes(RunSettings run, int shorterSide) {
+        int unit = Math.max(8, 1 << run.segmentation().depth());
+        List<Integer> sizes = SIZES.stream()
+                .filter(size -> size <= shorterSide && size % unit == 0)
                 .toList();
-        return sides.isEmpty() ? List.of(Math.max(unit, shorterSide / unit * unit)) : sides;
+        return sizes.isEmpty() ? List.of(Math.max(Math.max(16, unit), shorterSide / unit * unit)) : sizes;
     }
 
-    private static int shorterSide(RunSettings.Images settings, DatasetSummary images) {
-        if (settings.fit() == Fit.RESIZE) {
+    private static int shorterSide(RunSettings run, DatasetSummary images) {
+        if (run.image().fit() == Fit.RESIZE) {
             return images.usualShorterSide();
         }
-        return settings.loadSize() > 0 ? settings.loadSize() : images.leastShorterSide();
-    }
-
-    /** What was chosen, for people; empty where nothing was. */
-    static Optional<String> describe(RunSettings asked, RunSettings chosen, RunForecast forecast, TimeLimit time) {
-        List<String> choices = new ArrayList<>();
-        if (asked.images().size() == 0) {
-            int side = chosen.images().size();
-            choices.add("images of " + side + " x " + side + " pixels");
-        }
-        if (asked.training().steps() == 0) {
-            choices.add(chosen.training().steps() + " steps");
-        }
-        boolean fits = forecast.training(chosen) + forecast.uNets(chosen) <= time.seconds();
-        return choices.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Chosen: " + String.join(", ", choices)
-                        + (fits ? "" : ", although that takes longer than --hours=" + time)
-                        + "; --hours, --image-size and --steps change it");
+        return run.image().loadSize() > 0 ? run.image().loadSize() : images.leastShorterSide();
     }
 }

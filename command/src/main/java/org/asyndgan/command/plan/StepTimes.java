@@ -3,21 +3,20 @@ package org.asyndgan.command.plan;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.function.LongSupplier;
-import org.asyndgan.nn.architecture.PatchSettings;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Threads;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
-import org.asyndgan.nn.optimizer.Adam;
-import org.asyndgan.nn.optimizer.AdamSettings;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
- * Seconds of one thread for an image and a pixel of it, measured by a few steps of the networks of a run.
+ * Seconds for each pixel on one thread, measured on a few steps of the run's networks.
  *
- * <p>Small images are measured and few at once: a convolution's time grows with the number of pixels, whichever images they
- * are in.
+ * <p>Small batches suffice, because a convolution's time is proportional to the number of pixels.
  *
  * @param drawing of the generator, forward
  * @param generator step: forward, backward and Adam
@@ -25,9 +24,6 @@ import org.asyndgan.nn.tensor.FloatTensor;
  * @param uNet step: forward, backward and Adam
  */
 public record StepTimes(double drawing, double generator, double discriminator, double uNet) {
-
-    /** Of the networks that the demo trains, on one core of a server's processor; as {@link #measure} told. */
-    static final StepTimes TYPICAL = new StepTimes(1.4e-6, 4.5e-6, 3.4e-6, 4.0e-6);
 
     private static final int SIDE = 64;
     private static final int BATCH = 2;
@@ -39,79 +35,51 @@ public record StepTimes(double drawing, double generator, double discriminator, 
     private static final double NANOS = 1e9;
     private static final double RATE = 1e-4;
 
-    /**
-     * Measures on one thread, as workers compute, within some seconds.
-     *
-     * @param clock in nanoseconds, such as {@link #clock}
-     */
-    static StepTimes measure(RunNetworks networks, LongSupplier clock) {
+    /** Measures on one thread, as workers compute; takes a few seconds. */
+    public static StepTimes measure(RunSettings run) {
         int threads = Threads.count();
         Engine.useThreads(1);
-        try {
-            double drawing;
-            double generator;
-            try (Network resnet = new ResnetGenerator(networks.generator(), 1)) {
-                FloatTensor masks = images(BATCH, networks.generator().inputChannels(), SIDE);
-                Adam adam = new Adam(resnet.parameters(), AdamSettings.GAN);
-                long[] seeds = new long[BATCH];
-                drawing = seconds(clock, () -> resnet.forward(masks, seeds));
-                generator = seconds(clock, () -> descend(resnet, adam, masks, seeds));
-            }
-            double discriminator;
-            try (Network judge = networks.discriminator().open(1)) {
-                FloatTensor both = images(2 * BATCH, inputs(networks), SIDE);
-                FloatTensor synthetic = both.rows(0, BATCH);
-                Adam adam = new Adam(judge.parameters(), AdamSettings.GAN);
-                discriminator = seconds(clock, () -> {
-                    descend(judge, adam, both);
-                    judge.inputGradient(judge.forward(synthetic));
-                });
-            }
-            double uNet;
-            int uNetSide = Math.max(SIDE, 1 << networks.uNet().depth());
-            try (Network unet = new UNet(networks.uNet(), 1)) {
-                FloatTensor images = images(BATCH, networks.uNet().inputChannels(), uNetSide);
-                Adam adam = new Adam(unet.parameters(), AdamSettings.SUPERVISED);
-                uNet = seconds(clock, () -> descend(unet, adam, images));
-            }
-            double pixels = (double) BATCH * SIDE * SIDE;
+        try (Network generator = new ResnetGenerator(run.generatorNetwork(), 1);
+                Network discriminator = run.discriminatorNetwork().open(1);
+                Network uNet = new UNet(run.uNet(), 1)) {
+            int side = Math.max(
+                    SIDE,
+                    Math.max(
+                            1 << run.segmentation().depth(),
+                            4 << run.discriminator().layers()));
+            int channels = run.image().channels();
+            FloatTensor masks = images(BATCH, run.generatorNetwork().inputChannels(), side);
+            FloatTensor both =
+                    images(2 * BATCH, channels + (run.discriminator().kind().segments() ? 0 : run.classes()), side);
+            Runnable answer = () -> discriminator.inputGradient(discriminator.forward(both.rows(0, BATCH)));
+            double pixels = (double) BATCH * side * side;
             return new StepTimes(
-                    drawing / pixels,
-                    generator / pixels,
-                    discriminator / pixels,
-                    uNet / ((double) BATCH * uNetSide * uNetSide));
+                    seconds(() -> generator.forward(masks, new long[BATCH])) / pixels,
+                    secondsOfStep(generator, masks, new long[BATCH]) / pixels,
+                    (secondsOfStep(discriminator, both) + seconds(answer)) / pixels,
+                    secondsOfStep(uNet, images(BATCH, channels, side)) / pixels);
         } finally {
             Engine.useThreads(threads);
         }
     }
 
-    /**
-     * Processor time of this thread, so that what else is at work just now does not count; the time of day where another
-     * device computes.
-     */
-    static LongSupplier clock() {
+    /** The output serves as its own gradient: the time of a loss is negligible. */
+    private static double secondsOfStep(Network network, FloatTensor input, long... seeds) {
+        Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
+        return seconds(() -> {
+            network.parameters().zeroGradients();
+            network.accumulateGradients(network.forward(input, seeds));
+            adam.step(RATE);
+        });
+    }
+
+    /** The fastest of several runs. On a CPU it is processor time, so that other programs do not count. */
+    private static double seconds(Runnable step) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         boolean isGpu = "cuda".equals(System.getProperty(Engine.DEVICE));
-        return !isGpu && threads.isCurrentThreadCpuTimeSupported()
+        LongSupplier clock = !isGpu && threads.isCurrentThreadCpuTimeSupported()
                 ? threads::getCurrentThreadCpuTime
                 : System::nanoTime;
-    }
-
-    private static int inputs(RunNetworks networks) {
-        return networks.discriminator() instanceof PatchSettings patch
-                ? patch.inputChannels()
-                : networks.generator().outputChannels();
-    }
-
-    /** The logits stand for their own gradient: what a loss would make of them takes no time to speak of. */
-    private static void descend(Network network, Adam adam, FloatTensor input, long... seeds) {
-        network.parameters().zeroGradients();
-        network.accumulateGradients(network.forward(input, seeds));
-        adam.step(RATE);
-    }
-
-    /** The fastest of some: what is slower was compiled meanwhile, or disturbed. */
-    private static double seconds(LongSupplier clock, Runnable step) {
         long begin = clock.getAsLong();
         long fastest = Long.MAX_VALUE;
         int steps = 0;

@@ -1,2 +1,7 @@
-/** What a run on this machine is to be: its folder, settings, data, networks, memory, and how long it will take. */
+/**
+ * Prepares a run on this machine before any process starts.
+ *
+ * <p>{@code RunFolder} holds its files and {@code LocalData} its images. {@code RunPlan} chooses the settings that were
+ * not given. The other types estimate time, memory and disk space.
+ */
 package org.asyndgan.command.plan;

@@ -8,11 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/**
- * Where whole stack traces go, which no screen needs.
- *
- * <p>A child process is told where to log when it is started, and stays with that.
- */
+/** Configures logback. Stack traces go to a file; a child process keeps the configuration that it was started with. */
 public final class LogFile {
 
     private static final String TOLD = "logback.configurationFile";
@@ -22,27 +18,24 @@ public final class LogFile {
 
     private LogFile() {}
 
-    /**
-     * A worker's log: lines on the screen, and the same with stack traces in {@code worker.log} beside its state; or,
-     * where the environment's ASYNDGAN_LOG_FORMAT is {@code json}, JSON on the screen alone.
-     */
-    public static void beside(Path state) {
+    /** Logs to the screen and the file, or as JSON to the screen only if ASYNDGAN_LOG_FORMAT is {@code json}. */
+    public static void ofWorker(Path file) {
         if (!isConfigured && "json".equalsIgnoreCase(System.getenv(FORMAT))) {
             configure("logback-worker-json.xml");
         }
         if (!isConfigured) {
-            Optional.ofNullable(state).ifPresent(folder -> name(folder.resolve("worker.log")));
+            Optional.ofNullable(file).ifPresent(LogFile::name);
             configure("logback-worker.xml");
         }
     }
 
-    /** The log of a command whose screen is for people alone. */
+    /** Logs to the file only. */
     public static void at(Path file) {
         name(file);
         configure("logback-command.xml");
     }
 
-    /** As {@link #at}, in a file among the temporary ones as long as there is no better place. */
+    /** Logs to a temporary file, unless logging is configured already. */
     public static void anywhere() {
         if (!isConfigured) {
             configure("logback-command.xml");
@@ -54,7 +47,7 @@ public final class LogFile {
         return List.of(configuration("logback-child.xml"));
     }
 
-    /** The JVM's arguments for a child process whose output is for people alone. */
+    /** The JVM's arguments for a child process that logs to this file only. */
     public static List<String> ofChild(Path file) {
         return List.of(configuration("logback-command.xml"), "-D" + FILE + "=" + file);
     }
@@ -67,7 +60,7 @@ public final class LogFile {
         System.setProperty(FILE, file.toString());
     }
 
-    /** Anew, since libraries may have made loggers before the command knew where to. */
+    /** Resets the context first, because libraries may have created loggers already. */
     private static void configure(String resource) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();

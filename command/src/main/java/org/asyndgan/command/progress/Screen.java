@@ -1,42 +1,125 @@
 package org.asyndgan.command.progress;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Locale;
+import me.tongfei.progressbar.ConsoleProgressBarConsumer;
+import me.tongfei.progressbar.ProgressBar;
+import me.tongfei.progressbar.ProgressBarBuilder;
+import org.asyndgan.experiment.ExperimentObserver;
+import org.asyndgan.imaging.inspect.Inspection;
 
-/** Where a run shows how it is getting on. Belongs to the thread that leads the run. */
-public interface Screen extends AutoCloseable {
+/** Prints a command's stages and their progress: a bar on a terminal, else a line every 10 s. Not thread-safe. */
+public final class Screen implements ExperimentObserver, AutoCloseable {
 
-    /** A new stage begins, such as {@code Starting Kafka}. */
-    void stage(String what);
+    private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
+    private static final int WIDEST_BAR = 160;
 
-    /** Something worth knowing happened within a stage. */
-    void note(String what);
+    private final PrintStream out;
+    private final InstantSource clock;
+    private final boolean isTerminal;
+    private final Instant start;
+    private ProgressBar bar;
 
-    /**
-     * How far the work of the stage is; may be called as often as one likes.
-     *
-     * @param unit of the work, such as {@code steps}
-     * @param afterwards how long the stages after this one are expected to take; zero where there are none, or nobody knows
-     * @param details such as the losses; empty for none
-     */
-    void progress(String unit, long done, long total, Duration afterwards, String details);
+    /** The first report of the stage's progress, from which the rate counts; null before it. */
+    private Instant firstSeen;
 
-    /** The same in the last stage, or where nobody knows how long the others take. */
-    default void progress(String unit, long done, long total, String details) {
-        progress(unit, done, total, Duration.ZERO, details);
+    private long firstDone;
+    private Instant nextLine;
+
+    Screen(PrintStream out, InstantSource clock, boolean isTerminal) {
+        this.out = out;
+        this.clock = clock;
+        this.isTerminal = isTerminal;
+        this.start = clock.instant();
     }
 
-    /** Leaves the terminal as it was found. */
+    /** Standard output, in UTF-8 whatever the locale. */
+    public static Screen open() {
+        PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+        return new Screen(out, InstantSource.system(), Boolean.getBoolean("org.asyndgan.terminal"));
+    }
+
     @Override
-    void close();
+    public void stage(String what) {
+        firstSeen = null;
+        line(what);
+    }
+
+    @Override
+    public void note(String what) {
+        line("  " + what);
+    }
 
     /**
-     * A bar if a person is looking, plain lines otherwise.
+     * Prints the remarks and doubts about a data set.
      *
-     * @param isTerminal says whether {@code out} ends on a terminal, which Java by itself cannot tell
+     * @throws org.asyndgan.imaging.dataset.DatasetException ADG-220 for serious doubts that were not accepted
      */
-    static Screen of(PrintStream out, InstantSource clock, boolean isTerminal) {
-        return isTerminal ? new TerminalScreen(out, clock) : new PlainScreen(out, clock, Duration.ofSeconds(10));
+    public void show(Inspection inspection, boolean acceptsDoubts) {
+        inspection.remarks().forEach(this::note);
+        inspection.requireAccepted(acceptsDoubts, "--accept-doubts");
+        inspection.doubts().forEach(doubt -> note(doubt.text()));
+    }
+
+    @Override
+    public void progress(String unit, long done, long total, String details) {
+        Instant now = clock.instant();
+        if (firstSeen == null) {
+            firstSeen = now;
+            firstDone = done;
+            nextLine = now.plus(BETWEEN_LINES);
+        }
+        if (isTerminal) {
+            bar = bar == null ? newBar(unit, done, total) : bar;
+            bar.stepTo(done).setExtraMessage(" " + details);
+        } else if (!now.isBefore(nextLine) || (done >= total && !nextLine.equals(Instant.MAX))) {
+            nextLine = done < total ? now.plus(BETWEEN_LINES) : Instant.MAX;
+            note((unit + " " + done + "/" + total + rate(done, total, now) + "  " + details).strip());
+        }
+    }
+
+    @Override
+    public void close() {
+        if (bar != null) {
+            bar.close();
+            bar = null;
+        }
+    }
+
+    private String rate(long done, long total, Instant now) {
+        double perSecond = (done - firstDone)
+                * 1000.0
+                / Math.max(1, Duration.between(firstSeen, now).toMillis());
+        String left = done < total ? ", " + time(Math.round((total - done) / perSecond)) + " left" : "";
+        return perSecond > 0 ? String.format(Locale.ROOT, "  %.1f/s", perSecond) + left : "";
+    }
+
+    private ProgressBar newBar(String unit, long done, long total) {
+        return new ProgressBarBuilder()
+                .setTaskName("      ")
+                .setInitialMax(total)
+                .startsFrom(done, Duration.ZERO)
+                .setUnit(" " + unit, 1)
+                .showSpeed()
+                .setMaxRenderedLength(WIDEST_BAR)
+                .setConsumer(new ConsoleProgressBarConsumer(out))
+                .build();
+    }
+
+    private void line(String text) {
+        close();
+        out.println("[" + time(Duration.between(start, clock.instant()).toSeconds()) + "] " + text);
+    }
+
+    private static String time(long seconds) {
+        return seconds < 3600
+                ? String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60)
+                : String.format(Locale.ROOT, "%d:%02d:%02d", seconds / 3600, seconds / 60 % 60, seconds % 60);
     }
 }

@@ -1,7 +1,7 @@
 /**
- * What a run looks like while it goes on: a bar on a terminal, plain lines elsewhere.
+ * The output of a running command.
  *
- * <p>{@link org.asyndgan.command.progress.TrainingWatch} makes sense of the workers' events; a {@link
- * org.asyndgan.command.progress.Screen} shows it.
+ * <p>{@code TrainingWatch} collects the workers' events, {@code Screen} prints stages and progress, and {@code LogFile}
+ * configures logging.
  */
 package org.asyndgan.command.progress;

@@ -5,18 +5,19 @@ import java.util.stream.Collectors;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.segmentation.ArmScore;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.experiment.TextTable;
 
 /**
- * The data card of a synthetic data set: what it is, what it is worth, what it may tell of patients, what it must not be used for.
+ * The data card of a synthetic data set: contents, scores, privacy and limits of use.
  *
  * <p>It is read outside the federation, so it names no site.
  *
  * @param run its name
  * @param samples all, at least one
- * @param arms the network that learnt from the set, and those that learnt from real images; empty where none is scored yet
+ * @param scores the network that learnt from the set, and those that learnt from real images; empty where none is scored yet
  */
-record DataCard(String run, List<SyntheticSample> samples, List<ArmScore> arms) {
+record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> scores) {
 
     private static final String UNBOUND =
             "the discriminators learnt without differential privacy, so nothing bounds what an"
@@ -45,13 +46,13 @@ record DataCard(String run, List<SyntheticSample> samples, List<ArmScore> arms) 
 
                 - Diagnosis, treatment, or any decision about a person.
                 - To find out who the patients were.
-                - As a test set: how good a network is, only real images tell.
+                - As a test set. Evaluate networks on real images.
 
                 ## Origin and licence
 
                 Made by AsynDGAN %s, run %s, seed %d.
 
-                Licence: not given yet. Whoever passes the data set on writes here what the sites have agreed to.
+                Licence: not given yet. Before you share the data set, write here what the sites have agreed to.
                 """
                 .formatted(
                         run,
@@ -71,17 +72,17 @@ record DataCard(String run, List<SyntheticSample> samples, List<ArmScore> arms) 
     }
 
     private String worth() {
-        if (arms.isEmpty()) {
+        if (scores.isEmpty()) {
             return "It is not scored yet. `./asyndgan segment` trains a U-Net on it and scores that on real images.";
         }
-        return arms.stream()
-                .map(arm ->
-                        "| " + learntFrom(arm.name()) + " | " + arm.pairs() + " | " + ReportPage.decimal(arm.dice(), 3)
-                                + " | " + ReportPage.decimal(arm.score().hd95(), 1) + " |")
+        return scores.stream()
+                .map(uNet -> "| " + learntFrom(uNet.name()) + " | " + uNet.pairs() + " | "
+                        + TextTable.decimal(uNet.dice(), 3) + " | "
+                        + TextTable.decimal(uNet.score().hd95(), 1) + " |")
                 .collect(Collectors.joining(
                         "\n",
                         """
-                        One and the same U-Net on held-out real images, by what it was trained on. Less HD95 is better.
+                        Scores of the same U-Net on held-out real images, by training set. Lower HD95 is better.
 
                         | trained on | pairs | Dice | HD95, pixels |
                         | --- | --- | --- | --- |
@@ -89,10 +90,10 @@ record DataCard(String run, List<SyntheticSample> samples, List<ArmScore> arms) 
                         ""));
     }
 
-    private static String learntFrom(String arm) {
-        return switch (arm) {
-            case ArmScore.ASYNDGAN -> "this data set";
-            case ArmScore.REAL_ALL -> "all sites' real images";
+    private static String learntFrom(String uNet) {
+        return switch (uNet) {
+            case UNetScore.ASYNDGAN -> "this data set";
+            case UNetScore.REAL_ALL -> "all sites' real images";
             default -> "one site's real images";
         };
     }
@@ -104,7 +105,7 @@ record DataCard(String run, List<SyntheticSample> samples, List<ArmScore> arms) 
     }
 
     private static String bound(PrivacyStatement weakest) {
-        return "the discriminators learnt with differential privacy, at the weakest site with " + weakest.words()
+        return "the discriminators learnt with differential privacy, at the weakest site with " + weakest.bound()
                 + ". It covers the real images, not the masks.";
     }
 }

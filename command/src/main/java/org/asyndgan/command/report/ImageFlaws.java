@@ -3,14 +3,15 @@ package org.asyndgan.command.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import org.asyndgan.experiment.TextTable;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.metric.GridPattern;
 import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.imaging.metric.Variety;
 
 /**
- * What can be wrong with released images whatever the data are: a grid that upsampling left, and a generator that draws the
- * same image again and again.
+ * Measures two defects of released images: checkerboard artefacts and mode collapse.
  *
  * @param grid share of the fine detail that repeats every few pixels, see {@link GridPattern}
  * @param realGrid the same of the real images
@@ -19,7 +20,7 @@ import org.asyndgan.imaging.metric.Variety;
 public record ImageFlaws(double grid, double realGrid, double variety) {
 
     /**
-     * Share of the detail above that of real images from which on a grid is plain to see. Vessels drawn through transposed
+     * Excess over the real images' share at which a grid is visible. Vessels drawn through transposed
      * convolutions for 500 steps had 0.27, brains drawn without them 0.02.
      */
     static final double PLAIN_GRID = 0.15;
@@ -27,18 +28,20 @@ public record ImageFlaws(double grid, double realGrid, double variety) {
     /** Variety below which the generator has collapsed; the demo's images, which are good ones, have 0.67. */
     static final double COLLAPSED = 0.25;
 
-    /** Images of either kind that are compared at most. */
     private static final int MOST = 200;
 
-    /** Compares as many released images as real ones, at least two of each. */
-    public static ImageFlaws of(List<TrainingPair> released, List<TrainingPair> real) {
+    /** Compares as many released images as real ones, if there are two of each. */
+    public static Optional<ImageFlaws> of(List<TrainingPair> released, List<TrainingPair> real) {
         int count = Math.min(MOST, Math.min(released.size(), real.size()));
+        if (count < 2) {
+            return Optional.empty();
+        }
         List<TrainingPair> synthetic = spread(released, count);
         List<TrainingPair> others = spread(real, count);
-        return new ImageFlaws(grid(synthetic), grid(others), Variety.of(features(others), features(synthetic)));
+        return Optional.of(
+                new ImageFlaws(grid(synthetic), grid(others), Variety.of(features(others), features(synthetic))));
     }
 
-    /** So many of them, evenly from the first to the last. */
     private static List<TrainingPair> spread(List<TrainingPair> all, int count) {
         List<TrainingPair> chosen = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -64,9 +67,9 @@ public record ImageFlaws(double grid, double realGrid, double variety) {
     String text() {
         return (grid - realGrid < PLAIN_GRID
                         ? ""
-                        : "A grid lies over the images: " + ReportPage.percent(grid)
+                        : "A grid lies over the images: " + TextTable.percent(grid)
                                 + " of their fine detail repeats every few pixels, of that of real images "
-                                + ReportPage.percent(realGrid) + ". Use --decoder=nearest_mask. ")
+                                + TextTable.percent(realGrid) + ". Use --generator-decoder=nearest_mask. ")
                 + (variety < COLLAPSED
                         ? String.format(
                                 Locale.ROOT,

@@ -1,146 +1,121 @@
 package org.asyndgan.command.report;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.core.convergence.Convergence;
-import org.asyndgan.core.segmentation.ArmScore;
+import org.asyndgan.core.convergence.PreviewScore;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.experiment.ScoreTable;
 
 /**
- * Everything a run's report says, as {@code report.json} holds it.
+ * The numbers of a finished run, as {@code report.json} holds them.
  *
- * <p>A segmentation trainer that is on its own knows nothing of the training: neither sites nor losses.
- *
- * @param run name of the run
- * @param seed that all random numbers of the run follow from
- * @param sites in the order of names
- * @param arms in the order of the table, that of the synthetic images first
+ * @param sites ordered by name; empty in the report of a segmentation trainer
+ * @param scores of all U-Nets, that of the synthetic images first
  * @param wallSeconds from the command's start to the last score
- * @param provenance what it takes to do the run again
- * @param losses one curve a site
- * @param flaws of the synthetic images; nothing where there are too few to tell
- * @param training how it went, where that is known
+ * @param provenance start, machine, versions and settings, by name
+ * @param flaws empty if there are too few images to measure them
+ * @param training empty in the report of a segmentation trainer
  */
-@JsonInclude(Include.NON_ABSENT)
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record RunReport(
         String run,
         long seed,
-        List<Site> sites,
-        List<ArmScore> arms,
+        List<SiteTraffic> sites,
+        List<UNetScore> scores,
         double wallSeconds,
-        Provenance provenance,
-        List<LossCurve> losses,
+        Map<String, Object> provenance,
         Optional<ImageFlaws> flaws,
-        Optional<Training> training) {
+        Optional<GanSummary> training) {
 
-    public RunReport {
-        sites = List.copyOf(sites);
-        arms = List.copyOf(arms);
-        losses = List.copyOf(losses);
+    private static final ObjectMapper JSON = new ObjectMapper().registerModule(new Jdk8Module());
+
+    /**
+     * The report of a command that ends now, without the GAN's training.
+     *
+     * @param own settings beside those of the run, by name
+     */
+    public static RunReport of(
+            RunSettings run,
+            Map<String, Object> own,
+            Instant start,
+            List<UNetScore> scores,
+            Optional<ImageFlaws> flaws) {
+        long memory =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        Map<String, Object> provenance = new LinkedHashMap<>();
+        provenance.put("startedAt", start.toString());
+        provenance.put("system", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
+        provenance.put("processors", Runtime.getRuntime().availableProcessors());
+        provenance.put("memory", RunMemory.size(memory));
+        provenance.putAll(Versions.all());
+        provenance.putAll(own);
+        provenance.putAll(run.values());
+        double seconds = Duration.between(start, Instant.now()).toMillis() / 1000.0;
+        return new RunReport(run.name(), run.seed(), List.of(), scores, seconds, provenance, flaws, Optional.empty());
     }
 
-    /** The arm with this name, if it was run. */
-    public Optional<ArmScore> arm(String name) {
-        return arms.stream().filter(arm -> arm.name().equals(name)).findFirst();
+    public RunReport with(List<SiteTraffic> traffic, GanSummary gan) {
+        return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, flaws, Optional.of(gan));
     }
 
-    /** The best arm of those that saw one site's real images alone. */
-    @JsonIgnore
-    public Optional<ArmScore> bestSingleSite() {
-        return arms.stream()
-                .filter(arm ->
-                        arm.name().startsWith(ArmScore.REAL) && !arm.name().equals(ArmScore.REAL_ALL))
-                .max((a, b) -> Double.compare(a.dice(), b.dice()));
+    /** The result in a few sentences: Dice, flaws of the images, and whether the training was long enough. */
+    public String verdict() {
+        String convergence = training.map(GanSummary::convergence)
+                .map(found -> found.sentence() + " " + found.advice())
+                .orElse("");
+        return (new ScoreTable(scores).verdict() + " "
+                        + flaws.map(ImageFlaws::text).orElse("") + convergence)
+                .strip();
     }
 
     /**
-     * What went through Kafka for one site.
+     * Writes {@code report.json}, then {@code report.html}.
      *
-     * @param images real training images that stayed there
-     * @param batches synthetic batches it was sent
-     * @param gradients answers it gave
-     * @param bytesIn bytes of the records it was sent
-     * @param bytesOut bytes of the records it sent
-     * @param privacy what its discriminator was trained with, in words; empty for no differential privacy
+     * @param pictures sections of the page, as HTML
+     * @throws org.asyndgan.command.plan.RunException ADG-703 if a file cannot be written
      */
-    @JsonInclude(Include.NON_EMPTY)
-    public record Site(
-            String name, long images, long batches, long gradients, long bytesIn, long bytesOut, String privacy) {
-
-        /** Without differential privacy. */
-        public Site(String name, long images, long batches, long gradients, long bytesIn, long bytesOut) {
-            this(name, images, batches, gradients, bytesIn, bytesOut, "");
-        }
+    public void writeTo(RunFolder folder, String pictures) {
+        folder.write("report.json", JSON.valueToTree(this).toPrettyString());
+        folder.write("report.html", ReportPage.html(this, pictures, SyntheticFolder.of(folder.path())));
     }
 
     /**
-     * The generator's size and speed.
+     * What went through Kafka for one site. Bytes are counted as the broker stores them.
      *
-     * @param parameters numbers that were learnt
-     * @param stepsPerSecond over the whole training
+     * @param images real training images, which stayed at the site
+     * @param batches that it answered
+     * @param gradients that were folded
+     * @param privacy its differential privacy in words; empty for none
      */
-    public record Generator(long parameters, double stepsPerSecond) {}
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record SiteTraffic(
+            String name, long images, long batches, long gradients, long bytesIn, long bytesOut, String privacy) {}
 
     /**
-     * Where the numbers come from.
+     * How the GAN's training went.
      *
-     * @param startedAt ISO-8601, UTC
-     * @param data folder of the data set
-     * @param testImages held-out real images that all arms are scored on
-     * @param machine processors, memory and operating system, in words
-     * @param versions by name
-     * @param settings by flag
+     * @param generator its {@code parameters} and {@code stepsPerSecond}
+     * @param adversarialLoss by site and step
+     * @param discriminatorLoss by site and step; empty for a site that keeps it
      */
-    public record Provenance(
-            String startedAt,
-            String data,
-            int testImages,
-            String machine,
-            Map<String, String> versions,
-            Map<String, String> settings) {}
-
-    /**
-     * How the training went.
-     *
-     * @param steps of the generator
-     * @param convergence whether the images were still getting better at its end
-     * @param discriminators how each site's stood at the end
-     * @param previews what they showed on the way
-     */
-    public record Training(
+    public record GanSummary(
             long steps,
-            Generator generator,
+            Map<String, Number> generator,
             Convergence convergence,
-            List<Discriminator> discriminators,
-            PreviewCurve previews) {}
-
-    /**
-     * How a site's discriminator stood against the generator.
-     *
-     * @param band in words
-     * @param basis what that rests on
-     * @param advice what to change; empty where nothing is to be changed
-     */
-    public record Discriminator(String site, String band, String basis, String advice) {}
-
-    /**
-     * What previews showed; NaN where there is nothing.
-     *
-     * @param steps at which they were drawn
-     * @param change since the previews before, a share of 1
-     * @param contrast by site, how clearly masks can be seen
-     */
-    public record PreviewCurve(List<Long> steps, List<Double> change, Map<String, List<Double>> contrast) {}
-
-    /**
-     * A site's losses in the order of the generator's steps.
-     *
-     * @param steps at which the site's answer was folded
-     * @param adversarial L_G at the site
-     * @param discriminator L_D at the site; empty where the site keeps it to itself
-     */
-    public record LossCurve(String site, List<Long> steps, List<Double> adversarial, List<Double> discriminator) {}
+            List<PreviewScore> previews,
+            Map<String, Map<Long, Double>> adversarialLoss,
+            Map<String, Map<Long, Double>> discriminatorLoss) {}
 }

@@ -7,42 +7,38 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.command.plan.RunDisk;
 import org.asyndgan.command.plan.RunException;
 import org.asyndgan.command.plan.RunMemory;
-import org.asyndgan.core.checkpoint.FolderTree;
 import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.segmentation.ArmScore;
-import org.asyndgan.failure.FileTrouble;
-import org.asyndgan.imaging.folder.DatasetJson;
-import org.asyndgan.imaging.folder.PngFile;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card: what people take home.
+ * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
  *
  * <p>{@code imagesTr/CASE_0000.png} holds an image in 8 bits, grey or RGB, {@code labelsTr/CASE.png} the class of each pixel. The
- * folder is there whole or not at all, and once it is there nothing changes it.
- *
- * @param path of the folder
+ * folder is written atomically and never changed.
  */
 public record SyntheticFolder(Path path) {
 
     private static final String PNG = ".png";
     private static final int LARGEST_BLOCK = 4096;
 
-    /** That of a run on this machine, in the run's folder. */
     public static SyntheticFolder of(Path run) {
         return new SyntheticFolder(run.resolve("synthetic"));
     }
 
-    /** Whether it was written before. */
     public boolean exists() {
         return Files.exists(path.resolve(DatasetJson.FILE_NAME));
     }
 
-    /** The line for a shell that trains nnU-Net on it. */
+    /** The shell command that trains nnU-Net on this data set. */
     public String nnUNet(String run) {
         return "cp -r '" + path + "' \"$nnUNet_raw/Dataset500_" + run
                 + "\" && nnUNetv2_plan_and_preprocess -d 500 --verify_dataset_integrity && nnUNetv2_train 500 2d all";
@@ -53,11 +49,11 @@ public record SyntheticFolder(Path path) {
      *
      * @param samples at least one
      * @param run its name
-     * @param arms scores for the data card; empty where there are none yet
+     * @param scores for the data card; empty where there are none yet
      * @param classes names of the classes from 1 on; empty where nobody has named them
      * @throws RunException ADG-712 if the disk has no room for it, or it cannot be written
      */
-    public void write(List<SyntheticSample> samples, String run, List<ArmScore> arms, List<String> classes) {
+    public void write(List<SyntheticSample> samples, String run, List<UNetScore> scores, List<String> classes) {
         if (exists()) {
             return;
         }
@@ -68,7 +64,7 @@ public record SyntheticFolder(Path path) {
                     write(fresh, String.format("synthetic_%05d", i + 1), samples.get(i));
                 }
                 dataset(samples, classes).writeTo(fresh);
-                Files.writeString(fresh.resolve("README.md"), new DataCard(run, samples, arms).text());
+                Files.writeString(fresh.resolve("README.md"), new DataCard(run, samples, scores).text());
             });
         } catch (IOException | UncheckedIOException refused) {
             throw new RunException(
@@ -87,7 +83,7 @@ public record SyntheticFolder(Path path) {
         }
     }
 
-    /** PNG makes them smaller; a file takes whole blocks of the disk. */
+    /** An upper bound: uncompressed pixels, plus one disk block for each file. */
     private static long bytes(List<SyntheticSample> samples) {
         SyntheticSample first = samples.get(0);
         return samples.size() * (first.image().size() + first.labels().size() + 2L * LARGEST_BLOCK);

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** Versions of the product and of what it stands on, as the build wrote them down. */
+/** Versions of the product and its main libraries, recorded by the build. */
 public final class Versions {
 
     private static final Map<String, String> ALL = read();

@@ -1,6 +1,2 @@
-/**
- * What is left of a run for people: {@code report.json} and one self-contained page, {@code report.html}.
- *
- * <p>Knows nothing of how a run is made: it is given numbers and pictures.
- */
+/** The results of a run: {@code report.json}, {@code report.html}, and the synthetic data set with its data card. */
 package org.asyndgan.command.report;

@@ -3,37 +3,45 @@ package org.asyndgan.command.run;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import org.asyndgan.command.process.Arguments;
-import org.asyndgan.command.process.Launcher;
-import org.asyndgan.command.process.WorkerProcess;
 import org.asyndgan.command.progress.Screen;
+import picocli.CommandLine.Option;
 
-/**
- * The live page beside a run on this machine: a process of its own that the run does not depend on.
- *
- * <p>If it fails, the run goes on without it.
- */
-final class LivePage implements AutoCloseable {
+/** The options and the process of a local run's live page. If the page fails, the run goes on without it. */
+public final class LivePage implements AutoCloseable {
 
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    @Option(names = "--no-live", description = "Leaves out the live page on 127.0.0.1.")
+    private boolean isLeftOut;
 
-    private final LivePageOptions options;
+    @Option(names = "--live-port", paramLabel = "PORT", description = "Port of the live page (any that is free).")
+    private int port;
+
+    @Option(names = "--open", description = "Opens the live page in a browser.")
+    private boolean isOpened;
+
     private Optional<WorkerProcess> process = Optional.empty();
     private boolean isTold;
 
-    LivePage(LivePageOptions options) {
-        this.options = options;
-    }
-
-    /** Starts it, if it is wanted. */
-    void start(Launcher launcher, Arguments arguments) {
-        if (options.isWanted()) {
-            process = Optional.of(launcher.start("live", arguments.live(options.port())));
+    /** @throws IllegalArgumentException if the options are wrong */
+    public void requireConsistent() {
+        if (port < 0 || port > 65_535) {
+            throw new IllegalArgumentException(
+                    "--live-port " + port + " must be from 1 to 65535, or 0 for any that is free");
+        }
+        if (isLeftOut && (port != 0 || isOpened)) {
+            throw new IllegalArgumentException("--open and --live-port need the live page; leave out --no-live");
         }
     }
 
-    /** Says once where it is, or that it is not; may be called as often as one likes. */
+    void start(WorkerCommands commands) {
+        if (!isLeftOut) {
+            List<String> command = commands.of("live", List.of("--http-port=" + port));
+            process = Optional.of(new Launcher(commands.folder()).start("live", command));
+        }
+    }
+
+    /** Prints its address, or its failure, the first time that either is known. */
     void tell(Screen screen) {
         if (isTold || process.isEmpty()) {
             return;
@@ -42,7 +50,7 @@ final class LivePage implements AutoCloseable {
         if (address.isPresent()) {
             isTold = true;
             screen.note("Live page: " + address.get());
-            if (options.isOpened()) {
+            if (isOpened) {
                 open(address.get(), screen);
             }
         } else if (!process.get().isAlive()) {
@@ -67,7 +75,7 @@ final class LivePage implements AutoCloseable {
     public void close() {
         process.ifPresent(page -> {
             page.askToEnd();
-            page.awaitEndAtMost(LIMIT);
+            page.awaitEnd(Duration.ofSeconds(10));
         });
     }
 }

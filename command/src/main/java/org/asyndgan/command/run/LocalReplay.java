@@ -1,88 +1,37 @@
 package org.asyndgan.command.run;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.asyndgan.command.plan.LocalData;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.command.plan.RunFolder;
-import org.asyndgan.command.plan.RunSettings;
-import org.asyndgan.command.process.Arguments;
-import org.asyndgan.command.process.Launcher;
-import org.asyndgan.command.process.LocalCluster;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.worker.StopSignal;
 
-/**
- * Computes the generator of a run on this machine again, in a process like the one that computed it.
- *
- * <p>Broker and registry are started on the run's own data for as long as it takes.
- */
-public final class LocalReplay {
+/** Replays the generator of a local run in a child process like the one that trained it. */
+public record LocalReplay(RunFolder folder) {
 
-    private final RunSettings settings;
-    private final RunFolder folder;
-
-    private LocalReplay(RunSettings settings, RunFolder folder) {
-        this.settings = settings;
-        this.folder = folder;
-    }
-
-    /**
-     * A run to be replayed.
-     *
-     * @param runs folder of the runs
-     * @throws RunException ADG-322 if there is no such run
-     */
+    /** @throws org.asyndgan.command.plan.RunException ADG-322 if there is no such run */
     public static LocalReplay of(Path runs, String name) {
-        RunFolder folder = RunFolder.existing(runs, name);
-        try {
-            return new LocalReplay(RunSettings.JSON.readValue(folder.settings().toFile(), RunSettings.class), folder);
-        } catch (IOException unreadable) {
-            throw new RunException(
-                    "ADG-322",
-                    "The settings of run " + name + " cannot be read from " + folder.settings() + ": "
-                            + unreadable.getMessage() + ". Replay with the version that made the run.",
-                    unreadable);
-        }
+        return new LocalReplay(RunFolder.existing(runs, name));
     }
 
     /**
-     * Replays the run on a broker and registry of its own; what came of it goes to this process's output.
+     * Starts the run's broker and registry, replays, and prints the result.
      *
-     * @param more flags of the replay
-     * @return 0 if every step led to the recorded weights
+     * @return the exit code: 0 if every step led to the recorded weights
      */
-    public int lead(List<String> more) {
+    public int execute(List<String> flags) {
         try (StopSignal stop = StopSignal.ofThisProcess();
                 LocalStack stack = LocalStack.open(folder.path())) {
-            return launcher().startInForeground("replay", command(stack, more)).awaitEnd(stop);
+            List<String> command = new WorkerCommands(stack, folder).of("replay", flags);
+            return new Launcher(folder).startInForeground("replay", command).awaitEnd(stop);
         }
     }
 
-    private Launcher launcher() {
-        return new Launcher(folder);
-    }
-
-    private List<String> command(LocalStack stack, List<String> more) {
-        LocalCluster cluster = new LocalCluster(stack, settings.name());
-        Arguments arguments = new Arguments(
-                settings, LocalData.of(settings, folder), folder, cluster.brokers(), cluster.registry(), false);
-        List<String> command = new ArrayList<>(arguments.generator());
-        command.set(0, "replay");
-        command.addAll(more);
-        return command;
-    }
-
-    /**
-     * As {@link #lead(List)}, on a broker and registry that run already; what came of it goes to the run's logs.
-     *
-     * @return whether every step led to the recorded weights
-     */
+    /** Whether every step leads to the recorded weights, on a running stack; details go to the run's logs. */
     public boolean isEqual(LocalStack stack) {
         try (StopSignal stop = StopSignal.ofThisProcess()) {
-            return launcher().start("replay", command(stack, List.of())).awaitEnd(stop) == 0;
+            List<String> command = new WorkerCommands(stack, folder).of("replay", List.of());
+            return new Launcher(folder).start("replay", command).awaitEnd(stop) == 0;
         }
     }
 }

@@ -1,60 +1,82 @@
 package org.asyndgan.command.run;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
 import org.asyndgan.command.plan.LocalData;
-import org.asyndgan.command.plan.RunException;
+import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
-import org.asyndgan.command.plan.RunSettings;
-import org.asyndgan.command.process.Arguments;
-import org.asyndgan.command.process.Launcher;
-import org.asyndgan.command.process.LocalCluster;
-import org.asyndgan.command.process.WorkerProcess;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.transport.link.EventInbox;
+import org.asyndgan.transport.Faults;
+import org.asyndgan.transport.link.RunAdmin;
+import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.transport.log.LinkSettings;
 
 /**
- * The workers of one run as processes, each of which can be ended and started again by itself.
- *
- * <p>Unlike {@link LocalRun} it decides nothing: whoever holds it says who starts, who dies and when.
- * Not thread-safe.
+ * The workers of one run as child processes, which the caller starts and ends by role. The generator gets the run file;
+ * every other worker gets only its own settings. Not thread-safe.
  */
 public final class ManagedWorkers implements AutoCloseable {
 
     public static final String GENERATOR = "generator";
     public static final String SEGMENTER = "segmenter";
 
-    private static final String SITE = "site-";
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIME_TO_STOP = Duration.ofSeconds(60);
 
-    private final Launcher launcher;
+    private final RunSettings run;
     private final LocalData data;
-    private final LocalCluster cluster;
-    private final Map<String, List<String>> commands = new LinkedHashMap<>();
+    private final LinkSettings link;
+    private final Launcher launcher;
+    private final Map<String, List<String>> commands;
     private final Map<String, WorkerProcess> started = new LinkedHashMap<>();
 
     /**
-     * Makes the run's topics and schemas; starts nobody yet.
+     * Writes the run's settings and makes its topics; starts no worker yet.
      *
-     * @param stack running; it stays open when this is closed
-     * @param folder of the run, where states and logs are kept
-     * @param javaOptions of every worker
+     * @param stack running; stays open when this is closed
+     * @param run with the labels and channels of the data
+     * @param properties the workers' own settings by full name
      */
-    public ManagedWorkers(LocalStack stack, RunSettings settings, RunFolder folder, List<String> javaOptions) {
-        this.data = LocalData.of(settings, folder);
-        this.cluster = new LocalCluster(stack, settings.name());
-        cluster.provision(settings, data);
-        this.launcher = new Launcher(folder, javaOptions);
-        Arguments arguments = new Arguments(settings, data, folder, cluster.brokers(), cluster.registry(), false);
-        commands.put(GENERATOR, arguments.generator());
-        data.siteNames().forEach(site -> commands.put(SITE + site, arguments.site(site)));
-        commands.put(SEGMENTER, arguments.segmenter());
+    public ManagedWorkers(
+            LocalStack stack,
+            RunSettings run,
+            Path data,
+            RunFolder folder,
+            Map<String, String> properties,
+            List<String> javaOptions) {
+        this(stack, folder, keep(folder, run, data, properties), new Launcher(folder, javaOptions));
+        RunAdmin.open(link, run, this.data.siteIds());
+    }
+
+    /** For a folder that has its settings; the stack may be started later. */
+    ManagedWorkers(LocalStack stack, RunFolder folder, LocalData data, Launcher launcher) {
+        this.run = folder.run();
+        this.data = data;
+        this.link = RunFolder.link(stack);
+        this.launcher = launcher;
+        this.commands = new WorkerCommands(stack, folder).byRole(data);
+        // Secrets that follow from the seed make a run repeatable. Differential privacy needs real ones.
+        if (!folder.local().hasDifferentialPrivacy()) {
+            data.siteIds()
+                    .forEach(site -> SiteSecret.write(folder.state(), site, LocalSite.secretOf(run.seed(), site)));
+        }
+    }
+
+    private static LocalData keep(RunFolder folder, RunSettings run, Path data, Map<String, String> properties) {
+        folder.keep(run, new LocalSettings(data.toString(), List.of(), false, properties));
+        return LocalData.of(folder.local(), folder);
     }
 
     /** {@code generator}, {@code site-NAME} for every site, {@code segmenter}. */
@@ -62,81 +84,84 @@ public final class ManagedWorkers implements AutoCloseable {
         return commands.keySet();
     }
 
-    /** How to read what the workers write. */
     public LinkSettings link() {
-        return cluster.link();
+        return link;
     }
 
-    /** What the workers tell, from the run's start on; whoever opens it closes it. */
-    public EventInbox events() {
-        return new EventInbox(cluster.link(), data.siteIds());
+    /** The workers' events from the run's start on; the caller closes it. */
+    public RunTail<RunEvent> events() {
+        return RunTail.events(link, run, data.siteIds());
     }
 
-    /** Bytes that each topic takes on the broker's disk, as compressed by whoever wrote them. */
+    /** Bytes that each topic takes on the broker's disk. */
     public Map<String, Long> topicBytes() {
-        return cluster.topicBytes();
+        Map<String, Long> bytes = new TreeMap<>();
+        try (Admin admin = link.broker().admin("sizes")) {
+            var nodes = Faults.await(admin.describeCluster().nodes(), link.broker(), "listing the brokers");
+            var request = admin.describeLogDirs(nodes.stream().map(Node::id).toList());
+            Faults.await(request.allDescriptions(), link.broker(), "measuring the topics").values().stream()
+                    .flatMap(folders -> folders.values().stream())
+                    .flatMap(folder -> folder.replicaInfos().entrySet().stream())
+                    .forEach(log ->
+                            bytes.put(log.getKey().topic(), log.getValue().size()));
+        }
+        return bytes;
     }
 
     public void startAll() {
         roles().forEach(this::start);
     }
 
-    /** Starts a worker, for the first time or again; one that still works is refused. */
+    /** @throws IllegalStateException if the worker is still running */
     public void start(String role) {
-        if (started.containsKey(role) && worker(role).isAlive()) {
-            throw new IllegalStateException("The " + role + " is at work; end it before it is started again");
+        if (isAlive(role)) {
+            throw new IllegalStateException("The " + role + " is running; end it before it is started again");
         }
         started.put(role, launcher.start(role, commands.get(role)));
     }
 
-    /** Ends a worker at once, as {@code kill -9} does. */
+    /** Sends SIGKILL and waits for the end. */
     public void kill(String role) {
-        worker(role).kill();
+        started.get(role).kill();
     }
 
-    /** Ends a worker in good order, as SIGTERM does. @return its exit code */
+    /** Sends SIGTERM, waits for the end and returns the exit code. */
     public int stop(String role) {
-        worker(role).askToEnd();
-        worker(role).awaitEnd(LIMIT);
-        return worker(role).exitCode();
+        started.get(role).askToEnd();
+        started.get(role).awaitEnd(TIME_TO_STOP);
+        return started.get(role).exitCode();
     }
 
-    private WorkerProcess worker(String role) {
-        return started.get(role);
-    }
-
-    /** Where a worker serves {@code /health} and {@code /prometheus}; nothing before it does. */
+    /** Where a worker serves {@code /health} and {@code /prometheus}; empty before it does. */
     public Optional<URI> endpoint(String role) {
-        return worker(role).endpoint();
+        return started.get(role).endpoint();
     }
 
-    /** Process number of a worker that was started. */
     public long pid(String role) {
-        return worker(role).pid();
+        return started.get(role).pid();
     }
 
     public boolean isAlive(String role) {
-        return worker(role).isAlive();
+        return started.containsKey(role) && started.get(role).isAlive();
     }
 
-    /** Says whether all have come to their ends by themselves with all their work done. */
+    /** Whether all workers have ended with exit code 0. */
     public boolean isDone() {
-        return started.size() == commands.size() && started.values().stream().allMatch(WorkerProcess::isDone);
+        return roles().stream().allMatch(this::isDone);
     }
 
-    /**
-     * Insists that everybody who was not killed is working or has done the work.
-     *
-     * @throws RunException ADG-704 for the first that failed
-     */
+    boolean isDone(String role) {
+        return started.containsKey(role) && started.get(role).isDone();
+    }
+
+    /** @throws org.asyndgan.command.plan.RunException ADG-704 for the first worker that has failed */
     public void requireHealthy() {
         started.values().forEach(WorkerProcess::requireHealthy);
     }
 
-    /** Asks all that still work to end, and waits for them. */
     @Override
     public void close() {
         started.values().forEach(WorkerProcess::askToEnd);
-        started.values().forEach(worker -> worker.awaitEnd(LIMIT));
+        started.values().forEach(worker -> worker.awaitEnd(TIME_TO_STOP));
     }
 }

@@ -1,45 +1,41 @@
 package org.asyndgan.command.run;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.command.plan.LocalData;
-import org.asyndgan.command.plan.RunMasks;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.mask.MaskSource;
-import org.asyndgan.core.site.mask.SharedMasks;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.experiment.Html;
+import org.asyndgan.experiment.Picture;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingPair;
-import org.asyndgan.imaging.folder.SiteFolder;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.MaskContrast;
 
-/**
- * Finds the real image that a mask belongs to, or the one whose mask is most like it.
- *
- * <p>For the pictures of a report, by whoever has real images.
- */
-final class RealPartners {
+/** The real pairs that a report compares synthetic ones with, by site. */
+record RealPartners(Map<String, List<TrainingPair>> bySite) {
 
     private static final int SYMMETRIES = 8;
     private static final int MOST_MEASURED = 32;
+    private static final int PICTURES = 8;
 
-    private final List<Candidate> candidates = new ArrayList<>();
-
-    /** @param pairs by site */
-    RealPartners(Map<String, List<TrainingPair>> pairs) {
-        pairs.forEach((site, own) -> own.forEach(pair -> candidates.add(new Candidate(site, pair))));
-    }
-
-    /** Those of a run on this machine, as the windows that its sites have shared masks of. */
-    static RealPartners of(LocalData data, RunMasks shared) {
+    /** The windows whose masks the sites of a local run have shared. */
+    static RealPartners of(LocalData data, RunSettings run) {
         Map<String, List<TrainingPair>> pairs = new TreeMap<>();
-        for (SiteFolder folder : data.sites()) {
-            SharedMasks masks = shared.of(new SiteId(folder.name()), data.load(folder), MaskSource.OWN);
+        for (SiteFolder site : data.sites()) {
+            byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
+            SharedMasks masks = SharedMasks.of(run, data.load(site, run), MaskSource.OWN, secret);
             pairs.put(
-                    folder.name(),
+                    site.name(),
                     masks.ids().stream()
                             .map(id -> masks.pair(new MaskUse(id, 0)))
                             .toList());
@@ -47,73 +43,83 @@ final class RealPartners {
         return new RealPartners(pairs);
     }
 
-    /** The real pairs of all sites. */
     List<TrainingPair> pairs() {
-        return candidates.stream().map(Candidate::pair).toList();
+        return bySite.values().stream().flatMap(List::stream).toList();
     }
 
-    /** How many masks each site shares, in the order of names. */
-    Map<String, Integer> masksBySite() {
-        Map<String, Integer> numbers = new TreeMap<>();
-        candidates.forEach(candidate -> numbers.merge(candidate.site, 1, Integer::sum));
-        return numbers;
-    }
-
-    /** How clearly masks can be seen in each site's real images, by site: means of the contrast. */
+    /** The mean {@link MaskContrast} of each site's images. */
     Map<String, Double> contrast() {
-        Map<String, List<Double>> bySite = new TreeMap<>();
-        for (Candidate candidate : candidates) {
-            List<Double> ofSite = bySite.computeIfAbsent(candidate.site, unknown -> new ArrayList<>());
-            if (ofSite.size() < MOST_MEASURED) {
-                MaskContrast.of(candidate.pair.image(), candidate.pair.labels()).ifPresent(ofSite::add);
-            }
-        }
-        bySite.values().removeIf(List::isEmpty);
         Map<String, Double> means = new TreeMap<>();
-        bySite.forEach((site, all) -> means.put(
-                site, all.stream().mapToDouble(Double::doubleValue).average().orElseThrow()));
+        bySite.forEach((site, pairs) -> pairs.stream()
+                .flatMapToDouble(pair -> MaskContrast.of(pair.image(), pair.labels()).stream())
+                .limit(MOST_MEASURED)
+                .average()
+                .ifPresent(mean -> means.put(site, mean)));
         return means;
     }
 
-    /** The best partner over all pairs and symmetries. */
-    Partner of(LabelMap mask) {
+    /** A section of a page: some released pairs, each above the real image with the most similar mask. */
+    String picturesBeside(List<TrainingPair> release) {
+        List<TrainingPair> shown = examplesOf(release);
+        List<Partner> real = shown.stream().map(pair -> nearest(pair.labels())).toList();
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        rows.put("mask", shown.stream().map(pair -> Picture.of(pair.labels())).toList());
+        rows.put(
+                "synthetic",
+                shown.stream()
+                        .map(pair -> Picture.of(pair.image(), "synthetic"))
+                        .toList());
+        rows.put(
+                "real",
+                real.stream().map(one -> Picture.of(one.image(), "real")).toList());
+        rows.put("site", real.stream().map(one -> Html.escaped(one.site())).toList());
+        return Html.heading("Synthetic images, and the real ones with the most similar masks") + Html.pictures(rows);
+    }
+
+    /** At least one of each site: a release draws the sites' masks one site after the other. */
+    List<TrainingPair> examplesOf(List<TrainingPair> release) {
+        List<TrainingPair> examples = new ArrayList<>();
+        double scale = (double) release.size() / pairs().size();
+        int before = 0;
+        for (List<TrainingPair> own : bySite.values()) {
+            int count = Math.min(own.size(), Math.max(1, PICTURES / bySite.size()));
+            for (int i = 0; i < count; i++) {
+                examples.add(release.get((int) (scale * (before + (i + 0.5) / count * own.size()))));
+            }
+            before += own.size();
+        }
+        return examples;
+    }
+
+    /** The real image whose mask overlaps this one most, in any orientation. */
+    Partner nearest(LabelMap mask) {
         Partner best = null;
-        for (Candidate candidate : candidates) {
-            for (int number = 0; number < SYMMETRIES; number++) {
-                Dihedral symmetry = new Dihedral(number);
-                LabelMap labels = symmetry.of(candidate.pair.labels());
-                double likeness = likeness(mask, labels);
-                if (best == null || likeness > best.likeness) {
-                    best = new Partner(
-                            candidate.site, new TrainingPair(symmetry.of(candidate.pair.image()), labels), likeness);
+        for (String site : bySite.keySet()) {
+            for (TrainingPair pair : bySite.get(site)) {
+                for (int number = 0; number < SYMMETRIES; number++) {
+                    Dihedral symmetry = new Dihedral(number);
+                    double overlap = overlap(mask, symmetry.of(pair.labels()));
+                    if (best == null || overlap > best.overlap) {
+                        best = new Partner(site, symmetry.of(pair.image()), overlap);
+                    }
                 }
             }
         }
         return best;
     }
 
-    /** Pixels where both have the same class above 0, per pixels where one has. */
-    private static double likeness(LabelMap a, LabelMap b) {
+    /** Intersection over union of the classes above 0. */
+    private static double overlap(LabelMap a, LabelMap b) {
         int same = 0;
         int any = 0;
         for (int p = 0; p < a.size(); p++) {
-            int left = a.at(p);
-            int right = b.at(p);
-            if (left + right > 0) {
+            if (a.at(p) + b.at(p) > 0) {
                 any++;
-                same += left == right ? 1 : 0;
+                same += a.at(p) == b.at(p) ? 1 : 0;
             }
         }
         return any == 0 ? 1 : (double) same / any;
     }
 
-    private record Candidate(String site, TrainingPair pair) {}
-
-    /** @param likeness of the two masks in [0, 1]; 1 if they are the same */
-    record Partner(String site, TrainingPair pair, double likeness) {
-
-        boolean isExact() {
-            return likeness == 1;
-        }
-    }
+    record Partner(String site, FloatTensor image, double overlap) {}
 }

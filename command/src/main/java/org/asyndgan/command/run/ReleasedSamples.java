@@ -3,6 +3,7 @@ package org.asyndgan.command.run;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.command.plan.RunException;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.ReleaseCollector;
 import org.asyndgan.transport.link.SampleLink;
@@ -18,16 +19,16 @@ public final class ReleasedSamples {
      *
      * @throws RunException ADG-712 if it is not there, or not whole yet
      */
-    public static List<SyntheticSample> read(LinkSettings link) {
+    public static List<SyntheticSample> read(LinkSettings link, RunSettings run) {
         ReleaseCollector collector = new ReleaseCollector();
-        try (SampleLink samples = new SampleLink(link)) {
+        try (SampleLink samples = new SampleLink(link, run)) {
             return samples.readToEnd().stream()
                     .map(collector::add)
                     .flatMap(Optional::stream)
                     .findFirst()
                     .orElseThrow(() -> new RunException(
                             "ADG-712",
-                            "Run " + link.run() + " has not released its synthetic images yet: the generator does so"
+                            "Run " + run.name() + " has not released its synthetic images yet: the generator does so"
                                     + " after its last step."));
         }
     }

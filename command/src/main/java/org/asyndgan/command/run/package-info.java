@@ -1,7 +1,7 @@
 /**
- * A whole run on this machine: broker and registry, the workers as child processes, the arms to compare with,
- * the report.
+ * Executes a run on this machine: broker, registry, workers as child processes, and the baselines.
  *
- * <p>Whoever starts here begins with {@link org.asyndgan.command.run.LocalRun}.
+ * <p>Start with {@link org.asyndgan.command.run.LocalRun}. {@code ManagedWorkers} starts and stops the processes, and
+ * {@code RunRecorder} collects the data for the report.
  */
 package org.asyndgan.command.run;

@@ -2,11 +2,11 @@
   <!-- A child's screen is its log file. -->
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="LOG" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} %msg%n%ex</pattern></encoder>
+    <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} %msg %kvp{NONE}%n%ex</pattern></encoder>
   </appender>
   <root level="INFO"><appender-ref ref="LOG"/></root>
   <logger name="org.apache.kafka" level="WARN"/>
-  <!-- Every vain try to connect is a warning there; the worker tells it in one line. -->
+  <!-- Kafka warns of every failed connection attempt; the worker logs one line instead. -->
   <logger name="org.apache.kafka.clients" level="ERROR"/>
   <logger name="io.micronaut" level="WARN"/>
   <logger name="org.nd4j" level="WARN"/>

@@ -2,15 +2,15 @@
   <!-- A worker of its own: one line an event on the screen, whole stack traces in a file beside its state. -->
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="SCREEN" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} %msg%n%nopex</pattern></encoder>
+    <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} %msg %kvp{NONE}%n%nopex</pattern></encoder>
   </appender>
   <appender name="FILE" class="ch.qos.logback.core.FileAppender">
     <file>${org.asyndgan.log:-${java.io.tmpdir}/asyndgan.log}</file>
-    <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} %msg%n%ex</pattern></encoder>
+    <encoder><pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} %msg %kvp{NONE}%n%ex</pattern></encoder>
   </appender>
   <root level="INFO"><appender-ref ref="SCREEN"/><appender-ref ref="FILE"/></root>
   <logger name="org.apache.kafka" level="WARN"/>
-  <!-- Every vain try to connect is a warning there; the worker tells it in one line. -->
+  <!-- Kafka warns of every failed connection attempt; the worker logs one line instead. -->
   <logger name="org.apache.kafka.clients" level="ERROR"/>
   <logger name="io.micronaut" level="WARN"/>
   <logger name="org.nd4j" level="WARN"/>

@@ -48,7 +48,6 @@ class ComposeStackIT {
     private static final String[] ALL = {
         "kafka",
         "registry",
-        "provision",
         "generator",
         "site-cytology",
         "site-fluorescence-a",
@@ -63,7 +62,7 @@ class ComposeStackIT {
     /** Counters that are not there before something has gone wrong. */
     private static final Set<String> OF_TROUBLE = Set.of(
             "asyndgan_generator_drops_total",
-            "asyndgan_generator_unreadable_total",
+            "asyndgan_generator_refused_total",
             "asyndgan_generator_snapshot_failures_total",
             "asyndgan_site_refused_total",
             "asyndgan_site_snapshot_failures_total");
@@ -146,8 +145,7 @@ class ComposeStackIT {
 
         up("generator", "segmenter");
         awaitEnd("generator", "segmenter");
-        assertThat(startedAt()).isEqualTo(STEPS);
-        assertThat(log("generator")).doesNotContain("Stepped");
+        assertThat(log("generator")).contains("Finished step=" + STEPS).doesNotContain("Stepped", "Released");
         assertThat(scores()).isEqualTo(score);
     }
 
@@ -248,7 +246,7 @@ class ComposeStackIT {
 
     private byte[] scores() throws IOException {
         Path copy = folder.resolve("score.json");
-        run(List.of("docker", "cp", id("segmenter") + ":/state/score.json", copy.toString()));
+        run(List.of("docker", "cp", id("segmenter") + ":/state/demo/segmenter/score.json", copy.toString()));
         return Files.readAllBytes(copy);
     }
 
@@ -318,6 +316,7 @@ class ComposeStackIT {
     private String run(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("STEPS", Integer.toString(STEPS));
+        builder.environment().put("LOG_FORMAT", "text");
         builder.environment().put("SEGMENTATION_STEPS", "10");
         // Ten Java processes start three times on a few cores, and none of them runs for long.
         builder.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");

@@ -87,59 +87,38 @@ class ContainersIT {
                 .withEnv("KAFKA_BOOTSTRAP_SERVERS", "kafka:9092")
                 .withExposedPorts(8080)
                 .waitingFor(Wait.forHttp("/apis/ccompat/v7/subjects").withStartupTimeout(LONG)));
-        start(worker(
-                        "provision",
-                        "--run=try",
-                        "--sites=a",
-                        "--brokers=kafka:9092",
-                        "--registry=http://registry:8080/apis/ccompat/v7",
-                        "--image-size=16",
-                        "--batch-size=2",
-                        "--dangerously-allow-plain-text")
-                .withStartupCheckStrategy(new OneShotStartupCheckStrategy().withTimeout(LONG)));
 
-        GenericContainer<?> generator = start(link(worker("generator"))
-                .withEnv(Map.of(
-                        "ASYNDGAN_GENERATOR_SITES", "a",
-                        "ASYNDGAN_GENERATOR_STATE", "/state",
-                        "ASYNDGAN_GENERATOR_STEPS", "200",
-                        "ASYNDGAN_GENERATOR_IMAGE_SIZE", "16",
-                        "ASYNDGAN_GENERATOR_BATCH_SIZE", "2",
-                        "ASYNDGAN_GENERATOR_WIDTH", "4",
-                        "ASYNDGAN_GENERATOR_BLOCKS", "1"))
+        GenericContainer<?> generator = start(link(worker(
+                        "generator",
+                        "--sites=a",
+                        "--steps=50",
+                        "--batch-size=2",
+                        "--image-size=16",
+                        "--generator-width=4",
+                        "--generator-blocks=1",
+                        "--discriminator-width=4",
+                        "--segmentation-steps=5",
+                        "--segmentation-width=4",
+                        "--segmentation-depth=2"))
                 .withExposedPorts(8080)
                 .waitingFor(Wait.forHttp("/health").forStatusCode(200).withStartupTimeout(LONG)));
         assertThat(user(generator)).isEqualTo("1000");
         await().atMost(LONG).untilAsserted(() -> assertThat(metrics(generator))
                 .contains("asyndgan_process_memory_bytes", "asyndgan_kafka_sent_bytes_total"));
 
-        GenericContainer<?> site = start(link(worker("site"))
+        GenericContainer<?> site = start(link(worker("site", "--name=a", "--data=/data"))
+                .withFileSystemBind(
+                        ROOT.resolve("samples/nuclei/fluorescence-b").toString(), "/data", BindMode.READ_ONLY));
+        GenericContainer<?> segmenter = start(link(worker("segment", "--test=/data"))
                 .withFileSystemBind(
                         ROOT.resolve("samples/nuclei/fluorescence-b").toString(), "/data", BindMode.READ_ONLY)
-                .withEnv(Map.of(
-                        "ASYNDGAN_SITE_NAME", "a",
-                        "ASYNDGAN_SITE_DATA", "/data",
-                        "ASYNDGAN_SITE_STATE", "/state",
-                        "ASYNDGAN_SITE_IMAGE_SIZE", "16",
-                        "ASYNDGAN_SITE_BATCH_SIZE", "2",
-                        "ASYNDGAN_SITE_STEPS", "200",
-                        "ASYNDGAN_SITE_WIDTH", "4",
-                        "ASYNDGAN_SITE_LAYERS", "2")));
-        GenericContainer<?> segmenter = start(link(worker("segment"))
-                .withFileSystemBind(
-                        ROOT.resolve("samples/nuclei/fluorescence-b").toString(), "/data", BindMode.READ_ONLY)
-                .withEnv(Map.of(
-                        "ASYNDGAN_SEGMENTER_STATE", "/state",
-                        "ASYNDGAN_SEGMENTER_TEST_FOLDERS", "/data",
-                        "ASYNDGAN_SEGMENTER_IMAGE_SIZE", "16",
-                        "ASYNDGAN_SEGMENTER_STEPS", "5",
-                        "ASYNDGAN_SEGMENTER_WIDTH", "4",
-                        "ASYNDGAN_SEGMENTER_DEPTH", "2"))
                 .withStartupCheckStrategy(new OneShotStartupCheckStrategy().withTimeout(LONG)));
 
-        assertThat(generator.getLogs()).contains("Finished step=200");
-        assertThat(site.getLogs()).contains("Finished site=a");
-        byte[] file = segmenter.copyFileFromContainer("/state/score.json", InputStream::readAllBytes);
+        await().atMost(LONG).untilAsserted(() -> {
+            assertThat(generator.getLogs()).contains("Finished step=50");
+            assertThat(site.getLogs()).containsPattern("Finished .*site=a");
+        });
+        byte[] file = segmenter.copyFileFromContainer("/state/try/segmenter/score.json", InputStream::readAllBytes);
         JsonNode score = new ObjectMapper().readTree(file);
         assertThat(score.findValue("dice").asDouble()).isBetween(0.0, 1.0);
     }
@@ -201,7 +180,8 @@ class ContainersIT {
 
     private static GenericContainer<?> link(GenericContainer<?> worker) {
         return worker.withEnv(Map.of(
-                "ASYNDGAN_LINK_RUN", "try",
+                "ASYNDGAN_RUN", "try",
+                "ASYNDGAN_STATE", "/state",
                 "ASYNDGAN_LINK_BROKERS", "kafka:9092",
                 "ASYNDGAN_LINK_REGISTRY", "http://registry:8080/apis/ccompat/v7",
                 "ASYNDGAN_LINK_DANGEROUSLY_ALLOW_PLAIN_TEXT", "true",

@@ -8,12 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
-import org.asyndgan.command.option.LocalOptions;
-import org.asyndgan.imaging.folder.PairFile;
-import org.asyndgan.imaging.folder.PngFile;
-import org.asyndgan.imaging.folder.SiteFolder;
-import org.asyndgan.imaging.folder.Split;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +26,7 @@ class RunDataTest {
     @TempDir
     private Path folder;
 
-    private RunSettings settings;
+    private LocalSettings settings;
     private RunFolder run;
 
     @BeforeEach
@@ -33,8 +34,7 @@ class RunDataTest {
         for (int pair = 1; pair <= 10; pair++) {
             write(pair < 10 ? "0" + pair : "10");
         }
-        settings =
-                LocalOptions.train().settings("first", folder.resolve("data")).withImageSize(SIDE);
+        settings = new LocalSettings(folder.resolve("data").toString(), List.of(), true, Map.of());
         run = RunFolder.create(folder.resolve("runs"), "first");
     }
 
@@ -48,7 +48,7 @@ class RunDataTest {
 
         assertThat(before).containsExactly("05", "10");
         assertThat(names(after, Split.TEST)).isEqualTo(before);
-        assertThat(after.trainingImages()).isEqualTo(8);
+        assertThat(after.summary().pairs(Split.TRAIN)).isEqualTo(8);
     }
 
     @Test
@@ -74,7 +74,9 @@ class RunDataTest {
         assertThat(mercy.pairs())
                 .extracting(pair -> pair.patient().orElseThrow())
                 .containsExactly("Roe, \"Jo\" J.", "Doe", "Poe");
-        assertThat(data.load(mercy).trainSize()).isEqualTo(1);
+        assertThat(data.load(mercy, RunSettings.DEFAULT.with("image.labels", List.of(0, 1)))
+                        .trainSize())
+                .isEqualTo(1);
     }
 
     @Test
@@ -95,7 +97,7 @@ class RunDataTest {
                 .hasMessageStartingWith("File " + image + " is gone since the run began.");
 
         Files.write(image, content);
-        assertThat(LocalData.of(settings, run).testImages()).isEqualTo(2);
+        assertThat(LocalData.of(settings, run).summary().pairs(Split.TEST)).isEqualTo(2);
     }
 
     @Test

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import org.asyndgan.command.option.LocalOptions;
+import java.util.Map;
+import org.asyndgan.core.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,14 +16,10 @@ class RunDiskTest {
 
     @Test
     void countsEachSitesImagesAndTheirGradients(@TempDir Path runs) {
-        RunSettings settings = LocalOptions.train()
-                .settings("run", Path.of("../samples/nuclei"))
-                .withImageSize(64)
-                .withSteps(1000);
+        RunSettings run = RunSettings.DEFAULT.with(Map.of("mode", "SYNC", "steps", 1000, "image.channels", 3));
 
-        // Four sites, one image of three channels a batch, one byte a value down and two up.
-        LocalData data = LocalData.of(settings, RunFolder.create(runs, "run"));
-        assertThat(RunDisk.of(settings, data).log()).isEqualTo(1000L * 4 * 3 * 64 * 64 * 3);
+        // Four sites, one image of three channels a batch, one byte an element each way.
+        assertThat(RunDisk.of(run, 4, runs).log()).isEqualTo(1000L * 4 * 3 * 64 * 64 * 2);
     }
 
     @Test

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.core.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,15 +23,36 @@ class RunFolderTest {
 
         assertThatThrownBy(() -> RunFolder.create(runs, "first"))
                 .isInstanceOf(RunException.class)
-                .hasMessage("There is a run first already, in " + runs.resolve("first")
-                        + ". Go on where it was with --resume, choose another name with --run, or remove that folder"
-                        + " first. (ADG-702)");
+                .hasMessage(
+                        "There is a run first already, in " + runs.resolve("first")
+                                + ". Begin a new one with --run first-2, or continue it with --resume and unchanged settings. (ADG-702)");
+    }
+
+    @Test
+    void refusesOtherSettingsWithAdviceThatWorks() {
+        RunSettings run = RunSettings.DEFAULT.with("name", "first");
+        LocalSettings local = new LocalSettings("data", List.of("255=1"), true, Map.of());
+        RunFolder folder = RunFolder.create(runs, "first");
+        folder.keep(run, local);
+        folder.markBegun();
+
+        folder.requireUnchanged(run, local);
+        assertThatThrownBy(() -> folder.requireUnchanged(run, new LocalSettings("data", List.of(), true, Map.of())))
+                .hasMessageContaining("labelMap [255=1], not []");
+        assertThatThrownBy(() -> folder.requireUnchanged(run.with("learningRate", 0.002), local))
+                .hasMessage("Run first was begun with learningRate 0.001, not 0.002, and a run never changes. Begin a"
+                        + " new one with --run first-2 and without --resume; --initial-weights takes over an exported"
+                        + " generator. (ADG-709)");
+        assertThat(RunFolder.create(runs, "first-2").path()).isDirectory();
+        assertThatThrownBy(() -> RunFolder.existing(runs, "third")).hasMessageEndingWith("(ADG-322)");
     }
 
     @Test
     void letsARunThatFailedBeforeItsFirstStepGiveWay() throws IOException {
         RunFolder failed = RunFolder.create(runs, "first");
-        Files.writeString(failed.settings(), "{}");
+        failed.keep(RunSettings.DEFAULT, new LocalSettings("data", List.of(), true, Map.of()));
+        Files.createFile(
+                Files.createDirectories(failed.stateOf("generator")).resolve("snapshot-000000000000.safetensors"));
         Files.createDirectories(failed.path().resolve("broker"));
         Files.writeString(failed.log("generator"), "it failed");
 
@@ -49,11 +73,26 @@ class RunFolderTest {
     }
 
     @Test
+    void keepsAUsersFolderThatLooksLikeAFailedRun() throws IOException {
+        Path images = Files.createDirectories(runs.resolve("study/data/mercy/images"));
+
+        assertThatThrownBy(() -> RunFolder.create(runs, "study")).hasMessageEndingWith("(ADG-702)");
+
+        assertThat(images).exists();
+    }
+
+    @Test
     void refusesAFileForTheFolderOfRuns() throws IOException {
         Path file = Files.createFile(runs.resolve("file"));
 
         assertThatThrownBy(() -> RunFolder.create(file, "first"))
                 .hasMessage("The place for runs, " + file + ", is a file. Name a folder with --runs. (ADG-703)");
+    }
+
+    @Test
+    void refusesAPathThatKafkaWouldSplit() {
+        assertThatThrownBy(() -> RunFolder.create(runs.resolve("a,b"), "first"))
+                .hasMessageEndingWith("a path with a comma. Choose another with --runs. (ADG-703)");
     }
 
     @Test

@@ -27,7 +27,7 @@ class RunMemoryTest {
         assertThatThrownBy(memory::require)
                 .isInstanceOf(RunException.class)
                 .hasMessageContaining("of heap, but this JVM may use")
-                .hasMessageContaining("--heap");
+                .hasMessageContaining("JDK_JAVA_OPTIONS=-Xmx");
     }
 
     private static MemoryNeed need(int gibibytes) {

@@ -1,165 +1,115 @@
 package org.asyndgan.command.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.core.folding.FoldMode;
-import org.asyndgan.imaging.dataset.Fit;
-import org.asyndgan.imaging.dataset.IntensityScaling;
-import org.asyndgan.nn.loss.AdversarialLoss;
+import java.util.OptionalDouble;
+import java.util.Set;
+import org.asyndgan.core.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RunPlanTest {
 
     private static final double PIXELS = 64 * 64;
 
-    /** At 64 x 64 pixels 0.06 s of generator and 0.02 s of discriminator a step, and no U-Net to speak of. */
+    /** At 64 x 64 pixels the generator takes 0.06 s a step, a discriminator 0.02 s, a U-Net nothing. */
     private static final StepTimes TIMES = new StepTimes(0.02 / PIXELS, 0.04 / PIXELS, 0.02 / PIXELS, 0);
 
-    private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 2);
+    private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 5, 2);
+    private static final RunSettings ASYNC = RunSettings.DEFAULT;
+    private static final RunSettings SYNC = ASYNC.with("mode", "SYNC");
+    private static final LocalSettings PLAIN = new LocalSettings("data", List.of(), true, Map.of());
+    private static final LocalSettings PRIVATE =
+            new LocalSettings("data", List.of(), true, Map.of(LocalSettings.EPSILON, "8"));
 
     @Test
-    void takesTheLargestImagesAtWhichAllStepsFit() {
+    void takesTheLargestImagesAtWhichTheUsualStepsFit() {
         // 10000 steps of 1.5 x 0.06 s take 15 minutes at 64 x 64 pixels, 34 at 96 x 96 and an hour at 128 x 128.
-        assertThat(chosen(0, 0, 128, 0.5)).isEqualTo("64, 10000");
-        assertThat(chosen(0, 0, 128, 0.7)).isEqualTo("96, 10000");
-        assertThat(chosen(0, 0, 128, 1.1)).isEqualTo("128, 10000");
+        assertThat(chosen(plan(0.5), ASYNC, 128)).startsWith("64,");
+        assertThat(chosen(plan(0.7), ASYNC, 128)).startsWith("96,");
+        assertThat(chosen(plan(1.1), ASYNC, 128)).startsWith("128,");
     }
 
     @Test
     void takesFewerStepsWhereTheSmallestImagesTakeTooLong() {
-        assertThat(chosen(0, 0, 64, 0.054166)).isEqualTo("64, 1999");
-        assertThat(chosen(0, 0, 64, 0.001)).isEqualTo("64, 1000");
+        assertThat(chosen(plan(0.054166), ASYNC, 64)).isEqualTo("64, 1999");
+        assertThat(chosen(plan(0.001), ASYNC, 64)).isEqualTo("64, 1000");
     }
 
     @Test
-    void takesNothingLargerThanTheImagesAre() {
-        assertThat(chosen(0, 0, 100, 100)).isEqualTo("96, 10000");
-        assertThat(chosen(0, 0, 55, 100)).isEqualTo("48, 10000");
-        assertThat(chosen(0, 0, 5, 100)).isEqualTo("8, 10000");
+    void takesNoLargerSizeThanImagesOrNetworksNeed() {
+        assertThat(chosen(plan(100), ASYNC, 100)).startsWith("96,");
+        assertThat(chosen(plan(100), ASYNC, 55)).startsWith("48,");
+        assertThat(chosen(plan(100), ASYNC, 5)).startsWith("16,");
     }
 
     @Test
-    void leavesWhatWasAskedFor() {
-        assertThat(chosen(256, 0, 500, 100)).isEqualTo("256, 10000");
-        assertThat(chosen(0, 20_000, 128, 0.7)).isEqualTo("64, 20000");
-        assertThat(RunPlan.isNeeded(settings(64, 10, FoldMode.ASYNC))).isFalse();
-        assertThat(RunPlan.isNeeded(settings(0, 10, FoldMode.ASYNC))).isTrue();
-        assertThat(RunPlan.isNeeded(settings(64, 0, FoldMode.ASYNC))).isTrue();
+    void leavesWhatWasGiven() {
+        assertThat(chosen(plan(100, "image.size"), ASYNC.with("image.size", 256), 500))
+                .startsWith("256,");
+        assertThat(chosen(plan(0.7, "steps"), ASYNC.with("steps", 20_000), 128)).isEqualTo("64, 20000");
     }
 
     @Test
-    void takesTheUNetsOffTheHours() {
-        // On synthetic images, on all sites' and on each site's: three turns of two cores for five.
-        StepTimes withUNets = new StepTimes(0.02 / PIXELS, 0.04 / PIXELS, 0.02 / PIXELS, 0.02 / PIXELS);
-        RunForecast forecast = new RunForecast(withUNets, 3, 2);
-        RunSettings settings = settings(64, 1000, FoldMode.ASYNC);
-
-        assertThat(forecast.uNets(settings)).isCloseTo(3 * 1.2 * 0.02 * 300 * 8, within());
-        assertThat(forecast.describe(settings))
-                .isEqualTo("Expected on 2 cores: 1000 steps in about 2 minutes, then 5 U-Nets in about 3 minutes;"
-                        + " measured by a few steps of the networks");
+    void usesGivenHoursForMoreStepsUnlessTheyCostPrivacy() {
+        // At 128 x 128 pixels a step of three sites takes 1.32 s: (36000 - 15) / 1.32.
+        assertThat(chosen(plan(10), SYNC, 128)).isEqualTo("128, 27261");
+        assertThat(chosen(plan(100), SYNC, 128)).isEqualTo("128, 40000");
+        assertThat(chosen(new RunPlan(Set.of(), OptionalDouble.empty(), PLAIN), SYNC, 128))
+                .isEqualTo("96, 4000");
+        assertThat(chosen(new RunPlan(Set.of(), OptionalDouble.of(100), PRIVATE), SYNC, 128))
+                .isEqualTo("128, 4000");
     }
 
     @Test
-    void forecastsTheUNetsByThePaceOfTheGenerator() {
-        StepTimes withUNets = new StepTimes(0.02 / PIXELS, 0.04 / PIXELS, 0.02 / PIXELS, 0.02 / PIXELS);
-        RunForecast forecast = new RunForecast(withUNets, 3, 2);
-        RunSettings settings = settings(64, 1000, FoldMode.ASYNC);
-        long before = Math.round(forecast.uNets(settings));
-
-        assertThat(forecast.uNets(settings, 0, 0)).hasSeconds(before);
-        // Half as many steps a second as forecast: the machine is twice as slow in all it does. The first steps tell
-        // less.
-        double half = 1 / (2 * forecast.step(settings));
-        assertThat(forecast.uNets(settings, 200, half))
-                .isCloseTo(Duration.ofSeconds(2 * before), Duration.ofSeconds(1));
-        assertThat(forecast.uNets(settings, 20, half))
-                .isCloseTo(Duration.ofSeconds(Math.round(1.1 * before)), Duration.ofSeconds(1));
+    void augmentsWhereDiscriminatorsSeeEachImageOften() {
+        assertThat(augments(plan(1), 10)).isTrue();
+        assertThat(augments(plan(1), 100)).isFalse();
+        assertThat(augments(plan(1, "discriminator.augmented"), 10)).isFalse();
+        assertThat(augments(new RunPlan(Set.of(), OptionalDouble.empty(), PRIVATE), 10))
+                .isFalse();
     }
 
     @Test
-    void makesFewerStepsOfAGradientOfEverySite() {
-        RunSettings chosen = RunPlan.choose(settings(0, 0, FoldMode.SYNC), 128, TWO_CORES, usual(100));
+    void forecastsStepsByModeAndUNetsByTurnsOfTheCores() {
+        RunForecast withUNets = new RunForecast(new StepTimes(0, 0.06 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 2);
 
-        assertThat(chosen.images().size()).isEqualTo(128);
-        assertThat(chosen.training().steps()).isEqualTo(4000);
+        assertThat(TWO_CORES.step(ASYNC)).isCloseTo(1.5 * 0.06, within(1e-9));
+        assertThat(TWO_CORES.step(SYNC)).isCloseTo(1.5 * (3 * 0.06 + 2 * 0.02), within(1e-9));
+        assertThat(new RunForecast(TIMES, 3, 5, 1).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
+        // The U-Nets take 3 turns x 1.2 x 0.02 x 1000 x 16 = 1152 s.
+        assertThat(withUNets.stepsWithin(15 + 1152 + 10, ASYNC)).isEqualTo(111);
+        assertThat(withUNets.describe(ASYNC))
+                .isEqualTo("Expected on 2 cores: 10000 steps at 64 x 64 pixels and 5 U-Nets in about 35 minutes");
     }
 
     @Test
-    void usesHoursThatWereGivenForMoreSteps() {
-        RunSettings open = settings(0, 0, FoldMode.SYNC);
+    void takesFromTheImagesWhatWasNotGiven(@TempDir Path runs) {
+        LocalSettings nuclei = new LocalSettings("../samples/nuclei", List.of(), true, Map.of());
+        LocalData data = LocalData.of(nuclei, RunFolder.create(runs, "run"));
+        RunSettings small = SYNC.with(Map.of("generator.width", 2, "discriminator.width", 2, "segmentation.width", 2));
 
-        // At 128 x 128 pixels a step of three sites takes 1.32 s.
-        assertThat(steps(open, 10)).isBetween((long) (9.9 * 3600 / 1.32), (long) (10 * 3600 / 1.32));
-        assertThat(steps(open, 100)).as("the most that was tried").isEqualTo(40_000);
-        assertThat(steps(open.withSteps(500), 100)).isEqualTo(500);
-        assertThat(steps(settings(0, 0, FoldMode.SYNC, Map.of(RunSettings.PRIVACY, "dp")), 100))
-                .as("each step costs privacy")
-                .isEqualTo(4000);
+        RunSettings run = plan(1e-6).settle(small, data, note -> {});
+
+        assertThat(run).isEqualTo(small.with(Map.of("image.channels", 3, "image.symmetry", "DIHEDRAL", "steps", 1000)));
     }
 
-    private static long steps(RunSettings open, double hours) {
-        return RunPlan.choose(open, 128, TWO_CORES, new TimeLimit(hours, true))
-                .training()
-                .steps();
+    private static boolean augments(RunPlan plan, int images) {
+        return plan.withAugmentation(ASYNC.with("steps", 800), 3, images)
+                .discriminator()
+                .augmented();
     }
 
-    @Test
-    void countsEverySiteInAStepThatWaitsForAll() {
-        RunSettings sync = settings(64, 1000, FoldMode.SYNC);
-        RunSettings async = settings(64, 1000, FoldMode.ASYNC);
-
-        assertThat(TWO_CORES.step(async)).isCloseTo(1.5 * 0.06, within());
-        assertThat(TWO_CORES.step(sync)).isCloseTo(1.5 * (3 * 0.06 + 2 * 0.02), within());
-        assertThat(new RunForecast(TIMES, 3, 1).step(async)).isCloseTo(1.5 * 0.08, within());
+    private static RunPlan plan(double hours, String... given) {
+        return new RunPlan(Set.of(given), OptionalDouble.of(hours), PLAIN);
     }
 
-    private static org.assertj.core.data.Offset<Double> within() {
-        return org.assertj.core.data.Offset.offset(1e-9);
-    }
-
-    private static TimeLimit usual(double hours) {
-        return new TimeLimit(hours, false);
-    }
-
-    private static String chosen(int size, long steps, int side, double hours) {
-        RunSettings chosen = RunPlan.choose(settings(size, steps, FoldMode.ASYNC), side, TWO_CORES, usual(hours));
-        return chosen.images().size() + ", " + chosen.training().steps();
-    }
-
-    private static RunSettings settings(int size, long steps, FoldMode mode) {
-        return settings(size, steps, mode, Map.of());
-    }
-
-    private static RunSettings settings(int size, long steps, FoldMode mode, Map<String, String> properties) {
-        return new RunSettings(
-                "first",
-                Path.of("runs"),
-                Path.of("data"),
-                1,
-                new RunSettings.Images(size, Fit.RESIZE, 0, 0, IntensityScaling.PERCENTILE, 1),
-                new RunSettings.Training(
-                        steps,
-                        mode,
-                        1,
-                        16,
-                        4,
-                        24,
-                        2,
-                        AdversarialLoss.LEAST_SQUARES,
-                        1e-3,
-                        0.995,
-                        0,
-                        RunSettings.Networks.USUAL,
-                        1e-3),
-                new RunSettings.Segmentation(300, 8, 12, 3, 0.002, 0.3, 0.25),
-                true,
-                List.of(),
-                false,
-                properties);
+    private static String chosen(RunPlan plan, RunSettings asked, int shorterSide) {
+        RunSettings run = plan.withSchedule(asked, shorterSide, TWO_CORES);
+        return run.image().size() + ", " + run.steps();
     }
 }

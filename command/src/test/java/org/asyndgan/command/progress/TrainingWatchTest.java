@@ -22,9 +22,9 @@ class TrainingWatchTest {
         stepped(3, 1, 0.5);
 
         assertThat(watch.folds("mercy")).isEqualTo(3);
-        assertThat(watch.curve("mercy").steps()).containsExactly(1L, 2L, 3L);
-        assertThat(watch.curve("mercy").adversarial()).containsExactly(0.9, 0.6, 0.5);
-        assertThat(watch.curve("mercy").discriminator()).hasSize(3);
+        assertThat(watch.curve("adversarialLoss", "mercy").keySet()).containsExactly(1L, 2L, 3L);
+        assertThat(watch.curve("adversarialLoss", "mercy").values()).containsExactly(0.9, 0.6, 0.5);
+        assertThat(watch.curve("discriminatorLoss", "mercy")).hasSize(3);
     }
 
     @Test
@@ -32,7 +32,7 @@ class TrainingWatchTest {
         stepped(1, 1, 0.9);
         watch.see(event(1, Map.of("folds.st-mary", 1.0, "adversarialLoss.st-mary", 0.4)));
 
-        assertThat(watch.losses()).containsOnlyKeys("st-mary");
+        assertThat(watch.curve("adversarialLoss", "mercy")).isEmpty();
         assertThat(watch.folds("mercy")).isZero();
     }
 

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.command.plan.RunException;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.segmentation.ArmScore;
-import org.asyndgan.imaging.folder.DatasetJson;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.label.ClassTable;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -142,9 +142,9 @@ class SyntheticFolderTest {
                         + " has 10 MiB left. Make room first. (ADG-712)");
     }
 
-    private SyntheticFolder written(List<SyntheticSample> samples, ArmScore... arms) {
+    private SyntheticFolder written(List<SyntheticSample> samples, UNetScore... scores) {
         SyntheticFolder folder = SyntheticFolder.of(root);
-        folder.write(samples, "nuclei", List.of(arms), List.of());
+        folder.write(samples, "nuclei", List.of(scores), List.of());
         return folder;
     }
 

@@ -10,19 +10,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import javax.imageio.ImageIO;
 import org.asyndgan.command.plan.LocalData;
-import org.asyndgan.command.plan.RunMasks;
-import org.asyndgan.command.plan.RunSettings;
-import org.asyndgan.command.report.StripRow;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
-import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.mask.MaskSource;
-import org.asyndgan.core.site.mask.SharedMasks;
-import org.asyndgan.discriminator.worker.SiteMasks;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
-import org.asyndgan.imaging.dataset.IntensityScaling;
-import org.asyndgan.imaging.folder.DatasetFolder;
-import org.asyndgan.imaging.folder.SiteFolder;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.junit.jupiter.api.Test;
@@ -33,11 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RealPartnersTest {
 
     private static final int SIDE = 16;
-    private static final long SEED = 3;
-
-    /** Sites may be given other settings than the run's. */
-    private static final Map<String, String> GIVEN =
-            Map.of("asyndgan.site.seed", Long.toString(SEED), "asyndgan.site.views-per-pair", "2");
+    private static final RunSettings RUN = RunSettings.DEFAULT.with("image.size", SIDE);
 
     @TempDir
     Path folder;
@@ -48,16 +39,17 @@ class RealPartnersTest {
     void findsTheVeryImageBehindEachMaskOfASite(Fit fit) throws IOException {
         writePairs("mercy", 3);
         writePairs("north", 3);
-        LocalData data = data(fit);
-        RealPartners partners = RealPartners.of(data, new RunMasks(SEED + 1, 1, GIVEN));
+        LocalData data = data();
+        RunSettings run = RUN.with("image.fit", fit).with("image.views", 2);
+        RealPartners partners = RealPartners.of(data, run);
 
         for (SiteFolder site : data.sites()) {
-            SharedMasks masks = SiteMasks.of(new SiteId(site.name()), data.load(site), MaskSource.OWN, SEED, 2, SEED);
+            SharedMasks masks = SharedMasks.of(run, data.load(site, run), MaskSource.OWN, new byte[32]);
             for (SharedMask mask : masks.all()) {
-                RealPartners.Partner partner = partners.of(mask.labels());
-                assertThat(partner.isExact()).isTrue();
+                RealPartners.Partner partner = partners.nearest(mask.labels());
+                assertThat(partner.overlap()).isEqualTo(1);
                 assertThat(partner.site()).isEqualTo(site.name());
-                assertThat(partner.pair().image())
+                assertThat(partner.image())
                         .isEqualTo(masks.pair(new MaskUse(mask.id(), 0)).image());
             }
         }
@@ -67,22 +59,17 @@ class RealPartnersTest {
     void showASiteOfOneImageBesideALargeOne() throws IOException {
         writePairs("mercy", 1);
         writePairs("north", 20);
-        RealPartners partners = RealPartners.of(data(Fit.RESIZE), new RunMasks(SEED, 1, Map.of()));
+        RealPartners partners = RealPartners.of(data(), RUN);
 
-        assertThat(SampleStrip.of(partners.pairs(), partners))
-                .extracting(StripRow::caption)
+        assertThat(partners.examplesOf(partners.pairs()))
+                .extracting(pair -> partners.nearest(pair.labels()).site())
                 .containsExactly("mercy", "north", "north", "north", "north");
     }
 
-    private LocalData data(Fit fit) {
+    private LocalData data() {
         DatasetFolder files = DatasetFolder.open(folder);
         DatasetSummary summary = DatasetSummary.of(files);
-        return new LocalData(
-                files,
-                summary,
-                Inspection.of(files, summary),
-                files.trainingSites(),
-                new RunSettings.Images(SIDE, fit, 0, 1, IntensityScaling.NONE, 2));
+        return new LocalData(files, summary, Inspection.of(files, summary));
     }
 
     /** Noise, whose windows are all different. */

@@ -1,72 +1,82 @@
 package org.asyndgan.core.checkpoint;
 
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
 /**
- * When a worker's state is saved: every so many steps, and where that fails, as on a full disk, again before long.
+ * Decides when a worker's state is saved: at once if there is no snapshot, then once a minute.
  *
- * <p>A failure ends nothing: the log holds all that the snapshot would. Not thread-safe.
+ * <p>A failure, such as a full disk, is reported and ends nothing, because the log holds all that the snapshot would.
+ * Not thread-safe.
  */
 public final class SnapshotCadence {
 
-    private static final long RETRIES_BETWEEN_SNAPSHOTS = 10;
+    /** From the end of one attempt to the next. */
+    public static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final SnapshotStore store;
-    private final long every;
+    private final LongSupplier nanoTime;
     private final Observer observer;
-    private long savedAt = -1;
-    private long due;
+    private long savedStep = -1;
+    private long dueNanos;
 
-    /**
-     * @param every steps between two snapshots, at least 1
-     * @param first step of the first one
-     */
-    public SnapshotCadence(SnapshotStore store, long every, long first, Observer observer) {
-        if (every < 1) {
-            throw new IllegalArgumentException("snapshot-every " + every + " must be at least 1");
-        }
+    /** @param nanoTime a monotonic clock */
+    public SnapshotCadence(SnapshotStore store, LongSupplier nanoTime, Observer observer) {
         this.store = store;
-        this.every = every;
-        this.due = first;
+        this.nanoTime = nanoTime;
         this.observer = observer;
+        this.dueNanos = nanoTime.getAsLong();
     }
 
-    /** The worker goes on from a snapshot of this step. */
-    public void restored(long step) {
-        savedAt = step;
-        due = every < Long.MAX_VALUE - step ? step + every : Long.MAX_VALUE;
+    /** A cadence that keeps nothing, for a training that is never resumed. */
+    public static SnapshotCadence none() {
+        return new SnapshotCadence(SnapshotStore.NONE, () -> 0, new Observer() {});
     }
 
-    /** Says whether it is time for a snapshot. */
-    public boolean isDue(long step) {
-        return step >= due;
+    /** See {@link SnapshotStore#newest}. */
+    public <S> Optional<Snapshot<S>> newest(Class<S> state) {
+        Optional<Snapshot<S>> newest = store.newest(state);
+        newest.ifPresent(found -> beginInterval());
+        return newest;
     }
 
-    /** Saves the state, unless the newest snapshot is of this step. */
-    public void save(long step, SnapshotStore.Content state) {
-        if (step != savedAt) {
-            replace(step, state);
+    public boolean isDue() {
+        return nanoTime.getAsLong() - dueNanos >= 0;
+    }
+
+    /** Saves the state, unless this step has just been saved. */
+    public void save(long step, Snapshot<?> snapshot) {
+        if (step != savedStep) {
+            replace(step, snapshot);
         }
+        beginInterval();
     }
 
-    /** Saves the state, which differs from that in a snapshot of the same step if there is one. */
-    public void replace(long step, SnapshotStore.Content state) {
+    /** Saves the state, also if this step has been saved before. */
+    public void replace(long step, Snapshot<?> snapshot) {
         try {
-            store.save(step, state);
-        } catch (SnapshotException noRoom) {
-            due = step + Math.max(1, every / RETRIES_BETWEEN_SNAPSHOTS);
-            observer.notSnapshotted(step, noRoom.getMessage());
-            return;
+            store.save(step, snapshot);
+            savedStep = step;
+            observer.snapshotted(step);
+        } catch (SnapshotException failed) {
+            savedStep = -1;
+            observer.notSnapshotted(step, failed.getMessage());
         }
-        restored(step);
-        observer.snapshotted(step);
+        beginInterval();
     }
 
-    /** Is told what became of snapshots. */
+    private void beginInterval() {
+        dueNanos = nanoTime.getAsLong() + INTERVAL.toNanos();
+    }
+
+    /** Is told the outcome of each attempt. */
     public interface Observer {
 
-        /** A snapshot of this step is safe. */
+        /** A snapshot of this step is on disk. */
         default void snapshotted(long step) {}
 
-        /** A snapshot of this step could not be written; the worker goes on without. */
+        /** A snapshot of this step could not be written; the worker goes on. */
         default void notSnapshotted(long step, String why) {}
     }
 }

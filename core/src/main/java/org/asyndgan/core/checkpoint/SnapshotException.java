@@ -1,9 +1,9 @@
 package org.asyndgan.core.checkpoint;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
-/** A snapshot, or the card beside it, cannot be written, read or gone on from; the code says which. */
+/** A snapshot cannot be written, read or resumed; the code says which. */
 public final class SnapshotException extends CodedException {
 
     @Serial

@@ -1,38 +1,36 @@
 package org.asyndgan.core.checkpoint;
 
-import java.io.IOException;
 import java.util.Optional;
 
 /** Keeps the snapshots of one worker. */
 public interface SnapshotStore {
 
+    /** Keeps nothing. */
+    SnapshotStore NONE = new SnapshotStore() {
+
+        @Override
+        public void save(long step, Snapshot<?> snapshot) {}
+
+        @Override
+        public <S> Optional<Snapshot<S>> newest(Class<S> state) {
+            return Optional.empty();
+        }
+    };
+
     /**
-     * Writes a snapshot; once it returns, the snapshot survives a power cut.
+     * Writes a snapshot, in place of one of the same step. Once this returns, the snapshot survives a power cut.
      *
      * @param step by which snapshots are ordered, at least 0
-     * @throws SnapshotException if it cannot be written; those before it are untouched
+     * @throws SnapshotException ADG-301 if it cannot be written; earlier ones are untouched
      */
-    void save(long step, Content content);
+    void save(long step, Snapshot<?> snapshot);
 
     /**
-     * Reads the newest snapshot that is whole, passing over damaged ones.
+     * Reads the newest snapshot that is not damaged.
      *
-     * @param reader sees only snapshots that are whole
      * @return nothing if there is no snapshot at all
-     * @throws SnapshotException if there are snapshots and none of them is whole, or if the newest whole one is another
-     *     training's or another version's
+     * @throws SnapshotException ADG-302 if all are damaged, ADG-305 if another version wrote it, ADG-306 if it belongs to
+     *     another training
      */
-    <T> Optional<T> newest(Reader<T> reader);
-
-    /** Writes the state to a snapshot. */
-    @FunctionalInterface
-    interface Content {
-        void writeTo(SnapshotOutput out) throws IOException;
-    }
-
-    /** Reads the state from a snapshot. */
-    @FunctionalInterface
-    interface Reader<T> {
-        T readFrom(SnapshotInput in) throws IOException;
-    }
+    <S> Optional<Snapshot<S>> newest(Class<S> state);
 }

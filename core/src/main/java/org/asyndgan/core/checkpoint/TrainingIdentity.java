@@ -1,87 +1,66 @@
 package org.asyndgan.core.checkpoint;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.nn.backend.Engine;
 
 /**
- * Whose training a snapshot is: run, site or role, engine, and all settings that the bits of the state depend on.
+ * All that the bits of a worker's state depend on. A worker resumes only a snapshot with its own identity.
  *
- * <p>A worker compares it before it does anything else. Settings that only decide what comes next, and that the journal
- * records with each step, do not belong here.
+ * @param entries the role, the engine, and what the party adds, such as a hash of its images
  */
-public final class TrainingIdentity {
+public record TrainingIdentity(RunSettings run, Map<String, String> entries) {
 
-    /** Under which name it has the engine's fingerprint. */
+    /** The entry that holds {@link Engine#fingerprint()}. */
     public static final String ENGINE = "engine";
 
-    /** Of whoever only reads; it equals every other. */
-    public static final TrainingIdentity ANY = new TrainingIdentity(Map.of());
+    private static final String ROLE = "role";
 
-    private final Map<String, String> entries;
-
-    private TrainingIdentity(Map<String, String> entries) {
-        this.entries = entries;
-    }
-
-    /** One of a run and a role, such as {@code generator} or {@code site mercy}. */
-    public static TrainingIdentity of(String run, String role) {
-        return ANY.with("run", run).with("role", role);
-    }
-
-    /** The same and one more setting under its full name. */
-    public TrainingIdentity with(String name, Object value) {
-        Map<String, String> more = new LinkedHashMap<>(entries);
-        more.put(name, String.valueOf(value));
-        return new TrainingIdentity(more);
+    public TrainingIdentity {
+        entries = Map.copyOf(entries);
     }
 
     /**
-     * In what a snapshot's identity differs from this one, such as "seed was 1 and is now 2"; empty if in nothing.
+     * The identity of a worker on this process's engine.
      *
-     * <p>What the snapshot does not name is a setting that its version did not have, and no difference.
+     * @param role {@code generator}, {@code segmenter}, or {@code site} and its name
      */
+    public static TrainingIdentity of(RunSettings run, String role) {
+        return new TrainingIdentity(run, Map.of(ROLE, role, ENGINE, Engine.fingerprint()));
+    }
+
+    /** A copy with one more entry. */
+    public TrainingIdentity with(String name, Object value) {
+        Map<String, String> more = new TreeMap<>(entries);
+        more.put(name, String.valueOf(value));
+        return new TrainingIdentity(run, more);
+    }
+
+    public String role() {
+        return entries.get(ROLE);
+    }
+
+    /** Phrases such as "engine was a and is now b"; empty if the identities are equal. */
     List<String> differences(TrainingIdentity saved) {
-        List<String> differences = new ArrayList<>();
-        if (!entries.isEmpty()) {
-            saved.entries.forEach((name, then) -> {
-                String now = entries.getOrDefault(name, "unknown to this version");
-                if (!now.equals(then)) {
-                    differences.add(name + " was " + then + " and is now " + now);
-                }
-            });
-        }
-        return differences;
+        Map<String, Object> now = all();
+        Map<String, Object> before = saved.all();
+        return Stream.concat(now.keySet().stream(), before.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(name -> !Objects.equals(now.get(name), before.get(name)))
+                .map(name -> name + " was " + before.getOrDefault(name, "not set") + " and is now "
+                        + now.getOrDefault(name, "not set"))
+                .toList();
     }
 
-    /** One entry, such as the engine; nothing where its version named none. */
-    Optional<String> entry(String name) {
-        return Optional.ofNullable(entries.get(name));
-    }
-
-    void write(DataOutputStream out) throws IOException {
-        out.writeInt(entries.size());
-        for (var entry : entries.entrySet()) {
-            out.writeUTF(entry.getKey());
-            out.writeUTF(entry.getValue());
-        }
-    }
-
-    static TrainingIdentity read(DataInputStream in) throws IOException {
-        Map<String, String> entries = new LinkedHashMap<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            entries.put(in.readUTF(), in.readUTF());
-        }
-        return new TrainingIdentity(entries);
-    }
-
-    @Override
-    public String toString() {
-        return entries.toString();
+    /** Settings are compared by value, so a snapshot stays valid when a later version adds one with a default. */
+    private Map<String, Object> all() {
+        Map<String, Object> all = new TreeMap<>(run.values());
+        all.putAll(entries);
+        return all;
     }
 }

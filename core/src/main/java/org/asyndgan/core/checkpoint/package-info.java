@@ -1,8 +1,8 @@
 /**
- * Snapshots: the state of a worker in one file, from which it starts again.
+ * Snapshots: the state of a worker in one safetensors file, from which it starts again.
  *
- * <p>A file is whole or it does not count: written beside the others, forced to disk, renamed, and all of it checked
- * before any of it is read. The last few are kept, so that a damaged one costs replay, not the run. It says whose
- * training it is, and another one's is refused.
+ * <p>A file is written under another name, forced to disk and renamed. Its checksum is compared before anything in it is
+ * used. The last three are kept, so a damaged one costs a longer replay. A snapshot of another training is refused.
+ * {@code NetworkFile} is the format of exported and initial weights.
  */
 package org.asyndgan.core.checkpoint;

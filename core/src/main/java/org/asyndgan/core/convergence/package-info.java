@@ -1,6 +1,6 @@
 /**
- * Whether a run is getting anywhere, told from a few recorded numbers: functions of what was seen and of nothing else.
+ * Tells from a run's previews whether its images are still getting better.
  *
- * <p>No training depends on it; each verdict says what it rests on.
+ * <p>The live page and the report show the result. Training does not depend on it.
  */
 package org.asyndgan.core.convergence;

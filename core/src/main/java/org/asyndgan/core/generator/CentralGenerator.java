@@ -1,189 +1,265 @@
 package org.asyndgan.core.generator;
 
+import static org.asyndgan.core.checkpoint.Snapshot.AVERAGE;
+import static org.asyndgan.core.checkpoint.Snapshot.WEIGHTS;
+
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import org.asyndgan.core.drawing.GeneratorNetwork;
-import org.asyndgan.core.drawing.MaskLibrary;
-import org.asyndgan.core.drawing.OpenBatches;
-import org.asyndgan.core.drawing.PendingBatch;
-import org.asyndgan.core.folding.FoldMode;
-import org.asyndgan.core.folding.FoldState;
-import org.asyndgan.core.folding.FoldStep;
-import org.asyndgan.core.folding.RunProgress;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.FoldRecord.Fold;
 import org.asyndgan.core.protocol.GeneratorVersion;
-import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.NotFiniteException;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.release.ReleaseSource;
-import org.asyndgan.core.release.ReleaseWeights;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.backend.StoredVector;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
-import org.asyndgan.nn.optimizer.Optimizer;
-import org.asyndgan.nn.random.Seed;
+import org.asyndgan.nn.network.Optimizer;
+import org.asyndgan.nn.network.Parameters;
 
 /**
- * The generator G as a deterministic machine: state and journal record in, next state out.
+ * The generator G as a deterministic state machine: a journal record goes in, the next weights come out.
  *
- * <p>It descends Σ_j π_j E[L_j(G(x))] (AsynDGAN's objective, docs/paper-map.md). A gradient ∂L_j/∂ŷ is
- * valid only for the pass that drew ŷ, so the weights of every version with unanswered batches are
- * kept, the pass is repeated with them (same masks, same dropout) unless it was kept too, the weighted gradients are
- * backpropagated through it, and the sum of the parameter gradients makes one Adam step on today's weights:
- * delayed gradient descent, exact at the weights it was asked at.
+ * <p>G is a network that draws an image ŷ = G(x) for a segmentation mask x. Site j has a loss L_j that says how unlike its own
+ * images ŷ looks, and sends ∂L_j/∂ŷ: how each pixel changes that loss. G minimises Σ_j π_j E[L_j(G(x))] (docs/paper-map.md).
+ * Backpropagation turns the gradients of the pixels into one of the weights, and the optimizer takes a step against it.
  *
- * <p>Not thread-safe: one machine belongs to one loop.
+ * <p>A gradient is valid only for the forward pass that drew its image. So G keeps the weights that open batches were drawn with,
+ * backpropagates through those, and applies the sum to today's weights: delayed gradient descent. Not thread-safe.
  */
-public final class CentralGenerator implements FoldState {
+public final class CentralGenerator {
 
-    private final GeneratorSettings settings;
+    private final RunSettings run;
+    private final Network network;
+    private final Optimizer optimizer;
     private final MaskLibrary masks;
-    private final GeneratorNetwork network;
-    private final OpenBatches open = new OpenBatches();
-    private final ReleaseWeights released;
-    private final ReleaseDrawing releases;
-    private RunProgress progress = RunProgress.BEGINNING;
+    private final DrawnPasses passes;
+    private final WeightVersions versions = new WeightVersions();
+    private StoredVector average;
+    private RunState state = RunState.INITIAL;
 
-    /**
-     * @param network with its initial weights; x [B, K(1 + E), H, W] in, E of {@link MaskLibrary}, ŷ [B, C, H, W] out
-     * @param optimizer of that network
-     */
-    public CentralGenerator(Network network, Optimizer optimizer, MaskLibrary masks, GeneratorSettings settings) {
-        this.settings = settings;
-        this.masks = masks;
-        int batchesPerPass = settings.rowsPerPass() / settings.schedule().batchSize();
-        Seed noise = new Seed(settings.seed()).at("noise");
-        this.network = new GeneratorNetwork(
-                network,
-                optimizer,
-                masks,
-                noise,
-                batchesPerPass,
-                settings.folding().mode());
-        this.released = new ReleaseWeights(this.network.weights(), settings.averaging());
-        this.releases = new ReleaseDrawing(this.network, released, masks, this::progress);
+    /** @param network with its initial weights: x [B, K(1 + E), H, W] in, ŷ [B, C, H, W] out; E is the {@link SiteCode}'s length */
+    public CentralGenerator(RunSettings run, Network network, Optimizer optimizer) {
+        this.run = run;
+        this.network = network;
+        this.optimizer = optimizer;
+        this.masks = new MaskLibrary(run);
+        // In sync mode the next step folds what was drawn last, so no earlier pass is needed.
+        this.passes = new DrawnPasses(network, run.mode() == FoldMode.ASYNC);
+        versions.add(0, network.parameters().stored());
+        this.average = versions.today().copy();
+    }
+
+    /** A generator that learns by Adam. */
+    public static CentralGenerator of(RunSettings run, Network network) {
+        return new CentralGenerator(run, network, new Adam(network.parameters(), AdamSettings.GAN));
+    }
+
+    /** The run's network, initialised from its seed. The caller closes it. */
+    public static ResnetGenerator network(RunSettings run) {
+        return new ResnetGenerator(
+                run.generatorNetwork(),
+                new Seed(run.seed()).at("generator weights").value());
     }
 
     /**
-     * Moves the state over one record of the journal, live and in every replay alike.
+     * Moves the state over one record, live and in every replay alike. It draws no images.
      *
-     * <p>It draws no images: a replay leaves {@link #draw} out.
-     *
-     * @throws IllegalStateException if the record folds a batch that is not pending: the state is not
-     *     the one before the record
-     * @throws NotFiniteException if a weight became NaN or infinite
+     * @return the record with the checksum of the weights that it led to
+     * @throws IllegalStateException if the record folds a batch that is not open
+     * @throws NotFiniteException ADG-303 if a weight became NaN or infinite
      */
-    public void apply(FoldStep step) {
+    public FoldRecord apply(FoldStep step) {
         FoldRecord record = step.record();
-        record.members().forEach(change -> masks.close(change.site(), change.masksEnd()));
-        record.members().forEach(open::closeIfGone);
-        progress = progress.after(record);
         if (!record.folds().isEmpty()) {
-            network.descend(step, open);
-            released.follow(network.weights());
+            descend(step);
         }
-        record.drops().forEach(drop -> open.close(drop.batch()));
-        for (BatchId id : record.batches()) {
-            List<MaskUse> uses = masks.choose(id, settings.schedule().batchSize());
-            open.add(new PendingBatch(id, version(), uses));
-        }
-        network.keepFor(open);
+        state = state.after(record);
+        record.members().forEach(change -> masks.freeze(change.site(), change.masksEnd()));
+        Set<BatchId> foldable = state.foldable(run.allowedLag());
+        versions.keep(foldable.stream().map(state::drawnAt).collect(Collectors.toSet()));
+        passes.keep(foldable);
+        return record.withChecksum(checksum());
     }
 
-    /** Draws the images of pending batches of one version with the weights that they belong to. */
-    public List<SyntheticBatch> draw(List<BatchId> ids) {
-        return network.draw(ids, open).stream()
-                .map(batch -> batch.ofLength(steps()))
-                .map(batch -> isAwaited() ? batch.announcing(masksAfter(batch.id())) : batch)
+    private void descend(FoldStep step) {
+        SortedMap<Long, List<Fold>> byVersion = new TreeMap<>();
+        for (Fold fold : step.record().folds()) {
+            if (!openOf(fold.batch().site()).contains(fold.batch())) {
+                throw new IllegalStateException("The journal folds batch " + fold.batch() + ", which is not open");
+            }
+            byVersion.computeIfAbsent(fold.drawnAt(), at -> new ArrayList<>()).add(fold);
+        }
+        network.parameters().zeroGradients();
+        byVersion.values().forEach(folds -> inPasses(folds).forEach(pass -> backpropagate(pass, step)));
+        network.parameters().assign(versions.today());
+        optimizer.step(run.rate().at(version().step(), run.steps()));
+        versions.add(step.record().made().step(), network.parameters().stored());
+        requireFinite(step.record());
+        average.updateAverage(versions.today(), run.generator().averaging());
+    }
+
+    /** Uses the kept forward pass if there is one. Repeating it gives the same bits. */
+    private void backpropagate(List<Fold> pass, FoldStep step) {
+        List<BatchId> batches = pass.stream().map(Fold::batch).toList();
+        if (passes.resume(batches)) {
+            network.parameters().assign(versions.at(pass.get(0).drawnAt()));
+        } else {
+            forward(batches);
+        }
+        network.accumulateGradients(step.weighted(pass));
+        passes.endLast();
+    }
+
+    private void requireFinite(FoldRecord record) {
+        if (!versions.today().isFinite()) {
+            throw new NotFiniteException(
+                    "ADG-303",
+                    "A weight of the generator is not finite after step "
+                            + record.made().step()
+                            + network.parameters().originOfNonFinite()
+                            + ", so the step was not written. Begin a new run with a lower --learning-rate.");
+        }
+    }
+
+    /** Draws ŷ = G(x) for batches that the last record has opened. */
+    public List<SyntheticBatch> draw(List<BatchId> batches) {
+        List<SyntheticBatch> drawn = new ArrayList<>();
+        int size = run.batchSize();
+        for (List<BatchId> pass : inPasses(batches)) {
+            FloatTensor images = forward(pass);
+            for (int i = 0; i < pass.size(); i++) {
+                BatchId id = pass.get(i);
+                drawn.add(new SyntheticBatch(
+                        id, version(), masks.choose(id, size), images.rows(i * size, (i + 1) * size)));
+            }
+        }
+        return drawn;
+    }
+
+    /** Masks and dropout follow from the seed and the batch's id, so a pass can be repeated at any time. */
+    private FloatTensor forward(List<BatchId> batches) {
+        List<FloatTensor> inputs = new ArrayList<>();
+        LongStream.Builder dropout = LongStream.builder();
+        for (BatchId batch : batches) {
+            inputs.add(masks.inputs(masks.labels(batch.site(), masks.choose(batch, run.batchSize())), batch.site()));
+            Seed seed = new Seed(run.seed()).at("noise").at(batch.site().slug()).at(batch.sequence());
+            IntStream.range(0, run.batchSize())
+                    .forEach(row -> dropout.add(seed.at(row).value()));
+        }
+        passes.begin(batches);
+        network.parameters().assign(versions.at(state.drawnAt(batches.get(0))));
+        return network.forward(FloatTensor.concatRows(inputs), dropout.build().toArray());
+    }
+
+    private <T> List<List<T>> inPasses(List<T> batches) {
+        int perPass = run.rowsPerPass() / run.batchSize();
+        return IntStream.iterate(0, from -> from < batches.size(), from -> from + perPass)
+                .mapToObj(from -> batches.subList(from, Math.min(batches.size(), from + perPass)))
                 .toList();
     }
 
-    /** In async mode the next batch is at the site before it has answered this one. */
-    private boolean isAwaited() {
-        return settings.folding().mode() == FoldMode.SYNC;
+    /**
+     * Draws images with the moving average of the weights, which gives better ones than the last step's. Training is not affected.
+     *
+     * @param style the site whose images they should resemble
+     * @param noise seed of each image's dropout
+     * @return [B, C, H, W] in [-1, 1]
+     */
+    public FloatTensor sample(List<LabelMap> labels, SiteId style, long[] noise) {
+        passes.begin(List.of());
+        network.parameters().assign(average);
+        return network.forward(masks.inputs(labels, style), noise);
     }
 
-    private List<MaskUse> masksAfter(BatchId batch) {
-        return masks.choose(
-                new BatchId(batch.site(), batch.sequence() + 1),
-                settings.schedule().batchSize());
+    public RunSettings run() {
+        return run;
     }
 
-    /** Steps of the whole run. */
-    public long steps() {
-        return settings.schedule().steps();
+    public GeneratorVersion version() {
+        return state.version();
     }
 
-    /** What releases and previews are drawn from. */
-    public ReleaseSource releases() {
-        return releases;
+    public boolean isFinished() {
+        return version().step() >= run.steps();
     }
 
-    @Override
-    public RunProgress progress() {
-        return progress;
+    /** Every site that has ever joined, in the order of names. */
+    public Map<SiteId, Member> members() {
+        return state.members();
     }
 
-    @Override
-    public Optional<GeneratorVersion> drawnBy(BatchId batch) {
-        return open.find(batch).map(PendingBatch::drawnBy);
+    /** π_j of each joined site; they sum to 1. */
+    public Map<SiteId, Double> shares() {
+        return state.shares(run.weighting());
     }
 
-    @Override
-    public List<BatchId> pendingOf(SiteId site) {
-        return open.of(site);
+    /** A site's unanswered batches, the oldest first. */
+    public List<BatchId> openOf(SiteId site) {
+        return state.openOf(site);
     }
 
-    /** The masks that the sites have shared. */
     public MaskLibrary masks() {
         return masks;
     }
 
-    @Override
-    public int masksOf(SiteId site) {
-        return masks.count(site);
-    }
-
-    /** Number of weights. */
     public int parameterCount() {
-        return network.parameterCount();
+        return network.parameters().count();
     }
 
-    /** Checksum of today's weights, as its records have it. */
+    /** Checksum of today's weights. */
     public long checksum() {
-        return network.weights().checksum();
+        return versions.today().checksum();
     }
 
-    /** What was decided, with the weights that it led to. */
-    FoldRecord sealed(FoldRecord decided) {
-        return decided.withChecksum(checksum());
+    RunState state() {
+        return state;
     }
 
-    /** Says whether today's weights are those that a record led to. */
-    boolean isAt(FoldRecord record) {
-        return checksum() == record.checksum();
+    /** Valid until the next step. */
+    Snapshot<Saved> snapshot(long journalPosition) {
+        Map<String, Supplier<float[]>> tensors = new TreeMap<>();
+        tensors.put(WEIGHTS, versions.today()::asArray);
+        tensors.put(AVERAGE, average::asArray);
+        versions.earlierSteps().forEach(step -> tensors.put(WEIGHTS + "." + step, versions.at(step)::asArray));
+        return new Snapshot<>(new Saved(journalPosition, state, versions.earlierSteps()), tensors)
+                .with(optimizer.state());
     }
 
-    GeneratorState state() {
-        return new GeneratorState(
-                progress,
-                network.weights(),
-                released.today(),
-                network.optimizerState(),
-                network.weightsOf(open.steps()),
-                open.all());
+    /** @return the position at which the journal goes on after the snapshot */
+    long restore(Snapshot<Saved> snapshot) {
+        Parameters parameters = network.parameters();
+        state = snapshot.state().run();
+        members().forEach((site, member) -> masks.freeze(site, member.masksEnd()));
+        passes.clear();
+        versions.clear();
+        for (long step : snapshot.state().earlierSteps()) {
+            versions.add(step, parameters.store(snapshot.tensor(WEIGHTS + "." + step)));
+        }
+        versions.add(version().step(), parameters.store(snapshot.tensor(WEIGHTS)));
+        average.close();
+        average = parameters.store(snapshot.tensor(AVERAGE));
+        optimizer.restore(snapshot.adam(version().step()));
+        return snapshot.state().journalPosition();
     }
 
-    void restore(GeneratorState state) {
-        progress = state.progress();
-        membership().sites().forEach((site, member) -> masks.close(site, member.masksEnd()));
-        TreeMap<Long, StoredVector> weights = new TreeMap<>(state.retainedWeights());
-        weights.put(version().step(), state.weights());
-        network.restore(weights, state.optimizer());
-        open.restore(state.pending());
-        // A copy, because it changes in place and the state may be needed again.
-        released.restore(network.weights(), () -> network.store(state.average().copy()));
-    }
+    /** The JSON part of a snapshot. {@code earlierSteps} are those whose weights open batches still need. */
+    record Saved(long journalPosition, RunState run, List<Long> earlierSteps) {}
 }

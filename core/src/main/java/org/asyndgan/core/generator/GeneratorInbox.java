@@ -1,30 +1,28 @@
 package org.asyndgan.core.generator;
 
-import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.asyndgan.core.protocol.SiteId;
 
-/** Where manifests, masks and gradients come in. */
+/** What the generator reads. Records are decoded and handed over one at a time, in order within each topic. */
 public interface GeneratorInbox {
 
-    /**
-     * All manifests and masks that are there now; called once and first, because a replay needs the masks.
-     */
-    List<Arrival> gather();
+    /** Hands over all revocations, manifests and masks that exist now. Called once and first: a replay needs the masks. */
+    void gather(Consumer<Arrival> taker);
 
     /**
-     * Reads on from these positions of the gradient topics; a site that is not named is read from the
-     * start. Manifests and masks go on where {@link #gather} ended.
+     * Begins to read answers at these offsets, those of other sites at 0. Where retention has deleted unread answers, now or
+     * later, {@link #poll} hands over {@link Arrival.Deleted} before the next answer.
      */
     void startAt(Map<SiteId, Long> positions);
 
     /**
-     * What has arrived since the last call, in order within each topic; empty if nothing has.
+     * Hands over what has arrived. Waits some milliseconds if nothing has.
      *
-     * <p>Waits a moment for something to arrive, far less than a training step.
+     * @return number of arrivals
      */
-    List<Arrival> poll();
+    int poll(Consumer<Arrival> taker);
 
-    /** Reads nothing more of a site's gradients: it is suspended, and may send as much as it likes. */
-    void mute(SiteId site);
+    /** Hands over nothing more from one topic, not even what is fetched already. May be called at any time, also by a taker. */
+    void mute(SiteId site, Arrival.Source source);
 }

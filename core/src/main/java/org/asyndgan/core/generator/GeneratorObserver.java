@@ -11,39 +11,28 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticSample;
 
-/** Watches a generator from outside: log lines, metrics, events. */
+/** Receives what a generator does, for log lines, metrics and events. */
 public interface GeneratorObserver extends SnapshotCadence.Observer {
 
-    /** Watches nothing. */
     GeneratorObserver NONE = new GeneratorObserver() {};
 
-    /** A run begins, or goes on after {@code replayed} journal records from a snapshot. */
+    /** Recovery has repeated a journal record. An exception thrown here ends the recovery, which has written nothing yet. */
+    default void replayed(FoldRecord record) {}
+
+    /** Recovery is complete, after {@code replayed} journal records. */
     default void started(CentralGenerator generator, long replayed) {}
 
-    /**
-     * A record was committed.
-     *
-     * @param reports of the sites whose gradients were folded
-     */
+    /** A record was committed. The reports are those of the gradients that it folds. */
     default void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {}
 
-    /** Previews were drawn, with the weights of a release of today's step. */
     default void previewed(List<Preview> previews) {}
 
-    /** Something came in that is no gradient of this run. */
-    default void invalid(Arrival.Invalid record) {}
+    /** A site's record became a dead letter. */
+    default void rejected(SiteId site, Rejection why) {}
 
-    /** A site cannot take part, or its masks cannot; the reason completes "the site …". */
-    default void refused(SiteId site, Rejection why) {}
+    /** The log no longer led from the snapshot to its end. The steps after {@code version} are lost. */
+    default void reincarnated(GeneratorVersion version, String why) {}
 
-    /**
-     * The log did not lead from the snapshot to its end.
-     *
-     * @param version from which the generator goes on
-     * @param since step of the snapshot; what was folded after it is lost
-     */
-    default void reincarnated(GeneratorVersion version, long since, String why) {}
-
-    /** All pairs of a release up to this one are out. */
+    /** All samples up to this one are published. An exception thrown here ends the release, which can be repeated. */
     default void released(SyntheticSample newest) {}
 }

@@ -3,24 +3,24 @@ package org.asyndgan.core.generator;
 import java.util.List;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.Rejection;
-import org.asyndgan.core.protocol.SiteMessage;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 
-/** Where the generator writes: the journal, batches for the sites, released pairs. */
+/** What the generator writes. */
 public interface GeneratorOutbox {
 
     /**
-     * Writes a record, what it sends to the sites and the positions read before it: all or nothing.
+     * Writes a journal record and its batches in one transaction.
      *
      * @return position after the record, from which {@link RunLog#replay} continues
-     * @throws RuntimeException if it is not certain that all was written; the caller must start again
-     *     from its snapshot, because its state may be ahead of the log
+     * @throws RuntimeException if the outcome is unknown; the caller must recover, because its state may be ahead of the log
      */
-    long commit(FoldRecord record, List<? extends SiteMessage> messages);
+    long commit(FoldRecord record, List<SyntheticBatch> batches);
 
-    /** Puts the manifest of a site that cannot take part where people look; its reason completes "the site …". */
-    void refuse(Arrival.Presented presented, Rejection why);
+    /** Writes a dead letter about a site's record, at least once. The inbox writes none by itself. */
+    void deadLetter(SiteId site, Arrival.Source source, long offset, Rejection why);
 
-    /** Publishes released pairs: all or none; publishing them again does no harm. */
+    /** Publishes samples, at least once. They are stored when it returns. */
     void release(List<SyntheticSample> samples);
 }

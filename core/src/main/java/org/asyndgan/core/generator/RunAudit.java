@@ -1,25 +1,26 @@
 package org.asyndgan.core.generator;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 
 /**
- * What became of every answer of a run, counted from its log alone.
+ * What became of every answer of a run, counted from its log alone, as far as that reaches back.
  *
- * @param steps of the generator
  * @param answers that the generator has read
  * @param folds answers folded
- * @param refused answers refused, each with its reason in the journal, repeated ones aside
- * @param duplicates answers refused because their batch had been dealt with: read again after a crash, or sent twice
- * @param foldedTwice batches folded more than once; 0 unless exactly-once delivery is broken
- * @param lost answers that were read and neither folded nor refused; 0 unless the journal is broken
- * @param checksum of the last weights as the journal has it
- * @param finished says whether the run took all its steps
+ * @param refused answers dropped, each with its reason in the journal
+ * @param duplicates further answers to a batch that had one
+ * @param foldedTwice batches folded more than once; must be 0
+ * @param lost answers that were read and neither folded nor dropped; must be 0
+ * @param checksum of the last weights, from the journal
  */
 public record RunAudit(
         long steps,
@@ -32,68 +33,47 @@ public record RunAudit(
         long checksum,
         boolean finished) {
 
-    /** Counts, as far as the log reaches back. */
-    public static RunAudit of(RunLog log) {
-        Counting counting = new Counting();
-        log.replay(0, counting::add);
-        counting.positions.forEach((site, end) -> log.answers(site, end, counting::add));
-        return counting.result();
+    public static RunAudit of(RunSettings run, RunLog log) {
+        Tally tally = new Tally();
+        log.remaining(tally::add);
+        List<BatchId> answered = new ArrayList<>();
+        tally.positions.forEach(
+                (site, end) -> log.answers(site, end, (answer, offset) -> answered.add(answer.batch())));
+        return new RunAudit(
+                tally.steps,
+                answered.size(),
+                tally.folded.size(),
+                tally.refused,
+                answered.size() - answered.stream().distinct().count(),
+                tally.foldedTwice,
+                answered.stream().filter(tally.open::contains).count(),
+                tally.checksum,
+                tally.steps >= run.steps());
     }
 
-    private static final class Counting {
+    private static final class Tally {
 
-        private final Map<SiteId, Long> positions = new TreeMap<>();
-        private final Set<BatchId> folded = new HashSet<>();
-        private final Set<BatchId> refused = new HashSet<>();
-        private final Set<BatchId> givenUp = new HashSet<>();
-        private long steps;
-        private long answers;
-        private long duplicates;
-        private long foldedTwice;
-        private long lost;
-        private long checksum;
-        private boolean finished;
+        final Map<SiteId, Long> positions = new TreeMap<>();
+        final Set<BatchId> open = new HashSet<>();
+        final Set<BatchId> folded = new HashSet<>();
+        long refused;
+        long foldedTwice;
+        long steps;
+        long checksum;
 
         void add(FoldRecord record) {
             for (FoldRecord.Fold fold : record.folds()) {
-                if (!folded.add(fold.batch())) {
-                    foldedTwice++;
-                }
+                open.remove(fold.batch());
+                foldedTwice += folded.add(fold.batch()) ? 0 : 1;
             }
             for (FoldRecord.Drop drop : record.drops()) {
-                if (drop.offset() < 0) {
-                    givenUp.add(drop.batch());
-                } else if (folded.contains(drop.batch()) || !refused.add(drop.batch())) {
-                    duplicates++;
-                }
+                open.remove(drop.batch());
+                refused += drop.offset() < 0 ? 0 : 1;
             }
+            open.addAll(record.batches());
             positions.putAll(record.positions());
             steps = record.made().step();
             checksum = record.checksum();
-            finished = record.finished();
-        }
-
-        void add(Arrival arrival) {
-            if (arrival instanceof Arrival.Answer answer) {
-                answers++;
-                BatchId batch = answer.gradient().batch();
-                if (!folded.contains(batch) && !refused.contains(batch) && !givenUp.contains(batch)) {
-                    lost++;
-                }
-            }
-        }
-
-        RunAudit result() {
-            return new RunAudit(
-                    steps,
-                    answers,
-                    folded.size(),
-                    refused.stream().filter(batch -> !folded.contains(batch)).count(),
-                    duplicates,
-                    foldedTwice,
-                    lost,
-                    checksum,
-                    finished);
         }
     }
 }

@@ -3,25 +3,23 @@ package org.asyndgan.core.generator;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.asyndgan.core.protocol.FoldRecord;
-import org.asyndgan.core.protocol.LogLostException;
-import org.asyndgan.core.protocol.ReplayException;
 import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 
-/** What a run has written: read by the generator when it recovers, and by whoever replays or audits the run. */
+/** What a run has written. The generator reads it to recover; a replay and an audit read it too. */
 public interface RunLog {
 
-    /** Hands over all masks that the sites have shared, in the order in which they shared them, with their offsets. */
-    void masks(ObjLongConsumer<SharedMask> taker);
+    /** Hands over the masks that a site has shared before offset {@code end}, in order, with their offsets. */
+    void masks(SiteId site, long end, ObjLongConsumer<SharedMask> taker);
 
     /**
-     * Hands over every committed record of the journal from a position on, in order. What was committed a moment ago
-     * may be missing, unless the writer has been opened anew since.
+     * Hands over every committed journal record from a position on, in order. A record that cannot be read ends it with ADG-123.
      *
      * @return position after the last record
-     * @throws LogLostException if the log no longer reaches back to the position
-     * @throws ReplayException if the log ends before the position
+     * @throws LogLostException if retention has deleted a record at or after the position
+     * @throws ReplayException if the journal ends before the position
      */
     long replay(long position, Consumer<FoldRecord> records);
 
@@ -29,12 +27,12 @@ public interface RunLog {
     void remaining(Consumer<FoldRecord> records);
 
     /**
-     * One gradient that the journal names.
+     * Reads one gradient that the journal names.
      *
-     * @throws LogLostException if the log no longer holds it
+     * @throws LogLostException if retention has deleted it
      */
     SiteGradient read(SiteId site, long offset);
 
-    /** Hands over what a site has answered, as far as the log reaches back, up to an offset that is left out. */
-    void answers(SiteId site, long end, Consumer<Arrival> answers);
+    /** Hands over a site's readable answers before offset {@code end}, as far as they are kept, with their offsets. */
+    void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> taker);
 }

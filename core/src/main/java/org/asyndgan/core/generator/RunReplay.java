@@ -1,143 +1,93 @@
 package org.asyndgan.core.generator;
 
-import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
-import org.asyndgan.core.checkpoint.SnapshotInput;
-import org.asyndgan.core.folding.RunShape;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.LogLostException;
 
 /**
- * Computes a run again from its log and compares the weights step by step with the checksums of the journal, which are
- * those of a machine like the one that made it.
+ * Computes a run again from its log and compares the weights of each step with the journal's checksum.
  *
- * <p>It begins at step 0. Where the log no longer reaches back so far, or the generator began a new incarnation on
- * the way, it begins at the oldest snapshot from which the log leads to the end.
+ * <p>It begins at step 0. If the log no longer reaches back so far, or a new incarnation began on the way, it begins at the oldest
+ * snapshot from which the log leads to the end.
  */
 public final class RunReplay {
 
     private final CentralGenerator generator;
     private final RunLog log;
-    private final RunShape shape;
     private final LongConsumer progress;
+    private Result result;
 
     /**
-     * @param generator with its initial weights, as the run had them
-     * @param shape of the run, which took no masks but those that fit it
+     * @param generator with the run's initial weights
      * @param progress takes every step that has been repeated
      */
-    public RunReplay(CentralGenerator generator, RunLog log, RunShape shape, LongConsumer progress) {
+    public RunReplay(CentralGenerator generator, RunLog log, LongConsumer progress) {
         this.generator = generator;
         this.log = log;
-        this.shape = shape;
         this.progress = progress;
     }
 
     /**
-     * Replays the whole run.
-     *
-     * @param snapshots to begin at where the log has forgotten the beginning
      * @param fromSnapshot begins at the oldest snapshot even if the log reaches further back
-     * @throws LogLostException if the log leads to the end from none of these places
+     * @throws LogLostException if the log leads to the end neither from step 0 nor from a snapshot
      */
     public Result replay(SnapshotFolder snapshots, boolean fromSnapshot) {
-        takeMasks();
         LogLostException lost = new LogLostException("ADG-124", "There is no snapshot to begin the replay at.");
-        if (!fromSnapshot) {
+        List<LongSupplier> starts = new ArrayList<>(fromSnapshot ? List.of() : List.of(() -> 0));
+        snapshots.oldestFirst(CentralGenerator.Saved.class).forEach(snapshot -> starts.add(() -> restore(snapshot)));
+        for (LongSupplier start : starts) {
             try {
-                return replay(0);
-            } catch (LogLostException notFromTheStart) {
-                lost = notFromTheStart;
-            }
-        }
-        for (int index = 0; ; index++) {
-            Optional<Long> position = snapshots.kept(index, this::restore);
-            if (position.isEmpty()) {
-                throw lost;
-            }
-            try {
-                return replay(position.get());
+                return replayFrom(start.getAsLong());
             } catch (LogLostException notFromHere) {
                 lost = notFromHere;
             }
         }
+        throw lost;
     }
 
-    private void takeMasks() {
-        log.masks((mask, offset) -> {
-            if (shape.fits(mask)) {
-                generator.masks().add(mask, offset);
-            }
-        });
+    private long restore(Snapshot<CentralGenerator.Saved> snapshot) {
+        snapshot.state().run().members().forEach((site, member) -> generator
+                .masks()
+                .readUpTo(site, member.masksEnd(), log));
+        return generator.restore(snapshot);
     }
 
-    private long restore(SnapshotInput in) throws IOException {
-        GeneratorSnapshot snapshot = GeneratorSnapshot.read(in);
-        generator.masks().forget();
-        takeMasks();
-        generator.restore(snapshot.state());
-        return snapshot.journalPosition();
-    }
-
-    private Result replay(long position) {
-        Comparison comparison = new Comparison(generator.version().step(), generator.checksum());
-        Repetition repetition = new Repetition(generator, log);
+    private Result replayFrom(long position) {
+        long from = generator.version().step();
+        result = new Result(from, from, 0, generator.checksum(), generator.checksum(), Optional.empty());
         log.replay(position, record -> {
-            repetition.repeat(record);
-            comparison.add(record, generator.checksum());
+            record.members().forEach(change -> generator.masks().readUpTo(change.site(), change.masksEnd(), log));
+            FoldRecord repeated = generator.apply(FoldStep.read(record, generator.version(), log));
+            result = result.after(record, repeated.checksum());
             progress.accept(record.made().step());
         });
-        return comparison.result();
+        return result;
     }
 
     /**
-     * What came of it.
-     *
      * @param from step at which the replay began
      * @param to step of the last record
      * @param records of the journal that were repeated
-     * @param recorded checksum of the last weights as the journal has it
-     * @param replayed checksum of the last weights as they came out now
+     * @param recorded checksum of the last weights in the journal
+     * @param replayed checksum of the last weights in the replay
      * @param parted first step whose weights differ
      */
     public record Result(long from, long to, long records, long recorded, long replayed, Optional<Long> parted) {
 
-        /** Says whether every step led to the recorded weights. */
         public boolean isEqual() {
             return parted.isEmpty();
         }
-    }
 
-    private static final class Comparison {
-
-        private final long from;
-        private long to;
-        private long records;
-        private long recorded;
-        private long replayed;
-        private Optional<Long> parted = Optional.empty();
-
-        Comparison(long from, long checksum) {
-            this.from = from;
-            this.to = from;
-            this.recorded = checksum;
-            this.replayed = checksum;
-        }
-
-        void add(FoldRecord record, long checksum) {
-            to = record.made().step();
-            records++;
-            recorded = record.checksum();
-            replayed = checksum;
-            if (recorded != replayed && parted.isEmpty()) {
-                parted = Optional.of(to);
-            }
-        }
-
-        Result result() {
-            return new Result(from, to, records, recorded, replayed, parted);
+        private Result after(FoldRecord record, long checksum) {
+            long step = record.made().step();
+            Optional<Long> first = isEqual() && checksum != record.checksum() ? Optional.of(step) : parted;
+            return new Result(from, step, records + 1, record.checksum(), checksum, first);
         }
     }
 }

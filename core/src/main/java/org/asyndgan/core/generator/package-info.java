@@ -1,10 +1,8 @@
 /**
- * The central generator: its state, how a record of the fold journal changes it, and the loop that
- * keeps it going.
+ * The generator's side of the algorithm.
  *
- * <p>{@link org.asyndgan.core.generator.CentralGenerator} is a deterministic machine; {@link
- * org.asyndgan.core.generator.GeneratorLoop} feeds it live and in recovery through the same method.
- * The outside world is behind the ports {@link org.asyndgan.core.generator.GeneratorInbox} and {@link
- * org.asyndgan.core.generator.GeneratorOutbox}.
+ * <p>Read {@link org.asyndgan.core.generator.GeneratorLoop} first, then {@code FoldPlanner}, which decides each step, then
+ * {@link org.asyndgan.core.generator.CentralGenerator}, which computes it. Kafka is behind the three ports {@code
+ * GeneratorInbox}, {@code GeneratorOutbox} and {@code RunLog}.
  */
 package org.asyndgan.core.generator;

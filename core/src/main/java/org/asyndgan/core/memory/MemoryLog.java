@@ -1,30 +1,29 @@
 package org.asyndgan.core.memory;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.ObjLongConsumer;
-import java.util.function.UnaryOperator;
 import org.asyndgan.core.generator.Arrival;
+import org.asyndgan.core.generator.Arrival.Source;
 import org.asyndgan.core.generator.GeneratorInbox;
 import org.asyndgan.core.generator.GeneratorOutbox;
 import org.asyndgan.core.generator.RunLog;
 import org.asyndgan.core.protocol.EightBitGradient;
-import org.asyndgan.core.protocol.EndOfRun;
 import org.asyndgan.core.protocol.FoldRecord;
-import org.asyndgan.core.protocol.LogLostException;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
-import org.asyndgan.core.protocol.SiteMessage;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.site.SiteInbox;
@@ -32,285 +31,212 @@ import org.asyndgan.core.site.SiteOutbox;
 import org.asyndgan.imaging.image.EightBit;
 
 /**
- * All topics of one run in memory, with the guarantees that the ports promise: what is written in one
- * call is there as a whole or not at all, and order within a topic holds. Images and gradients come out rounded to 8 bits, as
- * they travel. Not thread-safe.
+ * All topics of one run in memory, behind the ports that Kafka is behind. Images and gradients are rounded to 8 bits, as they are
+ * on the wire. Not thread-safe.
  */
 public final class MemoryLog {
 
-    private final boolean isKept;
     private final Executor writer;
-    private final UnaryOperator<SyntheticBatch> encoding;
-    private final List<FoldRecord> journal = new ArrayList<>();
-    private final Map<SiteId, MemoryTopic<SiteMessage>> synthetic = new TreeMap<>();
-    private final Map<SiteId, MemoryTopic<SiteGradient>> gradients = new TreeMap<>();
-    private final Map<SiteId, Long> sitePositions = new TreeMap<>();
-    private final Map<SiteId, MemoryTopic<SharedMask>> masks = new TreeMap<>();
-    private final List<Arrival> presented = new ArrayList<>();
-    private final List<SyntheticSample> samples = new ArrayList<>();
-    private final Map<SiteId, Long> answersBegin = new TreeMap<>();
-    private long journalBegin;
+    private final MemoryTopic<FoldRecord> journal = new MemoryTopic<>();
+    private final MemoryTopic<SyntheticSample> samples = new MemoryTopic<>();
+    private final Map<SiteId, SiteTopics> sites = new TreeMap<>();
 
-    /** Records of the journal that an earlier process wrote. */
-    private long earlier;
-
-    /**
-     * @param isKept keeps batches and gradients that have been read; a run in which nobody reads them again can do without
-     * @param writer runs each write; one that throws, before or after, is a crash of who writes
-     * @param encoding what a batch is on its way to a site
-     */
-    public MemoryLog(boolean isKept, Executor writer, UnaryOperator<SyntheticBatch> encoding) {
-        this.isKept = isKept;
+    /** @param writer runs each write of a step, an answer or samples; if it throws, before or after, the worker has crashed */
+    public MemoryLog(Executor writer) {
         this.writer = writer;
-        this.encoding = encoding;
     }
 
-    /** The journal from its first record on, whatever has been forgotten of it. */
-    public List<FoldRecord> journal() {
-        return Collections.unmodifiableList(journal);
+    public MemoryTopic<FoldRecord> journal() {
+        return journal;
     }
 
-    /** What is kept of a site's answers. */
-    public List<SiteGradient> gradients(SiteId site) {
-        return topic(gradients, site).all();
+    public MemoryTopic<SyntheticSample> samples() {
+        return samples;
     }
 
-    /** Every pair that was released, as often as it was. */
-    public List<SyntheticSample> samples() {
-        return Collections.unmodifiableList(samples);
+    public SiteTopics of(SiteId site) {
+        return sites.computeIfAbsent(site, first -> new SiteTopics());
     }
 
-    /** As retention does: a reader finds nothing of the journal before this position. */
-    public void forgetUpTo(long position) {
-        journalBegin = position;
-    }
-
-    /** As retention does: nobody finds an answer of the site before this offset again. */
-    public void forgetAnswersUpTo(SiteId site, long offset) {
-        answersBegin.put(site, offset);
-    }
-
-    /** Sends batches again that were sent and not read when an earlier process ended. */
-    void resend(List<SyntheticBatch> batches) {
-        batches.forEach(batch -> topic(synthetic, batch.id().site()).add(batch));
-    }
-
-    /** Batches that a site has not read yet. */
-    long unread(SiteId site) {
-        return topic(synthetic, site).size();
-    }
-
-    /**
-     * The generator's end.
-     *
-     * @param limit bounds how many gradients of a site a poll hands over
-     */
+    /** @param limit how many answers of a site the next poll hands over at most */
     public GeneratorEnd generatorEnd(IntSupplier limit) {
         return new GeneratorEnd(limit);
     }
 
-    /**
-     * A site's end.
-     *
-     * @param limit bounds how many records a poll hands over
-     */
+    /** @param limit how many batches the next poll hands over at most */
     public SiteEnd siteEnd(SiteId site, IntSupplier limit) {
-        return new SiteEnd(site, limit);
+        return new SiteEnd(of(site), limit);
     }
 
-    private static <T> MemoryTopic<T> topic(Map<SiteId, MemoryTopic<T>> topics, SiteId site) {
-        return topics.computeIfAbsent(site, first -> new MemoryTopic<>());
+    /** The topics of one site. */
+    public static final class SiteTopics {
+        public final MemoryTopic<SiteManifest> manifests = new MemoryTopic<>();
+        public final MemoryTopic<SharedMask> masks = new MemoryTopic<>();
+        public final MemoryTopic<SyntheticBatch> batches = new MemoryTopic<>();
+        public final MemoryTopic<SiteAnswer> answers = new MemoryTopic<>();
+        public final MemoryTopic<Rejection> deadLetters = new MemoryTopic<>();
+        private long answered;
     }
 
-    /** Hands over the records of a topic between two offsets. */
-    private <T> void handOver(MemoryTopic<T> topic, long from, long to, ObjLongConsumer<T> taker) {
-        for (long offset = from; offset < to; offset++) {
-            taker.accept(topic.at(offset), offset);
-        }
-        if (!isKept && from < to) {
-            topic.forgetUpTo(to);
-        }
-    }
-
-    /** All ports of the generator. */
+    /** The ports of the generator. */
     public final class GeneratorEnd implements GeneratorInbox, GeneratorOutbox, RunLog {
 
         private final IntSupplier limit;
-        private final Map<SiteId, Long> read = new TreeMap<>();
-        private int presentedRead;
+        private final Map<MemoryTopic<?>, Long> positions = new HashMap<>();
+        private int handedOver;
 
-        GeneratorEnd(IntSupplier limit) {
+        private GeneratorEnd(IntSupplier limit) {
             this.limit = limit;
         }
 
         @Override
-        public List<Arrival> gather() {
-            List<Arrival> arrivals = new ArrayList<>(presented.subList(presentedRead, presented.size()));
-            presentedRead = presented.size();
-            return arrivals;
-        }
-
-        @Override
-        public void startAt(Map<SiteId, Long> positions) {
-            positions.forEach((site, offset) -> topic(gradients, site).goOnAt(offset));
-            read.putAll(positions);
-        }
-
-        @Override
-        public List<Arrival> poll() {
-            List<Arrival> arrivals = gather();
-            gradients.forEach((site, topic) -> {
-                long from = read.getOrDefault(site, 0L);
-                long to = Math.max(from, Math.min(topic.end(), from + limit.getAsInt()));
-                handOver(topic, from, to, (gradient, offset) -> arrivals.add(new Arrival.Answer(gradient, offset)));
-                read.put(site, to);
+        public void gather(Consumer<Arrival> taker) {
+            sites.forEach((site, topics) -> {
+                readOn(topics.masks, Integer.MAX_VALUE, (mask, at) -> taker.accept(new Arrival.Shared(site, mask, at)));
+                readOn(
+                        topics.manifests,
+                        Integer.MAX_VALUE,
+                        (it, at) -> taker.accept(new Arrival.Presented(site, it, at)));
             });
-            return arrivals;
         }
 
         @Override
-        public void mute(SiteId site) {
-            read.put(site, Long.MAX_VALUE);
+        public void startAt(Map<SiteId, Long> offsets) {
+            offsets.forEach((site, offset) -> positions.putIfAbsent(of(site).answers, offset));
         }
 
         @Override
-        public void masks(ObjLongConsumer<SharedMask> taker) {
-            masks.values().forEach(topic -> {
-                for (long offset = 0; offset < topic.end(); offset++) {
-                    taker.accept(topic.at(offset), offset);
+        public int poll(Consumer<Arrival> taker) {
+            handedOver = 0;
+            gather(taker);
+            sites.forEach((site, topics) -> {
+                if (positions.getOrDefault(topics.answers, 0L) < topics.answers.start()) {
+                    positions.put(topics.answers, topics.answers.start());
+                    taker.accept(new Arrival.Deleted(site, topics.answers.start()));
                 }
+                readOn(topics.answers, limit.getAsInt(), (it, at) -> taker.accept(new Arrival.Answered(site, it, at)));
             });
+            return handedOver;
         }
 
-        @Override
-        public void answers(SiteId site, long end, Consumer<Arrival> taker) {
-            MemoryTopic<SiteGradient> topic = topic(gradients, site);
-            for (long offset = 0; offset < Math.min(end, topic.end()); offset++) {
-                taker.accept(new Arrival.Answer(topic.at(offset), offset));
+        private <T> void readOn(MemoryTopic<T> topic, int max, ObjLongConsumer<T> taker) {
+            for (int i = 0; i < max && positions.getOrDefault(topic, 0L) < topic.end(); i++) {
+                long offset = positions.merge(topic, 1L, Long::sum) - 1;
+                taker.accept(topic.at(offset), offset);
+                handedOver++;
             }
         }
 
         @Override
-        public SiteGradient read(SiteId site, long offset) {
-            if (offset < answersBegin.getOrDefault(site, 0L)) {
-                throw new LogLostException("ADG-124", "The answer at " + offset + " of site " + site + " is gone");
-            }
-            return topic(gradients, site).at(offset);
+        public void mute(SiteId site, Source source) {
+            MemoryTopic<?> topic =
+                    switch (source) {
+                        case MANIFESTS -> of(site).manifests;
+                        case MASKS -> of(site).masks;
+                        case ANSWERS -> of(site).answers;
+                    };
+            positions.put(topic, Long.MAX_VALUE);
         }
 
         @Override
-        public long commit(FoldRecord record, List<? extends SiteMessage> messages) {
+        public long commit(FoldRecord record, List<SyntheticBatch> batches) {
             writer.execute(() -> {
                 journal.add(record);
-                messages.forEach(
-                        message -> topic(synthetic, message.id().site()).add(message));
+                for (SyntheticBatch batch : batches) {
+                    of(batch.id().site()).batches.add(batch.withImages(EightBit.rounded(batch.images())));
+                }
             });
-            return earlier + journal.size();
+            return journal.end();
         }
 
         @Override
-        public long replay(long position, Consumer<FoldRecord> records) {
-            if (position < journalBegin) {
-                throw new LogLostException("ADG-124", "The journal begins at " + journalBegin + ", not at " + position);
-            }
-            if (journal.isEmpty()) {
-                earlier = position;
-            }
-            List.copyOf(journal.subList(Math.toIntExact(position - earlier), journal.size()))
-                    .forEach(records);
-            return earlier + journal.size();
-        }
-
-        @Override
-        public void remaining(Consumer<FoldRecord> records) {
-            replay(journalBegin, records);
-        }
-
-        /** @throws IllegalStateException always: who presents a site in memory knows the run */
-        @Override
-        public void refuse(Arrival.Presented refused, Rejection why) {
-            throw new IllegalStateException("Site " + refused.manifest().site() + " " + why.reason());
+        public void deadLetter(SiteId site, Source source, long offset, Rejection why) {
+            of(site).deadLetters.add(why);
         }
 
         @Override
         public void release(List<SyntheticSample> released) {
-            writer.execute(() -> samples.addAll(released));
+            writer.execute(() -> released.forEach(samples::add));
+        }
+
+        @Override
+        public void masks(SiteId site, long end, ObjLongConsumer<SharedMask> taker) {
+            of(site).masks.read(0, end, taker);
+        }
+
+        @Override
+        public long replay(long position, Consumer<FoldRecord> records) {
+            journal.read(position, journal.end(), (record, offset) -> records.accept(record));
+            return journal.end();
+        }
+
+        @Override
+        public void remaining(Consumer<FoldRecord> records) {
+            journal.all().forEach(records);
+        }
+
+        @Override
+        public SiteGradient read(SiteId site, long offset) {
+            return (SiteGradient) of(site).answers.at(offset);
+        }
+
+        @Override
+        public void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> taker) {
+            of(site).answers.read(of(site).answers.start(), end, taker);
         }
     }
 
-    /** Both ports of a site. */
+    /** The ports of a site. */
     public final class SiteEnd implements SiteInbox, SiteOutbox {
 
-        private final SiteId site;
+        private final SiteTopics topics;
         private final IntSupplier limit;
-        private long read;
+        private long position;
 
-        SiteEnd(SiteId site, IntSupplier limit) {
-            this.site = site;
+        private SiteEnd(SiteTopics topics, IntSupplier limit) {
+            this.topics = topics;
             this.limit = limit;
         }
 
         @Override
         public void startAt(long offset) {
-            topic(synthetic, site).goOnAt(offset);
-            read = offset;
+            position = offset;
         }
 
         @Override
         public List<Delivery> poll() {
-            MemoryTopic<SiteMessage> topic = topic(synthetic, site);
-            long to = Math.min(topic.end(), read + limit.getAsInt());
-            List<Delivery> deliveries = new ArrayList<>();
-            handOver(topic, read, to, (message, offset) -> deliveries.add(delivery(message, offset)));
-            read = to;
-            return deliveries;
-        }
-
-        private Delivery delivery(SiteMessage message, long offset) {
-            return message instanceof EndOfRun end
-                    ? new Ended(end, offset)
-                    : new Drawn(rounded(encoding.apply((SyntheticBatch) message)), offset);
-        }
-
-        private static SyntheticBatch rounded(SyntheticBatch batch) {
-            return batch.withImages(EightBit.rounded(batch.images()));
+            if (position < topics.batches.start()) {
+                position = topics.batches.start();
+                return List.of(new Missed(position - 1));
+            }
+            List<Delivery> drawn = new ArrayList<>();
+            topics.batches.read(position, position + limit.getAsInt(), (batch, at) -> drawn.add(new Drawn(batch, at)));
+            position += drawn.size();
+            return drawn;
         }
 
         @Override
-        public long position() {
-            return sitePositions.getOrDefault(site, 0L);
-        }
-
-        @Override
-        public void answer(SiteGradient gradient, long position) {
-            writer.execute(() -> {
-                topic(gradients, site).add(EightBitGradient.rounded(gradient));
-                sitePositions.put(site, position);
-            });
-        }
-
-        /** @throws IllegalStateException always: nothing but the generator's own batches comes here */
-        @Override
-        public void refuse(Delivery record, Rejection why, long position) {
-            throw new IllegalStateException("Record " + record.offset() + " for site " + site + " " + why.reason());
+        public void share(List<SharedMask> masks) {
+            Set<SharedMask> there = new HashSet<>(topics.masks.all());
+            masks.stream().filter(mask -> !there.contains(mask)).forEach(topics.masks::add);
         }
 
         @Override
         public void present(SiteManifest manifest) {
-            presented.add(new Arrival.Presented(manifest, presented.size()));
+            topics.manifests.add(manifest);
         }
 
         @Override
-        public void share(List<SharedMask> shared) {
-            MemoryTopic<SharedMask> topic = topic(masks, site);
-            Map<String, SharedMask> there = new HashMap<>();
-            topic.all().forEach(mask -> there.put(mask.id(), mask));
-            for (SharedMask mask : shared) {
-                if (!mask.equals(there.get(mask.id()))) {
-                    presented.add(new Arrival.Shared(mask, topic.end()));
-                    topic.add(mask);
-                }
-            }
+        public long answered() {
+            return topics.answers.all().isEmpty() ? 0 : topics.answered;
+        }
+
+        @Override
+        public void answer(SiteAnswer answer, long next) {
+            writer.execute(() -> {
+                topics.answers.add(answer instanceof SiteGradient exact ? EightBitGradient.rounded(exact) : answer);
+                topics.answered = next;
+            });
         }
     }
 }

@@ -2,45 +2,50 @@ package org.asyndgan.core.memory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.LongStream;
+import org.asyndgan.core.protocol.LogLostException;
 
-/** Records in order, each at its offset; what nobody will read again can be let go of. */
-final class MemoryTopic<T> {
+/** A topic in memory: records in order, each at its offset. */
+public final class MemoryTopic<T> {
 
     private final List<T> records = new ArrayList<>();
-    private long begin;
+    private long start;
 
-    void add(T record) {
+    public void add(T record) {
         records.add(record);
     }
 
+    /** Offset of the first record that is kept. */
+    public long start() {
+        return start;
+    }
+
     /** Offset of the next record to be added. */
-    long end() {
-        return begin + records.size();
+    public long end() {
+        return start + records.size();
     }
 
-    T at(long offset) {
-        return records.get(Math.toIntExact(offset - begin));
-    }
-
-    /** All records that are still there. */
-    List<T> all() {
+    /** The records that are kept. */
+    public List<T> all() {
         return List.copyOf(records);
     }
 
-    /** Records that are still there. */
-    int size() {
-        return records.size();
+    /** As retention does. */
+    public void deleteBefore(long offset) {
+        records.subList(0, Math.toIntExact(offset - start)).clear();
+        start = offset;
     }
 
-    /** Lets a topic that is empty begin where a reader goes on: what came before was read in an earlier process. */
-    void goOnAt(long offset) {
-        if (records.isEmpty()) {
-            begin = Math.max(begin, offset);
+    /** @throws LogLostException if the record was deleted */
+    T at(long offset) {
+        if (offset < start) {
+            throw new LogLostException("ADG-124", "The topic begins at offset " + start + ", not at " + offset + ".");
         }
+        return records.get(Math.toIntExact(offset - start));
     }
 
-    void forgetUpTo(long offset) {
-        records.subList(0, Math.toIntExact(offset - begin)).clear();
-        begin = offset;
+    void read(long from, long to, ObjLongConsumer<T> taker) {
+        LongStream.range(from, Math.min(to, end())).forEach(offset -> taker.accept(at(offset), offset));
     }
 }

@@ -1,8 +1,8 @@
 package org.asyndgan.core.protocol;
 
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
 import org.asyndgan.nn.kernel.CounterRandom;
-import org.asyndgan.nn.random.Seed;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
  * A gradient as one byte an element, with a factor for each map.

@@ -1,25 +1,22 @@
 package org.asyndgan.core.protocol;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One entry of the fold journal: all that decided one step of the generator.
- *
- * <p>With the gradients it names, it takes the generator from the state before to the state after, on
- * the day and in every replay.
+ * One record of the journal: every decision of one step. With the gradients that it names, it takes the generator from one
+ * state to the next, live and in every replay.
  *
  * @param made version after the record; its step is one more than before if anything was folded
- * @param folds in the order in which they were backpropagated
- * @param drops answers that were refused, with their reasons
- * @param members what changed in the membership, in order
+ * @param folds in the order of backpropagation
+ * @param drops batches that are closed without a gradient
+ * @param members sites whose status or privacy statement changes
  * @param batches drawn with the new weights, in order
- * @param positions next offset to read in each site's gradient topic
- * @param learningRate of this step; 0 where nothing was folded
+ * @param positions next offset to read in the gradient topic of each site for which it has changed
  * @param checksum of the weights after the step, {@link org.asyndgan.nn.backend.StoredVector#checksum}
- * @param finished says that the run ended with this record
  */
 public record FoldRecord(
         GeneratorVersion made,
@@ -28,68 +25,61 @@ public record FoldRecord(
         List<MemberChange> members,
         List<BatchId> batches,
         Map<SiteId, Long> positions,
-        double learningRate,
-        long checksum,
-        boolean finished) {
+        long checksum) {
 
     public FoldRecord {
         folds = List.copyOf(folds);
         drops = List.copyOf(drops);
         members = List.copyOf(members);
         batches = List.copyOf(batches);
-        positions = java.util.Collections.unmodifiableMap(new TreeMap<>(positions));
+        positions = Collections.unmodifiableMap(new TreeMap<>(positions));
     }
 
-    /** The record with the checksum of the weights it led to. */
     public FoldRecord withChecksum(long weights) {
-        return new FoldRecord(made, folds, drops, members, batches, positions, learningRate, weights, finished);
+        return new FoldRecord(made, folds, drops, members, batches, positions, weights);
     }
 
     /**
-     * One gradient folded in.
+     * One gradient that is folded in.
      *
      * @param drawnAt step of the weights that drew the batch
-     * @param weight π_j · (1 + lag)^-α, less where the gradient is longer than others let it be; its factor
+     * @param lag steps that the generator has taken since
+     * @param weight factor of the gradient: π_j / √(1 + lag), less if the site cap shortens it
      * @param offset of the gradient in its site's topic
-     * @param norm Euclidean norm of the gradient before weighing
+     * @param norm Euclidean norm of the gradient before weighting
      */
     public record Fold(BatchId batch, long drawnAt, long lag, double weight, long offset, double norm) {}
 
     /**
-     * One answer refused, or one batch given up.
+     * One batch that is closed without a gradient.
      *
-     * @param offset of the answer in its site's topic; -1 where none came
-     * @param why its reason completes the sentence "the gradient …"
+     * @param offset of the answer in its site's topic; -1 if none came
      */
     public record Drop(BatchId batch, long offset, Rejection why) {}
 
     /**
-     * A site that takes part from now on, or otherwise than before.
+     * A site's new status or privacy statement.
      *
      * @param images n_j, real images at the site
-     * @param privacy that it says its discriminator is trained with, if any
-     * @param masksEnd where the masks end that count: the offset after the last of them in the site's topic
+     * @param morphed true if it has joined with morphed masks
+     * @param privacy the weakest differential privacy that it has stated in this run; empty if it ever stated none
+     * @param masksEnd offset after the last mask that counts, in the site's topic of masks
      */
     public record MemberChange(
-            SiteId site, Status status, int images, Optional<PrivacyStatement> privacy, long masksEnd) {
+            SiteId site,
+            Status status,
+            int images,
+            boolean morphed,
+            Optional<PrivacyStatement> privacy,
+            long masksEnd) {}
 
-        /** Of a site that says nothing of privacy, and whose masks all count. */
-        public MemberChange(SiteId site, Status status, int images) {
-            this(site, status, images, Optional.empty(), Long.MAX_VALUE);
-        }
-    }
-
-    /** Where a site stands. */
+    /** Status of a site. */
     public enum Status {
-        /** Takes part from this record on. */
+        /** Gets batches and has a share π of the objective. */
         JOINED,
-        /** Has left: no batches, no share of the weights. */
+        /** Has paused or left, or the centre goes on without it. It may join again. */
         LEFT,
-        /** Not heard of for too long: no batches until it is. */
-        SILENT,
-        /** Heard of again after a silence or a leave. */
-        RETURNED,
-        /** Sent too many faulty answers in a row: refused for the rest of the run. */
+        /** Sent too many faulty records. It is out for the rest of the run. */
         SUSPENDED
     }
 }

@@ -1,7 +1,7 @@
 package org.asyndgan.core.protocol;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
 /** The log no longer reaches back to what the newest snapshot needs. */
 public final class LogLostException extends CodedException {

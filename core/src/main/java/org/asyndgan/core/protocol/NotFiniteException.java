@@ -1,7 +1,7 @@
 package org.asyndgan.core.protocol;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
 /** Weights or losses became NaN or infinite; nothing of it was written anywhere. */
 public final class NotFiniteException extends CodedException {

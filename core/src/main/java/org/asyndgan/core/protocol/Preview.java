@@ -1,7 +1,7 @@
 package org.asyndgan.core.protocol;
 
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
  * An image drawn from one of a few masks that are the same at every step, for people to look at.

@@ -1,10 +1,10 @@
 package org.asyndgan.core.protocol;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * What a site says of the differential privacy that its discriminator is trained with. All of it follows from settings and
- * the number of steps, nothing from an image.
+ * The differential privacy that a site states for its discriminator. It depends on settings and the number of steps, not on images.
  *
  * <p>Adjacency is zero-out: the contribution of one unit becomes nothing, while masks and the number of units are public.
  *
@@ -19,7 +19,6 @@ import java.util.Locale;
 public record PrivacyStatement(
         String unit, int units, double epsilon, double delta, double noise, double rate, double spent) {
 
-    /** The only one there is. */
     public static final String ADJACENCY = "zero-out";
 
     public PrivacyStatement {
@@ -32,11 +31,26 @@ public record PrivacyStatement(
         }
     }
 
+    /** The bound that holds under both statements; empty if one is. A bound for patients also holds for single images. */
+    public static Optional<PrivacyStatement> weaker(Optional<PrivacyStatement> one, Optional<PrivacyStatement> other) {
+        return one.flatMap(a -> other.map(b -> a.epsilon > b.epsilon ? a.covering(b) : b.covering(a)));
+    }
+
+    private PrivacyStatement covering(PrivacyStatement other) {
+        String common = unit.equals(other.unit) ? unit : "image";
+        return new PrivacyStatement(
+                common, units, epsilon, Math.max(delta, other.delta), noise, rate, Math.max(spent, other.spent));
+    }
+
     /** One line for people, such as {@code epsilon 3 at delta 1.0E-5 by patient (zero-out), 0.52 spent}. */
     public String words() {
+        return bound() + String.format(Locale.ROOT, ", %.2f spent", spent);
+    }
+
+    /** {@link #words} without what is spent. */
+    public String bound() {
         String bound = Double.isInfinite(epsilon) ? "no bound on epsilon" : "epsilon " + trimmed(epsilon);
-        return bound + " at delta " + delta + " by " + unit + " (" + ADJACENCY + "), "
-                + String.format(Locale.ROOT, "%.2f", spent) + " spent";
+        return bound + " at delta " + delta + " by " + unit + " (" + ADJACENCY + ")";
     }
 
     private static String trimmed(double number) {

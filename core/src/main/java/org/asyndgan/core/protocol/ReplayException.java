@@ -1,9 +1,9 @@
 package org.asyndgan.core.protocol;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
-/** A log that does not go with this state, these settings or this engine; nothing is changed, so that it can be mended. */
+/** The log contradicts the state, the settings or the engine. Nothing was written. */
 public final class ReplayException extends CodedException {
 
     @Serial

@@ -23,7 +23,7 @@ public record RunEvent(
         texts = Collections.unmodifiableMap(new TreeMap<>(texts));
     }
 
-    /** By what name a site tells its events. */
+    /** The {@code source} of a site's events. */
     public static String sourceOf(SiteId site) {
         return "site/" + site;
     }

@@ -1,6 +1,6 @@
 package org.asyndgan.core.protocol;
 
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 
 /**
  * A site's answer to one {@link SyntheticBatch}.
@@ -8,12 +8,13 @@ import org.asyndgan.nn.tensor.FloatTensor;
  * @param batch the batch answered
  * @param drawnBy the weights that had drawn it
  * @param gradient ∂L_j/∂ŷ, the loss being a mean over B and the patches; shape [B, C, H, W]
- * @param report what the site tells of itself with it
+ * @param report the site's losses and scores
  */
-public record SiteGradient(BatchId batch, GeneratorVersion drawnBy, FloatTensor gradient, SiteReport report) {
+public record SiteGradient(BatchId batch, GeneratorVersion drawnBy, FloatTensor gradient, SiteReport report)
+        implements SiteAnswer {
 
-    public SiteId site() {
-        return batch.site();
+    public SiteGradient withComputeMillis(long millis) {
+        return new SiteGradient(batch, drawnBy, gradient, report.withComputeMillis(millis));
     }
 
     /** The same with {@link SiteReport#withoutRealImages}. */

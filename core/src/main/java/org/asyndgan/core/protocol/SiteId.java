@@ -1,6 +1,6 @@
 package org.asyndgan.core.protocol;
 
-import org.asyndgan.imaging.folder.SiteName;
+import org.asyndgan.imaging.dataset.SiteName;
 
 /**
  * The name of a site, such as {@code st-mary}: part of topic names and record keys.
@@ -15,7 +15,7 @@ public record SiteId(String slug) implements Comparable<SiteId> {
         }
     }
 
-    /** Says whether a text can name a site. */
+    /** Whether a text can name a site. */
     public static boolean isSlug(String text) {
         return SiteName.isAllowed(text);
     }

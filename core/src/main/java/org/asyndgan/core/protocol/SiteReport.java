@@ -4,9 +4,9 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
- * What a site tells of itself with every gradient.
+ * The losses and scores that a site sends with each gradient.
  *
- * <p>Some of it is a function of real images: the site knows it, and tells it where a setting of its own says so.
+ * <p>The optional values depend on real images. They leave the site only with {@code send-real-scores}.
  *
  * @param discriminatorLoss L_D before its step, mean of the real and the fake half; of real images
  * @param adversarialLoss L_G at this site, mean over the patches, through the updated discriminator
@@ -23,7 +23,6 @@ public record SiteReport(
         long discriminatorSteps,
         OptionalLong computeMillis) {
 
-    /** All of it. */
     public SiteReport(
             double discriminatorLoss,
             double adversarialLoss,
@@ -40,7 +39,12 @@ public record SiteReport(
                 OptionalLong.of(computeMillis));
     }
 
-    /** Without what real images alone decide. */
+    SiteReport withComputeMillis(long millis) {
+        return new SiteReport(
+                discriminatorLoss, adversarialLoss, realScore, fakeScore, discriminatorSteps, OptionalLong.of(millis));
+    }
+
+    /** A copy without the values that depend on real images. */
     public SiteReport withoutRealImages() {
         return new SiteReport(
                 OptionalDouble.empty(),

@@ -1,8 +1,8 @@
 package org.asyndgan.core.protocol;
 
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
  * One released pair (mask, synthetic image) for the segmentation trainer.

@@ -1,7 +1,6 @@
 /**
- * What the generator, the sites and the segmentation trainer say to each other, as plain values.
+ * The run file ({@code RunSettings}) and the messages between generator, sites and trainer, as validated values.
  *
- * <p>The wire format of each is in {@code schemas/}; how one becomes the other is the business of
- * {@code transport}. Checks that need no more than the value itself are made by its constructor.
+ * <p>Their wire formats are in {@code schemas}, and their codecs in {@code transport}.
  */
 package org.asyndgan.core.protocol;

@@ -24,18 +24,18 @@ public final class ReleaseCollector {
         return isWhole() ? Optional.of(List.copyOf(samples.values())) : Optional.empty();
     }
 
-    /** Says whether all samples are here. */
+    /** Whether all samples are here. */
     public boolean isWhole() {
         return expected > 0 && samples.size() == expected;
     }
 
     /** Samples so far. */
-    int gathered() {
+    public int gathered() {
         return samples.size();
     }
 
     /** Samples of the release; 0 before the first. */
-    int expected() {
+    public int expected() {
         return expected;
     }
 }

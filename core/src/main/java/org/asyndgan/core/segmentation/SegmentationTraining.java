@@ -1,185 +1,173 @@
 package org.asyndgan.core.segmentation;
 
-import java.io.DataInputStream;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.asyndgan.core.checkpoint.FloatsIo;
-import org.asyndgan.core.checkpoint.SnapshotInput;
-import org.asyndgan.core.checkpoint.SnapshotOutput;
-import org.asyndgan.core.segmentation.prediction.AveragedPrediction;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.checkpoint.Snapshot;
+import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.protocol.NotFiniteException;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.metric.SegmentationScore;
 import org.asyndgan.imaging.metric.SegmentationScorer;
-import org.asyndgan.nn.loss.SegmentationLoss;
+import org.asyndgan.nn.architecture.SegmentationLoss;
+import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.MemoryNeed;
 import org.asyndgan.nn.network.Network;
-import org.asyndgan.nn.optimizer.Adam;
-import org.asyndgan.nn.optimizer.AdamSettings;
-import org.asyndgan.nn.optimizer.AdamState;
-import org.asyndgan.nn.optimizer.Optimizer;
-import org.asyndgan.nn.random.Seed;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.nn.network.Optimizer;
+import org.asyndgan.nn.network.Parameters;
 
 /**
- * Supervised training of one segmentation network on a set of pairs, which may be replaced between two steps.
+ * Trains one U-Net by Adam on cross-entropy plus Dice loss, and scores it.
  *
- * <p>Deterministic: pairs in the same order, settings and initial weights give the same bits. Without balance, pairs are
- * shown in rounds, each in a new order; which of them a step sees depends on its number and on their number. With balance,
- * part of a step's places goes to pairs drawn by class, and a round leaves out the pairs that were due there. Not
- * thread-safe.
+ * <p>All U-Nets of a run begin with the same weights and take the same number of steps, so their scores differ by their
+ * pairs alone. Pairs are shown in rounds, each in a new order; the same pairs give the same bits. Images are [C, H, W] in
+ * [-1, 1]. Not thread-safe.
  */
-public final class SegmentationTraining {
+public final class SegmentationTraining implements AutoCloseable {
 
+    private static final int VALIDATE_EVERY = 50;
+    private static final String BEST_WEIGHTS = "best-weights";
+
+    private final RunSettings run;
     private final Network network;
     private final Optimizer optimizer;
-    private final SegmentationLoss loss;
-    private final SegmentationSettings settings;
+    private final List<TrainingPair> validation;
+    private final PairAugmentation changes;
     private final Seed seed;
-    private final AveragedPrediction prediction;
     private List<TrainingPair> pairs = List.of();
-    private List<List<Integer>> byClass = List.of();
     private long step;
+    private OptionalDouble validationDice = OptionalDouble.empty();
+    private long bestStep;
+    private double bestDice = -1;
+    private float[] bestWeights = {};
 
     /**
-     * As all arms of a comparison are trained: by Adam, on cross-entropy and Dice.
+     * Opens the run's U-Net; call {@link #learnFrom} before the first step.
      *
-     * @param pairs to learn from, at least one; image [C, H, W] in [-1, 1]
+     * @param validation real pairs that are scored every 50 steps and after the last. The training ends with the weights that
+     *     did best on them, or with the last weights if there are none or all show background alone
      */
-    public SegmentationTraining(Network network, List<TrainingPair> pairs, SegmentationSettings settings) {
-        this(network, new Adam(network.parameters(), AdamSettings.SUPERVISED), SegmentationLoss.BOTH, settings);
-        learnFrom(pairs);
+    public SegmentationTraining(RunSettings run, List<TrainingPair> validation) {
+        this(
+                run,
+                validation,
+                new UNet(run.uNet(), new Seed(run.seed()).at("unet weights").value()),
+                parameters -> new Adam(parameters, AdamSettings.SUPERVISED));
     }
 
-    /** A training whose pairs are yet to come: {@link #learnFrom} goes before the first step. */
-    public SegmentationTraining(
-            Network network, Optimizer optimizer, SegmentationLoss loss, SegmentationSettings settings) {
+    SegmentationTraining(
+            RunSettings run,
+            List<TrainingPair> validation,
+            Network network,
+            Function<Parameters, Optimizer> optimizer) {
+        this.run = run;
         this.network = network;
-        this.optimizer = optimizer;
-        this.loss = loss;
-        this.settings = settings;
-        this.seed = new Seed(settings.seed()).at("segmentation");
-        this.prediction = new AveragedPrediction(network, settings.averaged().flips());
+        this.optimizer = optimizer.apply(network.parameters());
+        this.validation = validation.stream().anyMatch(TestSet::hasForeground) ? List.copyOf(validation) : List.of();
+        this.changes = PairAugmentation.parse(run.segmentation().augmentation());
+        this.seed = new Seed(run.seed()).at("segmentation");
     }
 
-    /** From the next step on it learns from these pairs and no others; at least one. */
-    void learnFrom(List<TrainingPair> others) {
-        if (others.isEmpty()) {
+    /** What one training needs beside its pairs. */
+    public static MemoryNeed memory(RunSettings run) {
+        int side = run.image().size();
+        return UNet.memory(run.uNet(), run.segmentation().batchSize(), side, side);
+    }
+
+    /** Sets the pairs to learn from, at least one. */
+    public void learnFrom(List<TrainingPair> all) {
+        if (all.isEmpty()) {
             throw new IllegalArgumentException("There is no pair to learn segmentation from");
         }
-        pairs = List.copyOf(others);
-        if (settings.balance() > 0) {
-            byClass = byClass(pairs);
-        }
+        pairs = List.copyOf(all);
     }
 
-    /** Indices of the pairs that each class above 0 is in, without classes that are in none; all pairs if that leaves nothing. */
-    private static List<List<Integer>> byClass(List<TrainingPair> pairs) {
-        List<List<Integer>> holders = new ArrayList<>();
-        for (int k = 0; k < pairs.get(0).labels().classes(); k++) {
-            holders.add(new ArrayList<>());
-        }
-        for (int i = 0; i < pairs.size(); i++) {
-            int[] pixels = pairs.get(i).labels().histogram();
-            for (int k = 1; k < pixels.length; k++) {
-                if (pixels[k] > 0) {
-                    holders.get(k).add(i);
-                }
-            }
-        }
-        holders.removeIf(List::isEmpty);
-        return holders.isEmpty()
-                ? List.of(IntStream.range(0, pairs.size()).boxed().toList())
-                : List.copyOf(holders);
-    }
-
-    /** Takes one optimiser step and returns the loss of its batch before the step. */
-    public double step() {
-        List<FloatTensor> images = new ArrayList<>(settings.batchSize());
-        List<LabelMap> labels = new ArrayList<>(settings.batchSize());
-        long inOrder = settings.batchSize() - Math.round(settings.balance() * settings.batchSize());
-        for (int i = 0; i < settings.batchSize(); i++) {
-            long use = step * settings.batchSize() + i;
-            TrainingPair pair = pairs.get(i < inOrder ? indexOf(use) : withAClass(use));
-            SplittableRandom random = seed.at("augment").at(use).random();
-            Dihedral symmetry = settings.augmentation().draw(random);
-            TrainingPair shown = settings.changes()
-                    .of(new TrainingPair(symmetry.of(pair.image()), symmetry.of(pair.labels())), random);
-            FloatTensor image = settings.intensities().of(shown.image(), random);
-            images.add(image.reshape(1, image.dim(0), image.dim(1), image.dim(2)));
-            labels.add(shown.labels());
-        }
-        FloatTensor logits = network.forward(FloatTensor.concatRows(images));
-        SegmentationLoss.Result result = loss.evaluate(logits, indices(labels));
-        network.parameters().zeroGradients();
-        network.accumulateGradients(result.gradient());
-        optimizer.step(settings.learningRate().at(step, settings.steps()));
-        step++;
-        return result.value();
+    /** The paper's "AsynDGAN + real": real pairs are repeated until they are about half of all. One list may be empty. */
+    public void learnFrom(List<TrainingPair> synthetic, List<TrainingPair> real) {
+        List<TrainingPair> all = new ArrayList<>(synthetic);
+        int repeats = real.isEmpty() ? 0 : Math.max(1, Math.round((float) synthetic.size() / real.size()));
+        Collections.nCopies(repeats, real).forEach(all::addAll);
+        learnFrom(all);
     }
 
     /**
-     * Takes all steps, and gives the network the weights that did best on the validation pairs; the last where there are none.
+     * Takes one optimiser step.
      *
-     * @return false if it was ended before
+     * @return the loss of its batch before the step
+     * @throws NotFiniteException ADG-603 if the training has diverged
      */
-    public boolean finish(Validation validation, Progress progress) {
-        double bestDice = Double.NEGATIVE_INFINITY;
-        Optional<float[]> best = Optional.empty();
-        while (!isFinished()) {
-            double loss = step();
-            if (validation.isDue(step, isFinished())) {
-                double dice = dice(validation.pairs());
-                if (dice > bestDice) {
-                    bestDice = dice;
-                    best = Optional.of(weights());
-                }
-            }
-            if (!progress.stepped(step, loss)) {
-                return false;
-            }
+    public double step() {
+        int size = run.segmentation().batchSize();
+        List<TrainingPair> batch = IntStream.range(0, size)
+                .mapToObj(row -> shown(step * size + row))
+                .toList();
+        FloatTensor logits = network.forward(stacked(images(batch)));
+        SegmentationLoss.Result loss = SegmentationLoss.BOTH.evaluate(logits, classesOfPixels(batch));
+        network.parameters().zeroGradients();
+        network.accumulateGradients(loss.gradient());
+        optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));
+        step++;
+        requireFinite(Double.isFinite(loss.value()));
+        validationDice = OptionalDouble.empty();
+        if (step % VALIDATE_EVERY == 0 || isFinished()) {
+            keepIfBest();
         }
-        best.ifPresent(this::assign);
-        return true;
-    }
-
-    /** Watches a training that takes all its steps at once. */
-    @FunctionalInterface
-    public interface Progress {
-
-        /**
-         * Is told each step.
-         *
-         * @param step from 1
-         * @return false to end the training here
-         */
-        boolean stepped(long step, double loss);
-    }
-
-    /** The index of the pair shown at a use: rounds of all pairs, each in an order of its own. */
-    private int indexOf(long use) {
-        int size = pairs.size();
-        int[] order = seed.at("order").at(use / size).permutation(size);
-        return order[(int) (use % size)];
-    }
-
-    /** The index of a pair that a class is in, first the class drawn, then the pair. */
-    private int withAClass(long use) {
-        SplittableRandom random = seed.at("class").at(use).random();
-        List<Integer> holders = byClass.get(random.nextInt(byClass.size()));
-        return holders.get(random.nextInt(holders.size()));
-    }
-
-    private static int[] indices(List<LabelMap> labels) {
-        int plane = labels.get(0).size();
-        int[] all = new int[labels.size() * plane];
-        for (int at = 0; at < all.length; at++) {
-            all[at] = labels.get(at / plane).at(at % plane);
+        if (isFinished()) {
+            network.parameters().assign(bestWeights);
         }
-        return all;
+        return loss.value();
+    }
+
+    /** The augmented pair that is shown at a position of the whole training. */
+    private TrainingPair shown(long position) {
+        int[] order = seed.at("order").at(position / pairs.size()).permutation(pairs.size());
+        TrainingPair pair = pairs.get(order[(int) (position % pairs.size())]);
+        SplittableRandom random = seed.at("augment").at(position).random();
+        Dihedral symmetry = run.image().symmetry().draw(random);
+        return changes.of(new TrainingPair(symmetry.of(pair.image()), symmetry.of(pair.labels())), random);
+    }
+
+    private void keepIfBest() {
+        float[] weights = finiteWeights();
+        if (!validation.isEmpty()) {
+            double dice = compared(validation, 0).score(Integer::toString).dice();
+            validationDice = OptionalDouble.of(dice);
+            if (dice <= bestDice) {
+                return;
+            }
+            bestDice = dice;
+        }
+        bestStep = step;
+        bestWeights = weights;
+    }
+
+    private float[] finiteWeights() {
+        float[] weights = network.parameters().values();
+        requireFinite(FloatTensor.adopt(weights, weights.length).isFinite());
+        return weights;
+    }
+
+    private void requireFinite(boolean isFinite) {
+        if (!isFinite) {
+            throw new NotFiniteException(
+                    "ADG-603",
+                    "The U-Net diverged at step " + step
+                            + ": its loss or a weight is not finite. A restart would repeat"
+                            + " this; begin a new run with a lower --segmentation-learning-rate.");
+        }
     }
 
     /** Optimiser steps taken so far. */
@@ -187,74 +175,105 @@ public final class SegmentationTraining {
         return step;
     }
 
-    /** Says whether all steps of the settings have been taken. */
     public boolean isFinished() {
-        return step >= settings.steps();
+        return step >= run.segmentation().steps();
     }
 
-    /** A copy of the network's weights. */
-    float[] weights() {
-        return network.parameters().values();
+    /** Mean Dice in [0, 1] on the validation pairs, if the last step has scored them. */
+    public OptionalDouble validationDice() {
+        return validationDice;
     }
 
-    /** Says whether all weights are numbers that can go on. */
-    boolean isFinite() {
-        for (float weight : weights()) {
-            if (!Float.isFinite(weight)) {
-                return false;
-            }
-        }
-        return true;
+    /** The step whose weights a finished training has. */
+    public long chosenStep() {
+        return bestStep;
     }
 
-    void assign(float[] weights) {
-        network.parameters().assign(weights);
+    public Parameters parameters() {
+        return network.parameters();
     }
 
-    /** Writes all that the next step depends on beside pairs and settings. */
-    void write(SnapshotOutput out) throws IOException {
-        out.section("steps", part -> part.writeLong(step));
-        out.section("weights", part -> FloatsIo.write(part, network.parameters().values()));
-        out.section("optimizer", part -> FloatsIo.write(part, optimizer.state()));
+    /**
+     * All that the next step depends on beside pairs and settings.
+     *
+     * @throws NotFiniteException ADG-603 if a weight is not finite
+     */
+    public Snapshot<?> snapshot() {
+        float[] weights = finiteWeights();
+        float[] best = bestWeights;
+        return Snapshot.of(new UNetState(step, bestStep, bestDice))
+                .with(Snapshot.WEIGHTS, () -> weights)
+                .with(BEST_WEIGHTS, () -> best)
+                .with(optimizer.state());
     }
 
-    void restore(SnapshotInput in) throws IOException {
-        long stepsThen = in.section("steps", DataInputStream::readLong);
-        float[] weights = in.section("weights", FloatsIo::read);
-        AdamState moments = in.section("optimizer", FloatsIo::readAdam);
-        step = stepsThen;
-        network.parameters().assign(weights);
-        optimizer.restore(moments);
+    /** Goes on from the newest snapshot, if there is one. */
+    public void recover(SnapshotCadence snapshots) {
+        snapshots.newest(UNetState.class).ifPresent(saved -> {
+            step = saved.state().step();
+            bestStep = saved.state().bestStep();
+            bestDice = saved.state().bestDice();
+            bestWeights = saved.tensor(BEST_WEIGHTS);
+            network.parameters().assign(saved.tensor(Snapshot.WEIGHTS));
+            optimizer.restore(saved.adam(step));
+        });
     }
 
-    /** The most likely class of every pixel, image by image. */
+    /** The most likely class of every pixel, averaged over the flips of the run's symmetry. */
     public List<LabelMap> predict(List<FloatTensor> images) {
-        List<LabelMap> predictions = new ArrayList<>(images.size());
-        for (int from = 0; from < images.size(); from += settings.batchSize()) {
-            List<FloatTensor> rows = images.subList(from, Math.min(images.size(), from + settings.batchSize())).stream()
-                    .map(image -> image.reshape(1, image.dim(0), image.dim(1), image.dim(2)))
-                    .toList();
-            FloatTensor logits = prediction.of(FloatTensor.concatRows(rows));
-            for (int i = 0; i < rows.size(); i++) {
-                predictions.add(LabelMap.mostLikely(
-                        logits.rows(i, i + 1).reshape(logits.dim(1), logits.dim(2), logits.dim(3))));
+        var prediction = new AveragedPrediction(network, run.image().symmetry().flips());
+        int size = run.segmentation().batchSize();
+        List<LabelMap> masks = new ArrayList<>(images.size());
+        for (int from = 0; from < images.size(); from += size) {
+            FloatTensor found = prediction.of(stacked(images.subList(from, Math.min(images.size(), from + size))));
+            for (int i = 0; i < found.dim(0); i++) {
+                masks.add(LabelMap.mostLikely(found.rows(i, i + 1).reshape(found.dim(1), found.dim(2), found.dim(3))));
             }
         }
-        return predictions;
+        return masks;
     }
 
-    /** Mean Dice over the classes of these pairs. */
-    double dice(List<TrainingPair> pairs) {
-        return compared(pairs, 0).score(Integer::toString).dice();
+    /** Scores the network on all test pairs and on those of each site; see {@link UNetScore#name()}. */
+    public UNetScore score(String name, TestSet test) {
+        SegmentationScorer all = new SegmentationScorer(test.leastObject());
+        Map<String, SegmentationScore> bySite = new TreeMap<>();
+        test.sites().forEach((site, own) -> {
+            SegmentationScorer alone = compared(own, test.leastObject());
+            bySite.put(site, alone.score(test.classes()::name));
+            all.addAll(alone);
+        });
+        return new UNetScore(name, pairs.size(), all.score(test.classes()::name), bySite);
     }
 
-    /** What it finds in these pairs, compared with their masks. */
-    SegmentationScorer compared(List<TrainingPair> pairs, int leastObject) {
-        List<LabelMap> found = predict(pairs.stream().map(TrainingPair::image).toList());
+    private SegmentationScorer compared(List<TrainingPair> truth, int leastObject) {
+        List<LabelMap> found = predict(images(truth));
         SegmentationScorer scorer = new SegmentationScorer(leastObject);
         for (int i = 0; i < found.size(); i++) {
-            scorer.add(pairs.get(i).labels(), found.get(i));
+            scorer.add(truth.get(i).labels(), found.get(i));
         }
         return scorer;
     }
+
+    private static List<FloatTensor> images(List<TrainingPair> pairs) {
+        return pairs.stream().map(TrainingPair::image).toList();
+    }
+
+    private static FloatTensor stacked(List<FloatTensor> images) {
+        FloatTensor first = images.get(0);
+        return FloatTensor.concatRows(images).reshape(images.size(), first.dim(0), first.dim(1), first.dim(2));
+    }
+
+    private static int[] classesOfPixels(List<TrainingPair> batch) {
+        return batch.stream()
+                .map(TrainingPair::labels)
+                .flatMapToInt(labels -> IntStream.range(0, labels.size()).map(labels::at))
+                .toArray();
+    }
+
+    @Override
+    public void close() {
+        network.close();
+    }
+
+    record UNetState(long step, long bestStep, double bestDice) {}
 }

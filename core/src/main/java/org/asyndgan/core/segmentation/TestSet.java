@@ -2,15 +2,12 @@ package org.asyndgan.core.segmentation;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.TrainingPair;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.label.ClassTable;
-import org.asyndgan.imaging.metric.SegmentationScore;
-import org.asyndgan.imaging.metric.SegmentationScorer;
 
 /**
- * The held-out real pairs that all arms of a comparison are scored on.
+ * The held-out real pairs that all U-Nets of a comparison are scored on.
  *
  * @param sites the pairs of each site by its name, at least one
  * @param classes of the masks
@@ -20,7 +17,7 @@ public record TestSet(Map<String, List<TrainingPair>> sites, ClassTable classes,
 
     /** @throws DatasetException ADG-214 if none of them shows anything */
     public TestSet {
-        if (sites.values().stream().flatMap(List::stream).noneMatch(TestSet::isAnythingIn)) {
+        if (sites.values().stream().flatMap(List::stream).noneMatch(TestSet::hasForeground)) {
             throw new DatasetException(
                     "ADG-214",
                     "The labels of the test images of " + String.join(", ", sites.keySet())
@@ -28,24 +25,7 @@ public record TestSet(Map<String, List<TrainingPair>> sites, ClassTable classes,
         }
     }
 
-    static boolean isAnythingIn(TrainingPair pair) {
+    static boolean hasForeground(TrainingPair pair) {
         return pair.labels().histogram()[0] < pair.labels().size();
-    }
-
-    /**
-     * How well a network segments them.
-     *
-     * @param arm that the network is of
-     * @param pairs that it was trained on
-     */
-    public ArmScore score(String arm, int pairs, SegmentationTraining network) {
-        SegmentationScorer all = new SegmentationScorer(leastObject);
-        Map<String, SegmentationScore> bySite = new TreeMap<>();
-        sites.forEach((site, own) -> {
-            SegmentationScorer alone = network.compared(own, leastObject);
-            bySite.put(site, alone.score(classes::name));
-            all.addAll(alone);
-        });
-        return new ArmScore(arm, pairs, all.score(classes::name), bySite);
     }
 }

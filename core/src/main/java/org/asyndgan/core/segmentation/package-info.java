@@ -1,5 +1,6 @@
 /**
- * Training and scoring of the segmentation network U: on released synthetic pairs, and, for the arms
- * to compare with, on real ones.
+ * Trains and scores the segmentation U-Net, on synthetic pairs or, for comparison, on real ones.
+ *
+ * <p>Read {@code SegmentationTraining} first. The other types load its data, augment it, and predict masks.
  */
 package org.asyndgan.core.segmentation;

@@ -1,256 +1,209 @@
 package org.asyndgan.core.site;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Optional;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.LongSupplier;
 import org.asyndgan.core.checkpoint.SnapshotCadence;
-import org.asyndgan.core.checkpoint.SnapshotOutput;
-import org.asyndgan.core.checkpoint.SnapshotStore;
-import org.asyndgan.core.protocol.LogLostException;
-import org.asyndgan.core.protocol.PrivacyStatement;
-import org.asyndgan.core.protocol.Rejection;
-import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.NotFiniteException;
+import org.asyndgan.core.protocol.SiteAnswer;
+import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteManifest.Presence;
+import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.site.mask.SharedMasks;
 
 /**
- * A site's duty cycle on one thread: synthetic batches in, gradients out.
+ * A site's duty cycle on one thread: synthetic batches in, one answer each out.
  *
- * <p>Crash-only: every way to start is {@link #recover}, which repeats the batches between the snapshot
- * and the last committed answer without sending anything. After an exception the loop must be thrown
- * away, because its state may be ahead of the log.
+ * <p>A restart takes the same path: the loop goes on from its newest snapshot, and does not send the answers that the log has
+ * already. After an exception the loop must be thrown away, because its state may be ahead of the log.
  */
 public final class SiteLoop {
 
-    private static final Duration SOON = Duration.ofSeconds(10);
-
     private final SiteDiscriminator discriminator;
-    private final SharedMasks masks;
-    private final SiteManifest manifest;
+    private final String session;
+    private final boolean sendsRealScores;
     private final SiteInbox inbox;
     private final SiteOutbox outbox;
-    private final SnapshotStore snapshots;
-    private final SnapshotCadence cadence;
-    private final DiscriminatorSettings settings;
-    private final Duration heartbeatEvery;
-    private final InstantSource clock;
+    private final SnapshotCadence snapshots;
+    private final LongSupplier nanoTime;
     private final SiteObserver observer;
-    private long position;
-    private long heartbeat;
-    private Instant nextHeartbeat = Instant.MIN;
-    private boolean finished;
-    private boolean retired;
-    private boolean paused;
+    private final Deque<SiteInbox.Delivery> unread = new ArrayDeque<>();
+    private Presence presence = Presence.LEFT;
 
-    /** @param manifest of this session; its heartbeat, from 0 on, and its statement of privacy are set here */
-    public SiteLoop(
+    /** The next offset to read. */
+    private long position;
+
+    /** The position up to which the log held answers at the start. */
+    private long answered;
+
+    private long replayed;
+    private boolean isBudgetSpent;
+
+    /**
+     * @param session random, new at each start of the worker
+     * @param sendsRealScores whether losses and scores of real images, and computing times, leave the site
+     * @param nanoTime monotonic clock for the computing times; it decides nothing
+     * @throws IllegalArgumentException if real scores would leave a site that has differential privacy
+     */
+    public <L extends SiteInbox & SiteOutbox> SiteLoop(
             SiteDiscriminator discriminator,
-            SharedMasks masks,
-            SiteManifest manifest,
-            SiteInbox inbox,
-            SiteOutbox outbox,
-            SnapshotStore snapshots,
-            DiscriminatorSettings settings,
-            Duration heartbeatEvery,
-            InstantSource clock,
+            String session,
+            boolean sendsRealScores,
+            L link,
+            SnapshotCadence snapshots,
+            LongSupplier nanoTime,
             SiteObserver observer) {
+        if (sendsRealScores && discriminator.privacy().isPresent()) {
+            throw new IllegalArgumentException(
+                    "Scores of real images are not covered by differential privacy; leave send-real-scores off");
+        }
         this.discriminator = discriminator;
-        this.masks = masks;
-        this.manifest = manifest;
-        this.inbox = inbox;
-        this.outbox = outbox;
+        this.session = session;
+        this.sendsRealScores = sendsRealScores;
+        this.inbox = link;
+        this.outbox = link;
         this.snapshots = snapshots;
-        this.cadence = new SnapshotCadence(snapshots, settings.snapshotEvery(), 0, observer);
-        this.settings = settings;
-        this.heartbeatEvery = heartbeatEvery;
-        this.clock = clock;
+        this.nanoTime = nanoTime;
         this.observer = observer;
     }
 
-    /** Takes up the site where its log ends, and presents it to the generator. */
+    /** The only way to start: restores the newest snapshot and joins the run. The turns that follow replay the rest. */
     public void recover() {
-        snapshots.newest(SiteSnapshot::read).ifPresent(this::restore);
-        outbox.share(masks.all());
-        long committed = outbox.position();
-        try {
-            inbox.startAt(position);
-        } catch (LogLostException forgotten) {
-            observer.lost(position, committed, forgotten.getMessage());
-            position = committed;
-            inbox.startAt(position);
-            cadence.replace(position, this::write);
-        }
-        long replayed = 0;
-        while (position < committed) {
-            for (SiteInbox.Delivery record : inbox.poll()) {
-                if (record.offset() < committed) {
-                    repeat(record);
-                    replayed++;
-                }
-            }
-        }
+        snapshots.newest(SiteState.class).ifPresent(snapshot -> {
+            discriminator.restore(snapshot);
+            position = snapshot.state().position();
+        });
+        outbox.share(discriminator.masks().all());
+        present(Presence.JOINED);
+        answered = outbox.answered();
         inbox.startAt(position);
-        beat(Presence.JOINED);
-        observer.started(position, replayed);
-    }
-
-    private void restore(SiteSnapshot snapshot) {
-        position = snapshot.position();
-        discriminator.restore(snapshot);
-        cadence.restored(position);
-    }
-
-    private void repeat(SiteInbox.Delivery record) {
-        position = record.offset() + 1;
-        if (record instanceof SiteInbox.Drawn drawn) {
-            if (discriminator.faultOf(drawn.batch()).isEmpty()) {
-                discriminator.payAgain(drawn.batch());
-                discriminator.answer(drawn.batch(), () -> 0);
-            }
-        } else if (record instanceof SiteInbox.Ended) {
-            finished = true;
+        if (!isReplaying()) {
+            observer.started(position, 0);
         }
     }
 
     /**
-     * Leaves the run for a while, its state saved: nothing is read, answered or sent until {@link #resume}.
+     * Deals with one batch at most, so that the caller can stop between any two.
      *
-     * <p>To the generator it is a leave like any other, which its journal holds.
+     * @return 0 if there was nothing to do
      */
-    public void pause() {
-        if (!paused && !isFinished()) {
-            cadence.save(position, this::write);
-            beat(Presence.LEFT);
-            paused = true;
-            observer.paused(true);
-        }
-    }
-
-    /** Takes part again, at the batch after the last one that was answered; those drawn before the pause come first. */
-    public void resume() {
-        if (paused) {
-            paused = false;
-            beat(Presence.JOINED);
-            observer.paused(false);
-        }
-    }
-
-    /** One turn. @return records dealt with; 0 means idle, so the caller may back off */
     public int turn() {
-        if (paused) {
+        if (presence == Presence.JOINED && unread.isEmpty()) {
+            unread.addAll(inbox.poll());
+        }
+        if (presence == Presence.LEFT || unread.isEmpty()) {
             return 0;
         }
-        List<SiteInbox.Delivery> records = inbox.poll();
-        for (SiteInbox.Delivery record : records) {
-            if (!retired) {
-                take(record);
-                beatIfDue();
-            }
+        boolean wasReplaying = isReplaying();
+        SiteInbox.Delivery next = unread.remove();
+        if (next instanceof SiteInbox.Drawn drawn) {
+            take(drawn);
+        } else if (next instanceof SiteInbox.Invalid invalid) {
+            refuseAll(invalid, invalid.reason());
+        } else {
+            skip(next);
         }
-        beatIfDue();
-        return records.size();
+        if (wasReplaying && !isReplaying()) {
+            observer.started(position, replayed);
+        }
+        if (snapshots.isDue()) {
+            snapshot();
+        }
+        return 1;
     }
 
-    private void take(SiteInbox.Delivery record) {
-        position = record.offset() + 1;
-        if (record instanceof SiteInbox.Invalid invalid) {
-            refuse(record, new Rejection(Rejection.Kind.INVALID, invalid.reason()));
-        } else if (record instanceof SiteInbox.Ended) {
-            // Read again after a restart, which would wait for it for ever otherwise.
-            position = record.offset();
-            finished = true;
-            discriminator.statement().ifPresent(observer::stated);
-            observer.finished();
-        } else if (record instanceof SiteInbox.Drawn drawn) {
-            answer(drawn);
-        }
-        if (cadence.isDue(position)) {
-            cadence.save(position, this::write);
-        }
-    }
-
-    private void answer(SiteInbox.Drawn drawn) {
-        SyntheticBatch batch = drawn.batch();
-        Optional<Rejection> fault = discriminator.faultOf(batch);
-        if (fault.isPresent()) {
-            refuse(drawn, fault.get());
+    private void take(SiteInbox.Drawn drawn) {
+        boolean wasAnswered = drawn.offset() < answered;
+        if (!discriminator.pay(drawn.batch(), wasAnswered)) {
+            // The batch stays unanswered: somebody may raise the budget.
+            isBudgetSpent = true;
+            leave();
             return;
         }
-        Optional<String> spent = discriminator.pay(batch);
-        if (spent.isPresent()) {
-            // Not dealt with: somebody may extend the budget.
-            position = drawn.offset();
-            retired = true;
-            observer.retired(spent.get());
-            return;
-        }
-        long start = clock.millis();
-        long next = position;
-        var gradient = discriminator.answer(batch, () -> clock.millis() - start, () -> {
-            // Whoever takes longer would hold the broker to a transaction that it gives up after minutes.
-            if (clock.millis() - start < SOON.toMillis()) {
-                outbox.ready(next);
-            }
-        });
-        outbox.answer(settings.sendsRealScores() ? gradient : gradient.withoutRealImages(), position);
-        observer.answered(batch, gradient);
-        discriminator.prepare(batch.next());
-    }
-
-    private void refuse(SiteInbox.Delivery record, Rejection why) {
-        outbox.refuse(record, why, position);
-        observer.refused(record.offset(), why);
-    }
-
-    private void beatIfDue() {
-        if (!retired && !clock.instant().isBefore(nextHeartbeat)) {
-            beat(Presence.JOINED);
+        long start = nanoTime.getAsLong();
+        SiteAnswer answer = answerOrLeave(drawn.batch());
+        position = drawn.offset() + 1;
+        if (wasAnswered) {
+            replayed++;
+        } else if (answer instanceof SiteGradient untimed) {
+            SiteGradient gradient = untimed.withComputeMillis((nanoTime.getAsLong() - start) / 1_000_000);
+            outbox.answer(sendsRealScores ? gradient : gradient.withoutRealImages(), position);
+            observer.answered(drawn.batch(), gradient);
+            discriminator.learnAhead();
+        } else if (answer instanceof SiteRefusal refusal) {
+            send(refusal);
         }
     }
 
-    private void beat(Presence presence) {
-        Optional<PrivacyStatement> privacy = discriminator.statement();
-        privacy.ifPresent(observer::stated);
-        outbox.present(new SiteManifest(
-                manifest.site(),
-                manifest.session(),
-                presence,
-                manifest.images(),
-                manifest.masks(),
-                manifest.height(),
-                manifest.width(),
-                manifest.channels(),
-                manifest.classes(),
-                manifest.intensityScaling(),
-                manifest.morphed(),
-                heartbeat++,
-                privacy));
-        nextHeartbeat = clock.instant().plus(heartbeatEvery);
+    /** A diverged discriminator never answers again, so the generator must not wait for it. Its state is not saved. */
+    private SiteAnswer answerOrLeave(SyntheticBatch batch) {
+        try {
+            return discriminator.answer(batch);
+        } catch (NotFiniteException diverged) {
+            present(Presence.LEFT);
+            throw diverged;
+        }
     }
 
-    /** Saves the state and leaves the run, to come back or not. */
+    /** Goes on after deleted batches, and saves a snapshot so that no later replay needs them. */
+    private void skip(SiteInbox.Delivery missed) {
+        if (isReplaying()) {
+            observer.lost(position, answered);
+            position = answered;
+            unread.clear();
+            inbox.startAt(position);
+        } else {
+            refuseAll(missed, "was deleted by retention before the site read it");
+        }
+        snapshot();
+    }
+
+    private void refuseAll(SiteInbox.Delivery delivery, String reason) {
+        position = delivery.offset() + 1;
+        if (position > answered) {
+            send(SiteRefusal.ofAll(discriminator.masks().site(), reason));
+        }
+    }
+
+    private void send(SiteRefusal refusal) {
+        outbox.answer(refusal, position);
+        observer.refused(position - 1, refusal.reason());
+    }
+
+    /** Saves the state and tells the generator to go on without this site. Nothing is answered until {@link #rejoin}. */
     public void leave() {
-        cadence.save(position, this::write);
-        if (!finished && !paused) {
-            beat(Presence.LEFT);
+        snapshot();
+        present(Presence.LEFT);
+    }
+
+    /** Takes part again, at the first unanswered batch, unless the privacy budget is spent. */
+    public void rejoin() {
+        if (!isBudgetSpent) {
+            present(Presence.JOINED);
         }
     }
 
-    /** The state as it is after the last record, for whoever saves it beside those of others. */
-    public SnapshotStore.Content content() {
-        return this::write;
+    private void present(Presence next) {
+        if (next != presence) {
+            outbox.present(discriminator.masks().manifest(session, next, discriminator.privacy()));
+            presence = next;
+        }
     }
 
-    private void write(SnapshotOutput out) throws IOException {
-        discriminator.snapshot(position).write(out);
+    /** Saves the state now, unless nothing has been read yet. */
+    public void snapshot() {
+        if (position > 0) {
+            snapshots.save(position, discriminator.snapshot(position));
+        }
     }
 
-    /** Says whether there is nothing left to do: the generator has declared the run over, or the site may answer no more. */
-    public boolean isFinished() {
-        return finished || retired;
+    /** True while the loop repeats batches that it had answered before its start. */
+    private boolean isReplaying() {
+        return position < answered;
+    }
+
+    /** True once the site has left because its privacy budget allows no further answer. */
+    public boolean isBudgetSpent() {
+        return isBudgetSpent;
     }
 }

@@ -1,40 +1,30 @@
 package org.asyndgan.core.site;
 
 import java.util.List;
-import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.SharedMask;
-import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteManifest;
 
-/** Where a site's manifest, masks and gradients go out. */
+/** Where a site's masks, manifest and answers go out. A call returns when the log has stored what was sent. */
 public interface SiteOutbox {
 
-    /** Next offset of the synthetic topic that has not been dealt with; 0 at the start of a run. */
-    long position();
-
     /**
-     * Readies the position that the next answer will be sent with, which will come within seconds; so that it waits for less.
-     * Nothing counts before the answer does, and an answer with another position is as good.
-     */
-    default void ready(long position) {}
-
-    /** Sends an answer and notes the position after its batch: both or neither. */
-    void answer(SiteGradient gradient, long position);
-
-    /**
-     * Notes the position after a record that got no answer, and puts the record where people look.
+     * Publishes the masks that the log does not have yet.
      *
-     * @param why its reason completes the sentence "the record …"
-     */
-    void refuse(SiteInbox.Delivery record, Rejection why, long position);
-
-    /** Publishes the manifest, for the first time or as a sign of life. */
-    void present(SiteManifest manifest);
-
-    /**
-     * Publishes masks; publishing one again does no harm.
-     *
-     * @throws RuntimeException if the site has shared others in this run before, from which batches are drawn
+     * @throws RuntimeException ADG-128 if the site has shared other masks in this run
      */
     void share(List<SharedMask> masks);
+
+    /**
+     * Publishes a manifest. The first one of a session takes the site's name over from older sessions.
+     *
+     * @throws RuntimeException ADG-121, and nothing is sent, if another session has presented itself after this one
+     */
+    void present(SiteManifest manifest);
+
+    /** The position that the site's last answer names; 0 if the log holds no answer. */
+    long answered();
+
+    /** @param position the offset after the answered batch */
+    void answer(SiteAnswer answer, long position);
 }

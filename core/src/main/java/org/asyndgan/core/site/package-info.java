@@ -1,7 +1,8 @@
 /**
- * A site: its real pairs, its discriminator D_j, and the loop that answers synthetic batches with
- * gradients.
+ * A site's side of the algorithm.
  *
- * <p>Nothing here hands out a real image, a file name or a weight of D_j.
+ * <p>{@code SiteLoop} answers each batch with the gradient that {@code SiteDiscriminator} computes. {@code SharedMasks} and {@code
+ * RealPairs} supply the data, {@code PrivateHalf} is DP-SGD, and {@code LocalSite} puts them together. Kafka is behind the ports
+ * {@code SiteInbox} and {@code SiteOutbox}; no real image, file name or weight passes them.
  */
 package org.asyndgan.core.site;

@@ -3,17 +3,22 @@ package org.asyndgan.core.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.asyndgan.nn.optimizer.AdamState;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Nested;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.nn.network.AdamState;
+import org.asyndgan.nn.network.SafeTensors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,291 +26,215 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotFolderTest {
 
-    /** Behind the number: its section's checksum, and the end: no name, length, count, checksum. */
-    private static final int NUMBER_FROM_END = 1 + 8 + 2 + 8 + 4 + 8;
+    private static final TrainingIdentity IDENTITY =
+            new TrainingIdentity(RunSettings.DEFAULT.with("seed", 7), Map.of("engine", "2 threads"));
 
     @TempDir
     Path root;
 
     final List<String> warnings = new ArrayList<>();
-    SnapshotFolder folder;
 
-    @BeforeEach
-    void makeFolder() {
-        folder = new SnapshotFolder(root.resolve("snapshots"), 2, warnings::add);
+    @Test
+    void hasNothingBeforeTheFirstSnapshot() throws IOException {
+        Files.writeString(root.resolve("initial.safetensors"), "not a snapshot");
+
+        assertThat(newest()).isEmpty();
+        assertThat(folder(IDENTITY).requireSameTraining()).isFalse();
     }
 
     @Test
-    void hasNothingBeforeTheFirstSnapshot() {
-        assertThat(folder.newest(SnapshotFolderTest::number)).isEmpty();
+    void givesBackTheNewestAndKeepsThree() {
+        save(5, 1_000_000_000_000L, 999_999_999_999L, 7);
+
+        assertThat(newest()).contains(1_000_000_000_000L);
+        assertThat(folder(IDENTITY).oldestFirst(Long.class))
+                .extracting(Snapshot::state)
+                .containsExactly(7L, 999_999_999_999L, 1_000_000_000_000L);
     }
 
     @Test
-    void givesBackTheNewestAndKeepsAsManyAsItWasTold() throws IOException {
-        folder.save(5, number(50));
-        folder.save(12, number(120));
-        folder.save(7, number(70));
+    void writesSafetensorsWithTheRunFileAndTheStateInTheHeader() throws IOException {
+        save(3);
 
-        assertThat(folder.newest(SnapshotFolderTest::number)).contains(120);
-        assertThat(files()).containsExactly("000000000007.snapshot", "000000000012.snapshot");
+        assertThat(SafeTensors.read(file(3))).isEqualTo(Map.of("weights", FloatTensor.of(new float[] {1, 2}, 2)));
+        assertThat(SafeTensors.open(file(3)).metadata())
+                .containsEntry("run", IDENTITY.run().toJson())
+                .containsEntry("state", "3");
+        assertThat(SnapshotFolder.newestIn(root, warnings::add).map(SnapshotFile::identity))
+                .contains(IDENTITY);
     }
 
     @Test
-    void fallsBackToTheOneBeforeADamagedOneAndSaysSo() throws IOException {
-        folder.save(1, number(10));
-        folder.save(2, number(20));
-        Path newest = root.resolve("snapshots").resolve("000000000002.snapshot");
-        byte[] bytes = Files.readAllBytes(newest);
-        bytes[bytes.length - NUMBER_FROM_END] ^= 1;
-        Files.write(newest, bytes);
+    void keepsTheBitsOfStateTensorsAndAdam() {
+        SiteId mercy = new SiteId("mercy");
+        Example state =
+                new Example(mercy, Map.of(mercy, List.of(0.1 + 0.2, -0.0, Double.NaN, Double.NEGATIVE_INFINITY)), true);
+        float[] weights = {1.5f, -0f, Float.MIN_VALUE, Float.NaN};
+        AdamState adam = new AdamState(3, new float[] {}, new float[] {2, 3});
 
-        assertThat(folder.newest(SnapshotFolderTest::number)).contains(10);
+        folder(IDENTITY)
+                .save(1, Snapshot.of(state).with("weights", () -> weights).with(adam));
+
+        Snapshot<Example> read = folder(IDENTITY).newest(Example.class).orElseThrow();
+        assertThat(read.state()).isEqualTo(state);
+        assertThat(read.tensor("weights")).containsExactly(weights);
+        assertThat(read.adam(3)).usingRecursiveComparison().isEqualTo(adam);
+    }
+
+    @Test
+    void fallsBackToTheOneBeforeWhicheverByteIsDamaged() throws IOException {
+        save(1, 2);
+        byte[] bytes = Files.readAllBytes(file(2));
+        int padding = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf('}') + 1;
+
+        for (int at = 0; at < bytes.length; at++) {
+            byte[] damaged = bytes.clone();
+            damaged[at] ^= 1;
+            Files.write(file(2), damaged);
+
+            boolean isPadding = at >= padding && at < bytes.length - 2 * Float.BYTES;
+            assertThat(SnapshotFolder.newestIn(root, warnings::add).map(SnapshotFile::step))
+                    .as("byte %d", at)
+                    .contains(isPadding ? 2L : 1L);
+        }
         assertThat(warnings)
-                .containsExactly(
-                        "Snapshot 000000000002.snapshot is damaged (the checksum of its section \"number\" is wrong); falling back to the"
-                                + " one before it");
+                .endsWith("snapshot-000000000002.safetensors is damaged and is not used: its checksum is wrong");
     }
 
     @Test
     void fallsBackBehindATruncatedOne() throws IOException {
-        folder.save(1, number(10));
-        folder.save(2, number(20));
-        Path newest = root.resolve("snapshots").resolve("000000000002.snapshot");
-        byte[] bytes = Files.readAllBytes(newest);
-        Files.write(newest, java.util.Arrays.copyOf(bytes, bytes.length - 3));
+        save(1, 2);
+        byte[] bytes = Files.readAllBytes(file(2));
+        Files.write(file(2), Arrays.copyOf(bytes, bytes.length - 3));
 
-        assertThat(folder.newest(SnapshotFolderTest::number)).contains(10);
+        assertThat(newest()).contains(1L);
+        assertThat(folder(IDENTITY).oldestFirst(Long.class)).hasSize(1);
     }
 
     @Test
     void refusesToStartAnewWhereEverySnapshotIsDamaged() throws IOException {
-        folder.save(1, number(10));
-        Files.writeString(
-                root.resolve("snapshots").resolve("000000000001.snapshot"), "not a snapshot, but long enough");
+        Files.writeString(file(1), "not a snapshot, but long enough");
 
-        assertThatThrownBy(() -> folder.newest(SnapshotFolderTest::number))
-                .isInstanceOf(SnapshotException.class)
-                .hasMessage(
-                        "None of the 1 snapshots in " + root.resolve("snapshots")
-                                + " can be read. Restore the folder from a backup, or move it away to start the run anew. (ADG-302)");
+        assertThatThrownBy(this::newest)
+                .hasMessage("None of the 1 snapshots in " + root + " can be read. Restore the folder from a backup, or"
+                        + " move it away to start the run anew. (ADG-302)");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void leavesEarlierSnapshotsAloneWhenTheDiskIsReallyFull() throws IOException {
-        folder.save(1, number(10));
-        Files.createSymbolicLink(root.resolve("snapshots").resolve("000000000002.snapshot.new"), Path.of("/dev/full"));
+    void leavesEarlierSnapshotsAloneAndResumesFromThemWhenTheDiskIsFull() throws IOException {
+        save(1);
+        Files.createSymbolicLink(Path.of(file(2) + ".new"), Path.of("/dev/full"));
 
-        assertThatThrownBy(() -> folder.save(2, number(20)))
+        assertThatThrownBy(() -> save(2))
                 .isInstanceOf(SnapshotException.class)
                 .hasMessageContaining("No space left on device")
                 .hasMessageEndingWith("(ADG-301)");
-        assertThat(folder.newest(SnapshotFolderTest::number)).contains(10);
+        assertThat(newest()).contains(1L);
+        assertThat(files()).containsExactly(file(1));
     }
 
-    @Test
-    void leavesEarlierSnapshotsAloneWhenOneCannotBeWritten() {
-        folder.save(1, number(10));
-
-        assertThatThrownBy(() -> folder.save(2, out -> {
-                    throw new IOException("No space left on device");
-                }))
-                .isInstanceOf(SnapshotException.class)
-                .hasMessageContaining("The snapshot of step 2 could not be written to ")
-                .hasMessageContaining("No space left on device");
-        assertThat(folder.newest(SnapshotFolderTest::number)).contains(10);
-    }
-
-    /** A folder that is not empty stands for a file that cannot be removed, which root cannot pass over either. */
+    /** A folder that is not empty stands for a file that cannot be removed, even by root. */
     @Test
     void keepsTheNewOneWhereAnOldOneCannotBeRemoved() throws IOException {
-        Files.createDirectories(root.resolve("snapshots/000000000001.snapshot/inside"));
-        folder.save(2, number(20));
+        Files.createDirectories(file(1).resolve("inside"));
 
-        folder.save(3, number(30));
+        save(2, 3, 4);
 
-        assertThat(folder.newest(SnapshotFolderTest::number)).contains(30);
-        assertThat(warnings).singleElement().satisfies(warning -> assertThat(warning)
-                .startsWith("Old snapshots in " + root.resolve("snapshots") + " cannot be removed (")
-                .endsWith(
-                        "); new ones are written all the same. Fix the folder's permissions, or remove them by hand."));
+        assertThat(newest()).contains(4L);
+        assertThat(warnings).singleElement().asString().startsWith("Old snapshots in " + root + " cannot be removed (");
     }
 
     @Test
-    void clearsAwayWhatAProcessLeftThatWasKilledWhileItWrote() throws IOException {
-        folder.save(1, number(10));
-        Files.writeString(root.resolve("snapshots").resolve("000000000002.snapshot.new"), "half a snapsh");
+    void removesWhatAKilledProcessHadHalfWritten() throws IOException {
+        Files.writeString(Path.of(file(2) + ".new"), "half a snapsh");
 
-        folder.save(3, number(30));
+        save(3);
 
-        assertThat(files()).containsExactly("000000000001.snapshot", "000000000003.snapshot");
+        assertThat(files()).containsExactly(file(3));
     }
 
     @Test
-    void namesFilesAlikeWhereverTheMachineStands() throws IOException {
+    void namesFilesAlikeInEveryLocale() throws IOException {
         Locale here = Locale.getDefault();
         Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
         try {
-            folder.save(1, number(10));
+            save(1);
         } finally {
             Locale.setDefault(here);
         }
 
-        assertThat(files()).containsExactly("000000000001.snapshot");
+        assertThat(files()).containsExactly(file(1));
     }
 
     @Test
-    void keepsTheBitsOfFloatsAndOfAdam() {
-        float[] weights = {1.5f, -0f, Float.MIN_VALUE, Float.NaN};
-        folder.save(1, out -> {
-            out.section("weights", part -> FloatsIo.write(part, weights));
-            out.section(
-                    "optimizer", part -> FloatsIo.write(part, new AdamState(3, new float[] {1}, new float[] {2, 3})));
-        });
+    void refusesAStateWithMoreOrFewerFieldsInsteadOfFallingBack() {
+        folder(IDENTITY).save(1, Snapshot.of(new Position(1)));
 
-        folder.newest(in -> {
-            assertThat(in.section("weights", FloatsIo::read)).containsExactly(weights);
-            AdamState state = in.section("optimizer", FloatsIo::readAdam);
-            assertThat(state.steps()).isEqualTo(3);
-            assertThat(state.firstMoment()).containsExactly(1);
-            assertThat(state.secondMoment()).containsExactly(2, 3);
-            return 0;
-        });
-    }
+        for (Object state : List.of(Map.of(), Map.of("offset", 2, "privacySpent", 0.5))) {
+            folder(IDENTITY).save(2, Snapshot.of(state));
 
-    @Nested
-    class RefusesWhatItDoesNotKnow {
-
-        @Test
-        void aSectionInsteadOfSkippingItOrTheWholeSnapshot() {
-            folder.save(1, number(10));
-            folder.save(2, out -> {
-                out.section("number", part -> part.writeInt(20));
-                out.section("privacy spent", part -> part.writeDouble(0.5));
-            });
-
-            assertThatThrownBy(() -> folder.newest(SnapshotFolderTest::number))
-                    .isInstanceOf(SnapshotException.class)
-                    .hasMessage(
-                            "Snapshot 000000000002.snapshot is whole, but has section \"privacy spent\", which this"
-                                    + " version does not know. Start the version that wrote it; nothing was changed. (ADG-305)");
-            assertThat(warnings).isEmpty();
-        }
-
-        @Test
-        void anotherSectionThanTheNext() {
-            folder.save(1, out -> out.section("figure", part -> part.writeInt(10)));
-
-            assertThatThrownBy(() -> folder.newest(SnapshotFolderTest::number))
-                    .isInstanceOf(SnapshotException.class)
-                    .hasMessage(
-                            "Snapshot 000000000001.snapshot is whole, but goes on with section \"figure\" where this"
-                                    + " version reads section \"number\". Start the version that wrote it; nothing was changed."
-                                    + " (ADG-305)");
-        }
-
-        @Test
-        void aSectionThatIsLongerOrShorter() {
-            folder.save(1, out -> out.section("number", part -> part.writeLong(10)));
-            assertThatThrownBy(() -> folder.newest(SnapshotFolderTest::number))
-                    .hasMessageContaining("section \"number\" is longer than this version writes it");
-
-            folder.save(2, out -> out.section("number", part -> part.writeShort(10)));
-            assertThatThrownBy(() -> folder.newest(SnapshotFolderTest::number))
-                    .hasMessageContaining("section \"number\" is shorter than this version writes it");
-        }
-
-        @Test
-        void aLaterFormat() throws IOException {
-            folder.save(1, number(10));
-            Path newest = root.resolve("snapshots").resolve("000000000001.snapshot");
-            byte[] bytes = Files.readAllBytes(newest);
-            bytes[7] = 3;
-            Files.write(newest, bytes);
-
-            assertThatThrownBy(() -> folder.newest(SnapshotFolderTest::number))
-                    .isInstanceOf(SnapshotException.class)
-                    .hasMessage("Snapshot 000000000001.snapshot has format 3, and this version reads up to 1. Start the"
-                            + " version that wrote it; nothing was changed. (ADG-305)");
+            assertThatThrownBy(() -> folder(IDENTITY).newest(Position.class))
+                    .hasMessage("Another version wrote the snapshot: its state has other fields. Start that version;"
+                            + " nothing was changed. (ADG-305)");
         }
     }
 
-    @Nested
-    class SaysWhoseTheTrainingIs {
+    @Test
+    void refusesAnotherTrainingAndNamesTheDifferences() throws IOException {
+        save(1);
+        byte[] before = Files.readAllBytes(file(1));
+        SnapshotFolder other = folder(IDENTITY.with("engine", "4 threads").with("epsilon", 3));
 
-        private final TrainingIdentity then = TrainingIdentity.of("nuclei", "generator")
-                .with("asyndgan.generator.seed", 1)
-                .with("engine", "ND4J, 2 threads");
+        assertThatThrownBy(other::requireSameTraining)
+                .hasMessage("The snapshots in " + root + " are of another training: engine was 2 threads and is now 4"
+                        + " threads, epsilon was not set and is now 3. Start with the former values to go on, or with"
+                        + " another state folder and another run to begin anew; nothing was changed. (ADG-306)");
+        assertThat(file(1)).hasBinaryContent(before);
+        assertThat(folder(IDENTITY).requireSameTraining()).isTrue();
+    }
 
-        @Test
-        void andGoesOnWithTheSame() {
-            of(then).save(1, number(10));
+    @Test
+    void refusesAnotherRunFile() {
+        folder(TrainingIdentity.of(RunSettings.DEFAULT, "generator")).save(1, Snapshot.of(1));
 
-            of(then).requireSameTraining();
-            assertThat(of(then).newest(SnapshotFolderTest::number)).contains(10);
-        }
+        assertThatThrownBy(
+                        folder(TrainingIdentity.of(RunSettings.DEFAULT.with("image.size", 32), "generator"))
+                                ::requireSameTraining)
+                .hasMessageContaining("image.size was 64 and is now 32");
+    }
 
-        @Test
-        void entryByEntryToWhoeverOnlyReads() {
-            assertThat(folder.saidOfTraining("engine")).isEmpty();
+    private SnapshotFolder folder(TrainingIdentity identity) {
+        return new SnapshotFolder(root, identity, warnings::add);
+    }
 
-            of(then).save(1, number(10));
-
-            assertThat(folder.saidOfTraining("engine")).contains("ND4J, 2 threads");
-            assertThat(folder.saidOfTraining("colour")).isEmpty();
-        }
-
-        @Test
-        void andRefusesAnotherNamingBothSides() throws IOException {
-            of(then).save(1, number(10));
-            var other = of(TrainingIdentity.of("nuclei", "generator")
-                    .with("asyndgan.generator.seed", 2)
-                    .with("engine", "ND4J, 4 threads"));
-            String said = "The snapshots in " + root.resolve("snapshots")
-                    + " are of another training: asyndgan.generator.seed was 1 and is now 2, engine was ND4J, 2 threads"
-                    + " and is now ND4J, 4 threads. Start with the former values to go on, or with another state folder"
-                    + " and another run to begin anew; nothing was changed. (ADG-306)";
-            byte[] before = Files.readAllBytes(root.resolve("snapshots").resolve("000000000001.snapshot"));
-
-            assertThatThrownBy(other::requireSameTraining)
-                    .isInstanceOf(SnapshotException.class)
-                    .hasMessage(said);
-            assertThatThrownBy(() -> other.newest(SnapshotFolderTest::number)).hasMessage(said);
-            assertThat(files()).containsExactly("000000000001.snapshot");
-            assertThat(root.resolve("snapshots").resolve("000000000001.snapshot"))
-                    .hasBinaryContent(before);
-        }
-
-        @Test
-        void andLetsASettingPassThatWasAddedSince() {
-            of(then).save(1, number(10));
-
-            of(then.with("asyndgan.generator.new", true)).requireSameTraining();
-        }
-
-        @Test
-        void andLetsWhoeverOnlyLooksLookAtAll() {
-            of(then).save(1, number(10));
-
-            assertThat(folder.newest(SnapshotFolderTest::number)).contains(10);
+    private void save(long... steps) {
+        for (long step : steps) {
+            folder(IDENTITY).save(step, Snapshot.of(step).with("weights", () -> new float[] {1, 2}));
         }
     }
 
-    private SnapshotFolder of(TrainingIdentity identity) {
-        return new SnapshotFolder(root.resolve("snapshots"), 2, identity, warnings::add);
+    private Optional<Long> newest() {
+        return folder(IDENTITY).newest(Long.class).map(Snapshot::state);
     }
 
-    private static SnapshotStore.Content number(int number) {
-        return out -> out.section("number", part -> part.writeInt(number));
+    private Path file(int digit) {
+        return root.resolve("snapshot-00000000000" + digit + ".safetensors");
     }
 
-    private static int number(SnapshotInput in) throws IOException {
-        return in.section("number", DataInputStream::readInt);
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(root)) {
+            return files.toList();
+        }
     }
 
-    private List<String> files() throws IOException {
-        try (Stream<Path> files = Files.list(root.resolve("snapshots"))) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
+    record Position(long offset) {}
+
+    record Example(SiteId site, Map<SiteId, List<Double>> norms, boolean isOpen) {
+
+        /** Looks like a getter, and is no part of the state. */
+        public boolean isClosed() {
+            return !isOpen;
         }
     }
 }

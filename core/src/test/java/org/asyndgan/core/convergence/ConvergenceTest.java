@@ -33,16 +33,17 @@ class ConvergenceTest {
 
             assertThat(atTheSites.state()).isEqualTo(State.NOT_DRAWN);
             assertThat(atTheSites.sentence())
-                    .startsWith("The training stopped far too early: what the masks outline can hardly be seen in the"
-                            + " images of site fluorescent (contrast 1.")
-                    .endsWith("; its real images have 5.50).");
-            assertThat(atTheSites.advice()).isEqualTo("Train longer: --steps=3000 instead of 600, or more.");
+                    .isEqualTo(
+                            "The images of site fluorescent do not show their masks yet: the contrast is 1.35 and should be above 2.75.");
+            assertThat(atTheSites.advice())
+                    .isEqualTo("Start a new run with --steps=1800 or more.")
+                    .isEqualTo(atTheCentre.advice());
             assertThat(atTheCentre.isUnfinished()).isTrue();
         }
 
         @Test
         void saysOnTheWayThatNothingIsDrawnYet() throws IOException {
-            List<Look> vessels = recorded("vessels");
+            List<PreviewScore> vessels = recorded("vessels");
 
             assertThat(Convergence.of(vessels.subList(0, 15), Map.of(), false, 600)
                             .state())
@@ -55,28 +56,27 @@ class ConvergenceTest {
 
     @Test
     void takesImagesThatStandStillForSettled() {
-        Convergence settled = Convergence.of(looks(20, step -> 2.0 + step % 2 * 0.1, 0.01), Map.of(), true, 1000);
+        Convergence settled = Convergence.of(scores(20, step -> 2.0 + step % 2 * 0.1, 0.01), Map.of(), true, 1000);
 
         assertThat(settled.state()).isEqualTo(State.SETTLED);
-        assertThat(settled.sentence()).isEqualTo("The images had settled when the training ended.");
+        assertThat(settled.sentence()).isEqualTo("The images have settled.");
         assertThat(settled.isUnfinished()).isFalse();
     }
 
     @Test
     void takesAContrastThatGrowsSteadilyForGettingBetter() {
-        Convergence better = Convergence.of(looks(20, step -> 1.2 + 0.06 * step, 0.01), Map.of(), true, 1000);
+        Convergence better = Convergence.of(scores(20, step -> 1.2 + 0.06 * step, 0.01), Map.of(), true, 1000);
 
         assertThat(better.state()).isEqualTo(State.GETTING_BETTER);
         // From 1.2 + 0.06 · 15 = 2.10 to 1.2 + 0.06 · 19 = 2.34: 11 %.
         assertThat(better.sentence())
-                .isEqualTo("The training stopped while the images were still getting better: what the masks outline"
-                        + " stands out 11 % more than at step 300.");
-        assertThat(better.advice()).isEqualTo("Train longer: --steps=2000 instead of 1000, or more.");
+                .isEqualTo("The images are still getting better: their contrast has grown by 11 % since step 300.");
+        assertThat(better.advice()).isEqualTo("Start a new run with --steps=3000 or more.");
     }
 
     @Test
     void wantsNoMoreContrastThanRealImagesHave() {
-        List<Look> growing = looks(20, step -> 1.2 + 0.06 * step, 0.01);
+        List<PreviewScore> growing = scores(20, step -> 1.2 + 0.06 * step, 0.01);
 
         assertThat(Convergence.of(growing, Map.of("mercy", 2.4), true, 1000).state())
                 .isEqualTo(State.SETTLED);
@@ -84,35 +84,36 @@ class ConvergenceTest {
 
     @Test
     void saysThatImagesStillChange() {
-        assertThat(Convergence.of(looks(20, step -> 2.0 - step % 2, 0.08), Map.of(), false, 1000)
+        assertThat(Convergence.of(scores(20, step -> 2.0 - step % 2, 0.08), Map.of(), false, 1000)
                         .sentence())
                 .isEqualTo("The images still change, from preview to preview by 8.0 %.");
     }
 
     @Test
     void saysWhereMasksCannotBeSeen() {
-        Convergence early = Convergence.of(looks(6, step -> 0.4, 0.08), Map.of(), false, 1000);
+        Convergence early = Convergence.of(scores(6, step -> 0.4, 0.08), Map.of(), false, 1000);
 
         assertThat(early.brief()).isEqualTo("masks not drawn yet");
         assertThat(early.sentence())
-                .isEqualTo("The images are not there yet: what the masks outline cannot be seen in the images of site"
-                        + " mercy (contrast 0.40; real images mostly have 1.5 and more).");
+                .isEqualTo(
+                        "The images of site mercy do not show their masks yet: the contrast is 0.40 and should be above 1.00.");
     }
 
-    private static List<Look> looks(int count, java.util.function.IntToDoubleFunction contrast, double change) {
-        List<Look> looks = new ArrayList<>();
+    private static List<PreviewScore> scores(
+            int count, java.util.function.IntToDoubleFunction contrast, double change) {
+        List<PreviewScore> scores = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            looks.add(new Look(
+            scores.add(new PreviewScore(
                     20L * i,
                     i == 0 ? OptionalDouble.empty() : OptionalDouble.of(change),
                     Map.of("mercy", contrast.applyAsDouble(i))));
         }
-        return looks;
+        return scores;
     }
 
-    /** A line a look: step, change, and the contrast of every site. */
-    private static List<Look> recorded(String run) throws IOException {
-        List<Look> looks = new ArrayList<>();
+    /** A line a score: step, change, and the contrast of every site. */
+    private static List<PreviewScore> recorded(String run) throws IOException {
+        List<PreviewScore> scores = new ArrayList<>();
         try (BufferedReader in = new BufferedReader(new InputStreamReader(
                 ConvergenceTest.class.getResourceAsStream("recorded-" + run + ".txt"), StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -123,12 +124,12 @@ class ConvergenceTest {
                     contrast.put(site[0], Double.parseDouble(site[1]));
                 }
                 double change = Double.parseDouble(words[1]);
-                looks.add(new Look(
+                scores.add(new PreviewScore(
                         Long.parseLong(words[0]),
                         Double.isNaN(change) ? OptionalDouble.empty() : OptionalDouble.of(change),
                         contrast));
             }
         }
-        return looks;
+        return scores;
     }
 }

@@ -6,53 +6,46 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import org.asyndgan.core.drawing.MaskLibrary;
-import org.asyndgan.core.folding.FoldMode;
-import org.asyndgan.core.folding.FoldPlanner;
-import org.asyndgan.core.folding.FoldSettings;
-import org.asyndgan.core.folding.FoldStep;
-import org.asyndgan.core.folding.RunShape;
-import org.asyndgan.core.folding.Schedule;
-import org.asyndgan.core.folding.SiteWeighting;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.generator.CentralGenerator;
-import org.asyndgan.core.generator.GeneratorSettings;
+import org.asyndgan.core.generator.GeneratorLoop;
+import org.asyndgan.core.generator.GeneratorObserver;
+import org.asyndgan.core.memory.MemoryLog;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.NotFiniteException;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.release.PreviewSettings;
 import org.asyndgan.core.simulation.TinySites;
-import org.asyndgan.core.site.DiscriminatorSettings;
+import org.asyndgan.core.site.DiscriminatorInput;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
-import org.asyndgan.core.site.mask.SharedMasks;
-import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.export.SafeTensors;
-import org.asyndgan.nn.export.StateDictionary;
-import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
-import org.asyndgan.nn.optimizer.Adam;
-import org.asyndgan.nn.optimizer.AdamSettings;
-import org.asyndgan.nn.optimizer.LearningRate;
-import org.asyndgan.nn.random.Seed;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.nn.network.SafeTensors;
+import org.asyndgan.nn.network.StateDictionary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,17 +64,12 @@ class ReferenceStepTest {
     private static final double AFTER_ONE_STEP = 1e-4;
     private static final double AFTER_FIVE_STEPS = 1e-3;
 
-    private static final GeneratorSettings SETTINGS = new GeneratorSettings(
-            7,
-            new Schedule(4, STEPS + 1, 2, new LearningRate(RATE, 1)),
-            0,
-            Augmentation.NONE,
-            2,
-            0,
-            100,
-            new FoldSettings(
-                    FoldMode.SYNC, SiteWeighting.EQUAL, 0, 0, 1, 4, Duration.ofHours(1), Duration.ofHours(1), 1000, 5),
-            PreviewSettings.NONE);
+    private static final RunSettings RUN = RunSettings.DEFAULT
+            .with(Map.of("seed", 7, "mode", "SYNC", "steps", STEPS + 1, "batchSize", 2, "weighting", "EQUAL"))
+            .with(Map.of("loss", "CROSS_ENTROPY", "learningRate", RATE, "decayFrom", 1))
+            .with(Map.of(
+                    "image.size", SIZE, "image.symmetry", "NONE", "generator.siteCode", 0, "generator.averaging", 0))
+            .with(Map.of("discriminator.kind", "PATCH", "discriminator.learningRate", RATE));
 
     private final Map<String, FloatTensor> inputs = new LinkedHashMap<>();
     private final Map<String, FloatTensor> results = new LinkedHashMap<>();
@@ -118,14 +106,14 @@ class ReferenceStepTest {
             var batch = new SyntheticBatch(
                     new BatchId(site.id(), 3),
                     GeneratorVersion.INITIAL,
-                    List.of(new MaskUse(site.masks().all().get(0).id(), 0)),
-                    FloatTensor.zeros(1, 1, SIZE, SIZE));
+                    Collections.nCopies(2, new MaskUse(site.masks().ids().get(0), 0)),
+                    FloatTensor.zeros(2, 1, SIZE, SIZE));
 
-            assertThatThrownBy(() -> site.discriminator().answer(batch, () -> 0))
+            assertThatThrownBy(() -> site.answer(batch))
                     .isInstanceOf(NotFiniteException.class)
-                    .hasMessage("The discriminator's loss became NaN and its gradient not finite at its step 1 (it"
-                            + " began with the gradient of model.5.bias), answering batch a/3. Nothing was sent or saved;"
-                            + " restart with a lower learning-rate. (ADG-401)");
+                    .hasMessage("The discriminator's loss or gradient is not finite at its step 1 (it began with the"
+                            + " gradient of model.5.bias). Nothing was sent or saved, and a restart would repeat it."
+                            + " Begin a new run with a lower --discriminator-learning-rate. (ADG-401)");
         }
     }
 
@@ -151,27 +139,37 @@ class ReferenceStepTest {
             networks.add(g);
             enlarge(g);
             keep("generator", g, inputs);
-            var generator = new CentralGenerator(
-                    g,
-                    new Adam(g.parameters(), AdamSettings.GAN),
-                    new MaskLibrary(new Seed(SETTINGS.seed()), Augmentation.NONE),
-                    SETTINGS);
-            var planner = new FoldPlanner(
-                    SETTINGS.folding(), SETTINGS.schedule(), new RunShape(1, SIZE, SIZE, 2), () -> Instant.EPOCH);
+            var generator = CentralGenerator.of(RUN, g);
+            var log = new MemoryLog(Runnable::run);
             var sites = new TreeMap<SiteId, Site>();
             for (Path folder : folders) {
                 Site site = site(folder, 10 + sites.size());
                 networks.add(site.network());
                 sites.put(site.id(), site);
                 keep("site." + site.id(), site.network(), inputs);
-                site.masks().all().forEach(mask -> assertThat(planner.shared(mask, 0, generator.masks()::add))
-                        .isEmpty());
-                planner.presented(site.manifest());
+                site.masks().all().forEach(log.of(site.id()).masks::add);
+                log.of(site.id())
+                        .manifests
+                        .add(site.masks().manifest("session", SiteManifest.Presence.JOINED, Optional.empty()));
             }
-            List<SyntheticBatch> batches = step(planner, generator);
+            var loop = new GeneratorLoop(
+                    generator,
+                    sites.keySet(),
+                    List.of(),
+                    log.generatorEnd(() -> 1),
+                    SnapshotCadence.none(),
+                    () -> 0,
+                    GeneratorObserver.NONE);
+            loop.recover();
+            loop.turn();
             for (int step = 1; step <= STEPS; step++) {
-                answer(step, batches, sites, planner, generator);
-                batches = step(planner, generator);
+                // Drawn again, because the log's batches are rounded to 8 bits and the reference's are not.
+                List<BatchId> open = sites.keySet().stream()
+                        .flatMap(id -> generator.openOf(id).stream())
+                        .toList();
+                answer(step, generator.draw(open), sites, log);
+                loop.turn();
+                assertThat(generator.version().step()).isEqualTo(step);
                 if (step == 1 || step == STEPS) {
                     String prefix = "step" + step + ".";
                     keep(prefix + "generator", g, results);
@@ -183,65 +181,34 @@ class ReferenceStepTest {
         }
     }
 
-    private void answer(
-            int step,
-            List<SyntheticBatch> batches,
-            Map<SiteId, Site> sites,
-            FoldPlanner planner,
-            CentralGenerator generator) {
+    private void answer(int step, List<SyntheticBatch> batches, Map<SiteId, Site> sites, MemoryLog log) {
         assertThat(batches).hasSize(sites.size());
         for (SyntheticBatch batch : batches) {
             Site site = sites.get(batch.id().site());
             String name = "step" + step + ".site." + batch.id().site();
-            inputs.put(name + ".mask", generator.masks().inputs(batch.id().site(), batch.masks()));
+            inputs.put(
+                    name + ".mask",
+                    DiscriminatorInput.real(RUN, site.masks().pairsOf(batch)).masks());
             inputs.put(name + ".real", site.real(batch.masks()));
-            SiteGradient answer = site.discriminator().answer(batch, () -> 0);
+            SiteGradient answer = site.answer(batch);
             results.put(
                     name + ".lossD", scalar(answer.report().discriminatorLoss().orElseThrow()));
             results.put(name + ".lossG", scalar(answer.report().adversarialLoss()));
-            assertThat(planner.offer(generator, answer, step)).isInstanceOf(FoldPlanner.Kept.class);
+            log.of(site.id()).answers.add(answer);
         }
-    }
-
-    private static List<SyntheticBatch> step(FoldPlanner planner, CentralGenerator generator) {
-        FoldStep plan = planner.plan(generator).orElseThrow();
-        generator.apply(plan);
-        return generator.draw(plan.record().batches());
     }
 
     private static Site site(Path folder, long seed) {
         SiteId id = new SiteId(folder.getFileName().toString());
         SiteDataset dataset = TinySites.read(folder, SIZE);
-        var masks = new SharedMasks(id, dataset, id.slug().getBytes(StandardCharsets.UTF_8), 1, new Seed(3));
+        var masks = new SharedMasks(
+                id, dataset, MaskSource.OWN, id.slug().getBytes(StandardCharsets.UTF_8), 1, new Seed(3));
         Network d = new PatchDiscriminator(new PatchSettings(3, 4, 1), seed);
         enlarge(d);
-        var settings = new DiscriminatorSettings(
-                AdversarialLoss.CROSS_ENTROPY,
-                new LearningRate(RATE, 1),
-                SETTINGS.schedule().steps(),
-                100);
-        var discriminator = new SiteDiscriminator(
-                d,
-                new Adam(d.parameters(), AdamSettings.GAN),
-                masks,
-                (uses, step) -> uses.stream().map(masks::pair).toList(),
-                settings,
-                1,
-                SIZE,
-                SIZE);
-        var manifest = new SiteManifest(
-                id,
-                "session",
-                SiteManifest.Presence.JOINED,
-                dataset.trainSize(),
-                masks.count(),
-                SIZE,
-                SIZE,
-                1,
-                2,
-                "percentile",
-                0);
-        return new Site(id, d, masks, discriminator, manifest);
+        List<TrainingPair> pairs = new ArrayList<>();
+        Adam adam = new Adam(d.parameters(), AdamSettings.GAN);
+        return new Site(
+                id, d, masks, new SiteDiscriminator(RUN, d, adam, masks, step -> pairs, Optional.empty()), pairs);
     }
 
     /** Tenfold convolutions: with the usual ones, maps this small are all but 0 and norms magnify rounding. */
@@ -274,7 +241,14 @@ class ReferenceStepTest {
     }
 
     private record Site(
-            SiteId id, Network network, SharedMasks masks, SiteDiscriminator discriminator, SiteManifest manifest) {
+            SiteId id, Network network, SharedMasks masks, SiteDiscriminator discriminator, List<TrainingPair> pairs) {
+
+        /** The reference code takes the real images of the batch's own masks. */
+        SiteGradient answer(SyntheticBatch batch) {
+            pairs.clear();
+            batch.masks().forEach(use -> pairs.add(masks.pair(use)));
+            return (SiteGradient) discriminator.answer(batch);
+        }
 
         FloatTensor real(List<MaskUse> uses) {
             List<FloatTensor> images = new ArrayList<>();

@@ -3,11 +3,11 @@ package org.asyndgan.core.segmentation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.Test;
 
 class ReleaseCollectorTest {

@@ -1,117 +1,132 @@
 package org.asyndgan.core.segmentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.asyndgan.core.segmentation.augmentation.IntensityAugmentation;
-import org.asyndgan.core.segmentation.augmentation.PairAugmentation;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.protocol.NotFiniteException;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.simulation.LinearNetwork;
+import org.asyndgan.core.simulation.MemorySnapshots;
 import org.asyndgan.core.simulation.Momentum;
 import org.asyndgan.core.simulation.WatchedNetwork;
-import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.loss.SegmentationLoss;
-import org.asyndgan.nn.optimizer.LearningRate;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.Test;
 
+/** A network of two weights that learns which pixels are bright. */
 class SegmentationTrainingTest {
 
-    /** One pair in ten has class 2. */
-    private static final int PAIRS = 10;
+    private static final int STEPS = 120;
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "segmentation.steps",
+            STEPS,
+            "segmentation.batchSize",
+            4,
+            "segmentation.learningRate",
+            0.1,
+            "segmentation.augmentation",
+            "none"));
+    private static final List<TrainingPair> RIGHT = List.of(pair(1, 1), pair(0.9f, 1), pair(0.8f, 1));
+    private static final List<TrainingPair> MISLEADING = List.of(pair(1, 0), pair(0.9f, 0), pair(0.8f, 0));
 
     @Test
-    void showsEveryPairAsOftenWithoutABalance() {
-        int rare = shown(0, 200);
+    void showsEveryPairEquallyOftenAndRealOnesAboutHalfOfTheTime() {
+        Map<Float, Integer> shown = new TreeMap<>();
+        var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
+                .forEach(row -> shown.merge(input.at(row * 4), 1, Integer::sum)));
+        var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
+        training.learnFrom(RIGHT, List.of(pair(0.5f, 1)));
 
-        // Rounds of all pairs: 200 steps of 4 are 80 rounds.
-        assertThat(rare).isEqualTo(80);
+        finish(training);
+
+        // 120 steps of 4 are 80 rounds of 3 synthetic pairs and 3 times the real one.
+        assertThat(shown).isEqualTo(Map.of(1f, 80, 0.9f, 80, 0.8f, 80, 0.5f, 240));
     }
 
     @Test
-    void showsClassesAsOftenAsEachOtherInTheBalancedShare() {
-        int rare = shown(0.5, 200);
+    void endsWithTheLastWeightsWithoutValidationPairs() {
+        SegmentationTraining training = misled(RUN, List.of());
 
-        // 400 pairs in order, 40 of them rare, and 400 of a class: half of these of class 2, the others of class 1,
-        // which all
-        // pairs have. 40 + 200 + 20, within four deviations of about 10.
-        assertThat(rare).isBetween(220, 300);
+        assertThat(finish(training)).isEmpty();
+        assertThat(training.chosenStep()).isEqualTo(STEPS);
+        assertThat(training.predict(List.of(RIGHT.get(0).image())))
+                .containsExactly(MISLEADING.get(0).labels());
     }
 
     @Test
-    void keepsTheWeightsThatDidBestOnValidationPairs() {
-        // Training turns class 1 of a bright image into class 0; the validation pair says that it was right before.
-        TrainingPair misleading = pair((byte) 0);
-        TrainingPair right = pair((byte) 1);
-        LinearNetwork network = new LinearNetwork(1, 2, 0, 0.2f);
-        List<Float> first = new ArrayList<>();
+    void endsWithTheWeightsThatDidBestOnTheValidationPairs() {
+        SegmentationTraining training = misled(RUN, RIGHT);
 
-        SegmentationTraining toTheEnd = training(network, misleading);
-        toTheEnd.finish(new Validation(List.of(), 1), (step, loss) -> true);
-        assertThat(toTheEnd.dice(List.of(right))).isZero();
+        assertThat(finish(training)).isEqualTo(Map.of(50L, 1.0, 100L, 0.0, 120L, 0.0));
+        assertThat(training.chosenStep()).isEqualTo(50);
+        assertThat(training.predict(List.of(RIGHT.get(0).image())))
+                .containsExactly(RIGHT.get(0).labels());
+    }
 
-        LinearNetwork other = new LinearNetwork(1, 2, 0, 0.2f);
-        SegmentationTraining validated = training(other, misleading);
-        validated.finish(new Validation(List.of(right), 1), (step, loss) -> {
-            if (step == 1) {
-                first.add(other.parameters().values()[1]);
+    @Test
+    void comesToTheSameWeightsFromASnapshotOfAnyStep() {
+        RunSettings run = RUN.with("segmentation.augmentation", "light");
+        for (List<TrainingPair> validation : List.of(RIGHT, List.<TrainingPair>of())) {
+            SegmentationTraining undisturbed = misled(run, validation);
+            finish(undisturbed);
+
+            SegmentationTraining training = misled(run, validation);
+            var snapshots = new SnapshotCadence(new MemorySnapshots(), () -> 0, new SnapshotCadence.Observer() {});
+            for (int step = 1; step <= STEPS; step++) {
+                training.step();
+                snapshots.save(step, training.snapshot());
+                training = misled(run, validation);
+                training.recover(snapshots);
             }
-            return true;
-        });
-        assertThat(validated.dice(List.of(right))).isEqualTo(1);
-        assertThat(first).containsExactly(other.parameters().values()[1]);
+
+            assertThat(training.isFinished()).isTrue();
+            assertThat(training.chosenStep()).isEqualTo(undisturbed.chosenStep());
+            assertThat(training.parameters().values())
+                    .isEqualTo(undisturbed.parameters().values());
+        }
     }
 
-    private static TrainingPair pair(byte label) {
-        byte[] labels = {label, label, label, label};
-        return new TrainingPair(FloatTensor.of(new float[] {1, 1, 1, 1}, 1, 2, 2), LabelMap.of(2, 2, 2, labels));
+    /** The learning rate is part of the run file, so the advice cannot be to restart with another. */
+    @Test
+    void savesNoDivergedWeightsAndAdvisesANewRun() {
+        SegmentationTraining training = misled(RUN, List.of());
+        training.parameters().assign(new float[] {0, Float.NaN});
+
+        assertThatThrownBy(training::snapshot).isInstanceOf(NotFiniteException.class);
+        assertThatThrownBy(training::step)
+                .hasMessage("The U-Net diverged at step 1: its loss or a weight is not finite. A restart would repeat"
+                        + " this; begin a new run with a lower --segmentation-learning-rate. (ADG-603)");
     }
 
-    private static SegmentationTraining training(LinearNetwork network, TrainingPair pair) {
-        var training = new SegmentationTraining(
-                network,
-                new Momentum(network.parameters()),
-                SegmentationLoss.BOTH,
-                new SegmentationSettings(
-                        1, 50, 1, new LearningRate(0.1, 0), Augmentation.NONE, IntensityAugmentation.NONE));
-        training.learnFrom(List.of(pair));
+    /** The network begins right. Each weight moves by 1.8 times the sum of the rates: 7.3 by step 50, 11 by step 100. */
+    private static SegmentationTraining misled(RunSettings run, List<TrainingPair> validation) {
+        var training = new SegmentationTraining(run, validation, new LinearNetwork(1, 2, -9, 9), Momentum::new);
+        training.learnFrom(MISLEADING);
         return training;
     }
 
-    private static int shown(double balance, int steps) {
-        List<TrainingPair> pairs = new ArrayList<>();
-        for (int i = 0; i < PAIRS; i++) {
-            byte[] labels = {0, 1, (byte) (i == 3 ? 2 : 1), 0};
-            pairs.add(
-                    new TrainingPair(FloatTensor.of(new float[] {i, i, i, i}, 1, 2, 2), LabelMap.of(2, 2, 3, labels)));
-        }
-        AtomicInteger rare = new AtomicInteger();
-        var network = new WatchedNetwork(new LinearNetwork(1, 3, 0.1f, 0.2f, 0.3f), input -> {
-            for (int row = 0; row < input.dim(0); row++) {
-                rare.addAndGet(input.at(row * 4) == 3 ? 1 : 0);
-            }
-        });
-        var training = new SegmentationTraining(
-                network,
-                new Momentum(network.parameters()),
-                SegmentationLoss.BOTH,
-                new SegmentationSettings(
-                        1,
-                        steps,
-                        4,
-                        new LearningRate(1e-6, 0),
-                        Augmentation.NONE,
-                        IntensityAugmentation.NONE,
-                        PairAugmentation.NONE,
-                        balance,
-                        false));
-        training.learnFrom(pairs);
+    /** Returns the validation Dice by step. */
+    private static Map<Long, Double> finish(SegmentationTraining training) {
+        Map<Long, Double> dice = new TreeMap<>();
         while (!training.isFinished()) {
             training.step();
+            training.validationDice().ifPresent(value -> dice.put(training.steps(), value));
         }
-        return rare.get();
+        return dice;
+    }
+
+    /** A bright row above a dark one. */
+    private static TrainingPair pair(float bright, int classOfBright) {
+        byte above = (byte) classOfBright;
+        byte below = (byte) (1 - classOfBright);
+        return new TrainingPair(
+                FloatTensor.of(new float[] {bright, bright, -bright, -bright}, 1, 2, 2),
+                LabelMap.of(2, 2, 2, new byte[] {above, above, below, below}));
     }
 }

@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
-import org.asyndgan.core.folding.FoldSettings;
-import org.asyndgan.core.generator.GeneratorSettings;
-import org.asyndgan.core.protocol.BatchId;
-import org.asyndgan.core.protocol.FoldRecord;
-import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.simulation.FailingWriter.Fault;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,13 +34,13 @@ class CrashSimulation {
     @Test
     void foldsEveryAnswerAtMostOnceAndReplaysToTheSameWeightsInAsyncMode() {
         for (int seed = 0; seed < SCHEDULES; seed++) {
-            run(seed, Federation.settings(STEPS, 3, FoldSettings.ASYNC), true);
+            run(seed, SimulatedRun.settings(STEPS, FoldMode.ASYNC), true);
         }
     }
 
     @Test
     void endsInSyncModeWithTheWeightsOfTheRunThatWasNeverDisturbed() {
-        GeneratorSettings settings = Federation.settings(STEPS, 3, FoldSettings.ASYNC.sync(3));
+        RunSettings settings = SimulatedRun.settings(STEPS, FoldMode.SYNC);
         long undisturbed = run(-1, settings, false).generator().checksum();
 
         for (int seed = 0; seed < SCHEDULES; seed++) {
@@ -60,80 +56,72 @@ class CrashSimulation {
      */
     @Test
     void drawsFromTheMasksThatASiteJoinedWithWhateverItSharesLater() {
-        GeneratorSettings settings = Federation.settings(STEPS, 3, FoldSettings.ASYNC.sync(3));
+        RunSettings settings = SimulatedRun.settings(STEPS, FoldMode.SYNC);
         long undisturbed = run(-1, settings, false).generator().checksum();
 
         for (long step = 3; step < STEPS; step += 4) {
-            Federation federation = new Federation(settings, folders, step);
-            federation.siteIds().forEach(federation::startSite);
-            federation.startGenerator();
-            federation.runTo(step);
-            federation.shareOtherMasks(federation.siteIds().get(1));
-            federation.startGenerator();
-            federation.runTo(STEPS);
+            SimulatedRun simulated = new SimulatedRun(settings, folders, step);
+            simulated.siteIds().forEach(simulated::startSite);
+            simulated.startGenerator();
+            simulated.runTo(step);
+            simulated.shareOtherMasks(simulated.siteIds().get(1));
+            simulated.startGenerator();
+            simulated.runTo(STEPS);
 
-            assertThat(federation.generator().checksum())
+            assertThat(simulated.generator().checksum())
                     .as("shared at step %d", step)
                     .isEqualTo(undisturbed);
-            assertThat(federation.replayedChecksum()).isEqualTo(undisturbed);
+            assertThat(simulated.replayedChecksum()).isEqualTo(undisturbed);
         }
     }
 
-    private Federation run(int seed, GeneratorSettings settings, boolean crashes) {
-        Federation federation = new Federation(settings, folders, seed);
+    private SimulatedRun run(int seed, RunSettings settings, boolean crashes) {
+        SimulatedRun simulated = new SimulatedRun(settings, folders, seed);
         SplittableRandom random = new SplittableRandom(seed);
-        federation.siteIds().forEach(federation::startSite);
-        federation.startGenerator();
-        for (int turn = 0; !federation.loop().isFinished(); turn++) {
+        simulated.siteIds().forEach(simulated::startSite);
+        simulated.startGenerator();
+        for (int turn = 0; !simulated.loop().isFinished(); turn++) {
             assertThat(turn).as("schedule %d makes progress", seed).isLessThan(20_000);
-            step(federation, random, crashes);
+            step(simulated, random, crashes);
         }
-        assertFoldedOnce(federation, seed);
-        assertThat(federation.replayedChecksum())
+        assertFoldedOnce(simulated, seed);
+        assertThat(simulated.replayedChecksum())
                 .as("schedule %d replayed", seed)
-                .isEqualTo(federation.generator().checksum());
-        return federation;
+                .isEqualTo(simulated.generator().checksum());
+        return simulated;
     }
 
-    static void step(Federation federation, SplittableRandom random, boolean crashes) {
-        federation.pass(Duration.ofMillis(random.nextInt(200)));
-        int actor = random.nextInt(federation.siteIds().size() + 1);
+    static void step(SimulatedRun simulated, SplittableRandom random, boolean crashes) {
+        simulated.pass(Duration.ofSeconds(random.nextInt(5)));
+        int actor = random.nextInt(simulated.siteIds().size() + 1);
         boolean crash = crashes && random.nextInt(8) == 0;
         if (crash) {
-            federation.writer.failNext(random.nextBoolean() ? Fault.BEFORE_THE_WRITE : Fault.AFTER_THE_WRITE);
+            simulated.writer.failNext(random.nextBoolean() ? Fault.BEFORE_THE_WRITE : Fault.AFTER_THE_WRITE);
         }
         try {
             if (actor == 0) {
-                federation.loop().turn();
+                simulated.loop().turn();
             } else {
-                federation.site(federation.siteIds().get(actor - 1)).turn();
+                simulated.site(simulated.siteIds().get(actor - 1)).turn();
             }
-            federation.writer.failNext(Fault.NONE);
+            simulated.writer.failNext(Fault.NONE);
         } catch (FailingWriter.Crash death) {
             if (actor == 0) {
-                federation.startGenerator();
+                simulated.startGenerator();
             } else {
-                federation.startSite(federation.siteIds().get(actor - 1));
+                simulated.startSite(simulated.siteIds().get(actor - 1));
             }
         }
     }
 
-    private static void assertFoldedOnce(Federation federation, int seed) {
-        Set<BatchId> folded = new HashSet<>();
-        for (FoldRecord record : federation.log.journal()) {
-            for (FoldRecord.Fold fold : record.folds()) {
-                assertThat(folded.add(fold.batch()))
-                        .as("schedule %d folds batch %s once", seed, fold.batch())
-                        .isTrue();
-            }
-        }
-        for (SiteId site : federation.siteIds()) {
-            Set<BatchId> answered = new HashSet<>();
-            for (SiteGradient gradient : federation.log.gradients(site)) {
-                assertThat(answered.add(gradient.batch()))
-                        .as("schedule %d: site answers batch %s once", seed, gradient.batch())
-                        .isTrue();
-            }
+    private static void assertFoldedOnce(SimulatedRun simulated, int seed) {
+        assertThat(simulated.folded()).as("schedule %d folds", seed).doesNotHaveDuplicates();
+        assertThat(simulated.audit().lost()).as("schedule %d loses", seed).isZero();
+        for (SiteId site : simulated.siteIds()) {
+            assertThat(simulated.log.of(site).answers.all())
+                    .as("schedule %d answers", seed)
+                    .extracting(SiteAnswer::batch)
+                    .doesNotHaveDuplicates();
         }
     }
 }

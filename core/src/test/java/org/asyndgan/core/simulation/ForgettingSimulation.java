@@ -4,185 +4,217 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
-import org.asyndgan.core.folding.FoldSettings;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.asyndgan.core.memory.MemoryLog;
+import org.asyndgan.core.memory.MemoryTopic;
 import org.asyndgan.core.protocol.BatchId;
-import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.LogLostException;
 import org.asyndgan.core.protocol.ReplayException;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.SiteLoop;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Logs that no longer reach back, and disks that take no snapshot. */
 class ForgettingSimulation {
 
     private static final long STEPS = 25;
+    private static final SiteId MERCY = new SiteId("mercy");
+    private static final SiteId ST_MARY = new SiteId("st-mary");
+    private static final RunSettings RUN = SimulatedRun.settings(STEPS, FoldMode.ASYNC);
 
     @TempDir
     Path root;
 
-    private Federation federation;
+    private SimulatedRun simulated;
 
-    @BeforeEach
-    void startEverybody() {
-        federation = new Federation(
-                Federation.settings(STEPS, 2, FoldSettings.ASYNC), TinySites.in(root, "mercy", "st-mary"), 5);
-        federation.siteIds().forEach(federation::startSite);
-        federation.startGenerator();
+    private void create(RunSettings run) {
+        simulated = new SimulatedRun(run, TinySites.in(root, "mercy", "st-mary"), 5);
+    }
+
+    private void runTo13WithASnapshotAt10(RunSettings run) {
+        create(run);
+        simulated.startAll().runTo(10);
+        simulated.loop().snapshot();
+        simulated.runTo(13);
+    }
+
+    private static void expire(MemoryTopic<?> topic) {
+        topic.deleteBefore(topic.end());
+    }
+
+    @ParameterizedTest
+    @EnumSource(FoldMode.class)
+    void aGeneratorThatWasStoppedForLongerThanTheRetentionGoesOnAndLosesNoStep(FoldMode mode) {
+        runTo13WithASnapshotAt10(RUN.with("mode", mode));
+        simulated.loop().snapshot();
+        simulated.turnAWhile(() -> {});
+        simulated.siteIds().forEach(site -> expire(simulated.log.of(site).answers));
+
+        simulated.startGenerator();
+        simulated.runTo(STEPS);
+
+        assertThat(simulated.generator().version()).isEqualTo(new GeneratorVersion(1, STEPS));
+        assertThat(simulated.folded()).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @EnumSource(FoldMode.class)
+    void aSiteThatWasAwayForLongerThanTheRetentionGetsBatchesAgain(FoldMode mode) {
+        runTo13WithASnapshotAt10(RUN.with("mode", mode).with("steps", 200));
+        simulated.kill(MERCY);
+        simulated.turnAWhile(simulated.loop()::turn);
+        expire(simulated.log.of(MERCY).batches);
+        expire(simulated.log.of(MERCY).answers);
+        int before = simulated.folded().size();
+
+        simulated.startSite(MERCY);
+        simulated.runTo(200);
+
+        assertThat(simulated.folded().stream().skip(before).map(BatchId::site)).contains(MERCY);
+    }
+
+    /** Any worker dies, and any of the short-lived topics expires, at any moment. */
+    @ParameterizedTest
+    @EnumSource(FoldMode.class)
+    void noMixOfCrashesAndRetentionStopsARun(FoldMode mode) {
+        List<Path> folders = TinySites.in(root, "mercy", "st-mary");
+        for (int seed = 0; seed < 100; seed++) {
+            simulated = new SimulatedRun(RUN.with("mode", mode), folders, seed).startAll();
+            simulated.runTo(1);
+            SplittableRandom random = new SplittableRandom(seed);
+            for (int turn = 0; !simulated.loop().isFinished(); turn++) {
+                assertThat(turn).as("schedule %d makes progress", seed).isLessThan(20_000);
+                CrashSimulation.step(simulated, random, true);
+                MemoryLog.SiteTopics topics = simulated.log.of(random.nextBoolean() ? MERCY : ST_MARY);
+                if (turn < 150 && random.nextInt(20) == 0) {
+                    expire(random.nextBoolean() ? topics.batches : topics.answers);
+                }
+            }
+            assertThat(simulated.folded()).as("schedule %d", seed).doesNotHaveDuplicates();
+            assertThat(simulated.generator().shares()).as("schedule %d", seed).hasSize(2);
+        }
     }
 
     @Test
     void theGeneratorGoesOnFromItsSnapshotUnderANewNumber() {
-        federation.runTo(13);
-        long snapshotAt = 10; // one every 5 steps
+        runTo13WithASnapshotAt10(RUN);
+        List<BatchId> before = simulated.folded();
 
-        federation.log.forgetUpTo(federation.log.journal().size());
-        federation.startGenerator();
+        expire(simulated.log.journal());
+        simulated.startGenerator();
 
-        assertThat(federation.generator().version().incarnation()).isEqualTo(2);
-        assertThat(federation.generator().version().step()).isBetween(snapshotAt, 13L);
-        federation.runTo(STEPS);
-        assertThat(federation.loop().isFinished()).isTrue();
-        assertEachFoldedOnceAnIncarnation();
-    }
-
-    /** It joins again with the masks that are there by then, and so the journal says. */
-    @Test
-    void theGeneratorDrawsFromTheMasksOfWhoJoinsAgainAfterItsJoiningWasLost() {
-        SiteId late = federation.siteIds().get(1);
-        federation = new Federation(
-                Federation.settings(40, 1, FoldSettings.ASYNC), TinySites.in(root, "mercy", "st-mary"), 5);
-        federation.startSite(federation.siteIds().get(0));
-        federation.startGenerator();
-        federation.runTo(11);
-        federation.startSite(late);
-        federation.runTo(14);
-        assertThat(federation.generator().membership().sites()).containsKey(late);
-
-        federation.shareAnotherMaskUnderTheFirstId(late);
-        forgetTheFoldedAnswersOf(late);
-        federation.startGenerator();
-        assertThat(federation.generator().version().incarnation()).isEqualTo(2);
-        assertThat(federation.generator().membership().sites()).doesNotContainKey(late);
-
-        federation.generatorSnapshots().fill(true);
-        federation.runTo(30);
-        assertThat(federation.generator().membership().sites()).containsKey(late);
-        long weights = federation.generator().checksum();
-        federation.startGenerator();
-        assertThat(federation.generator().checksum()).isEqualTo(weights);
-    }
-
-    private void forgetTheFoldedAnswersOf(SiteId site) {
-        long end = federation.log.journal().stream()
-                .flatMap(record -> record.folds().stream())
-                .filter(fold -> fold.batch().site().equals(site))
-                .mapToLong(fold -> fold.offset() + 1)
-                .max()
-                .orElseThrow();
-        federation.log.forgetAnswersUpTo(site, end);
+        assertThat(simulated.generator().version()).isEqualTo(new GeneratorVersion(2, 10));
+        simulated.runTo(STEPS);
+        assertThat(simulated.folded()).doesNotHaveDuplicates().doesNotContainAnyElementsOf(before);
     }
 
     @Test
-    void aSiteThatIsStartedAgainAfterTheRunIsOverEndsAgain() {
-        federation.runTo(STEPS);
+    void aSiteWhoseJoiningWasLostJoinsAgainWithTodaysMasksAndNewNumbers() {
+        create(RUN.with("steps", 40).with("quorum", 1));
+        simulated.startSite(MERCY);
+        simulated.startGenerator();
+        simulated.runTo(11);
+        simulated.startSite(ST_MARY);
+        simulated.runTo(20);
+        List<BatchId> before = simulated.folded();
 
-        for (SiteId site : federation.siteIds()) {
-            assertThatEnds(federation.site(site));
-            federation.site(site).leave();
+        simulated.shareAnotherMaskUnderTheFirstId(ST_MARY);
+        expire(simulated.log.journal());
+        simulated.startGenerator();
+        assertThat(simulated.generator().members()).doesNotContainKey(ST_MARY);
 
-            federation.startSite(site);
-            assertThatEnds(federation.site(site));
-        }
+        simulated.runTo(30);
+        assertThat(simulated.folded())
+                .doesNotContainAnyElementsOf(before)
+                .extracting(BatchId::site)
+                .contains(ST_MARY);
+        long weights = simulated.generator().checksum();
+        simulated.startGenerator();
+        assertThat(simulated.generator().checksum()).isEqualTo(weights);
     }
 
-    private static void assertThatEnds(SiteLoop site) {
-        for (int turn = 0; turn < 100 && !site.isFinished(); turn++) {
-            site.turn();
-        }
-        assertThat(site.isFinished()).isTrue();
+    @Test
+    void aFinishedRunStaysFinishedWithoutItsJournal() {
+        runTo13WithASnapshotAt10(RUN.with("steps", 13));
+        expire(simulated.log.journal());
+
+        simulated.startGenerator();
+        simulated.turnAWhile(simulated.loop()::turn);
+
+        assertThat(simulated.generator().version()).isEqualTo(new GeneratorVersion(1, 13));
+        assertThat(simulated.log.journal().all()).isEmpty();
     }
 
     @Test
     void aGeneratorThatForgotWhatItBeganWithIsToldSo() {
-        federation.runTo(3);
+        runTo13WithASnapshotAt10(RUN);
+        simulated.generateBy(() -> new LinearNetwork(2, 1, 0.3f, -0.1f));
 
-        assertThat(federation.replayedChecksum())
-                .isEqualTo(federation.generator().checksum());
-        assertThatThrownBy(() -> federation.replayedChecksum(0.3f, -0.1f))
+        assertThatThrownBy(simulated::replayedChecksum)
                 .isInstanceOf(ReplayException.class)
                 .hasMessageStartingWith("The run began with weights of checksum ")
-                .hasMessageEndingWith(
-                        ". Start it with the initial-weights, the seed and the settings of the network that"
-                                + " the run began with. (ADG-304)");
+                .hasMessageEndingWith(". Start it with the --initial-weights that the run began with. (ADG-304)");
     }
 
     @Test
     void aWrongStartWithASnapshotChangesNothing() {
-        federation.runTo(13);
-        long records = federation.log.journal().size();
-        long weights = federation.generator().checksum();
+        runTo13WithASnapshotAt10(RUN);
+        long records = simulated.log.journal().end();
+        long weights = simulated.generator().checksum();
 
-        assertThatThrownBy(() -> federation.startGeneratorWithSeed(8))
+        assertThatThrownBy(() -> simulated.startGenerator(RUN.with("seed", 8), simulated.generatorSnapshots()))
                 .isInstanceOf(ReplayException.class)
                 .hasMessageEndingWith("(ADG-304)");
 
-        assertThat(federation.log.journal()).hasSize((int) records);
-        federation.startGenerator();
-        assertThat(federation.generator().version().incarnation()).isEqualTo(1);
-        assertThat(federation.generator().checksum()).isEqualTo(weights);
+        assertThat(simulated.log.journal().end()).isEqualTo(records);
+        simulated.startGenerator();
+        assertThat(simulated.generator().version().incarnation()).isEqualTo(1);
+        assertThat(simulated.generator().checksum()).isEqualTo(weights);
     }
 
     @Test
     void anotherCrashDoesNotBeginAnotherIncarnation() {
-        federation.runTo(13);
-        federation.log.forgetUpTo(federation.log.journal().size());
-        federation.startGenerator();
-        federation.runTo(17);
-        long weights = federation.generator().checksum();
+        runTo13WithASnapshotAt10(RUN);
+        expire(simulated.log.journal());
+        simulated.startGenerator();
+        simulated.runTo(17);
+        long weights = simulated.generator().checksum();
 
-        federation.startGenerator();
+        simulated.startGenerator();
 
-        assertThat(federation.generator().version().incarnation()).isEqualTo(2);
-        assertThat(federation.generator().checksum()).isEqualTo(weights);
+        assertThat(simulated.generator().version().incarnation()).isEqualTo(2);
+        assertThat(simulated.generator().checksum()).isEqualTo(weights);
     }
 
     @Test
     void withoutASnapshotThereIsNothingToGoOnFrom() {
-        federation.generatorSnapshots().fill(true);
-        federation.runTo(3);
-        federation.log.forgetUpTo(2);
+        create(RUN);
+        simulated.generatorSnapshots().fill(true);
+        simulated.startAll().runTo(3);
+        simulated.log.journal().deleteBefore(2);
 
-        assertThatThrownBy(federation::startGenerator).isInstanceOf(LogLostException.class);
+        assertThatThrownBy(simulated::startGenerator).isInstanceOf(LogLostException.class);
     }
 
     @Test
     void aFullDiskCostsReplayAndNothingElse() {
-        federation.generatorSnapshots().fill(true);
-        federation.siteIds().forEach(site -> federation.siteSnapshots(site).fill(true));
-        federation.runTo(14);
-        long weights = federation.generator().checksum();
+        create(RUN);
+        simulated.generatorSnapshots().fill(true);
+        simulated.siteIds().forEach(site -> simulated.siteSnapshots(site).fill(true));
+        simulated.startAll().runTo(14);
+        long weights = simulated.generator().checksum();
 
-        federation.startGenerator();
-        federation.siteIds().forEach(federation::startSite);
-        assertThat(federation.generator().checksum()).isEqualTo(weights);
+        simulated.startAll();
+        assertThat(simulated.generator().checksum()).isEqualTo(weights);
 
-        federation.generatorSnapshots().fill(false);
-        federation.runTo(STEPS);
-        assertThat(federation.replayedChecksum())
-                .isEqualTo(federation.generator().checksum());
-    }
-
-    private void assertEachFoldedOnceAnIncarnation() {
-        Set<BatchId> folded = new HashSet<>();
-        for (FoldRecord record : federation.log.journal()) {
-            record.folds().forEach(fold -> assertThat(folded.add(fold.batch()))
-                    .as("batch %s is folded once", fold.batch())
-                    .isTrue());
-        }
+        simulated.generatorSnapshots().fill(false);
+        simulated.runTo(STEPS);
+        assertThat(simulated.replayedChecksum()).isEqualTo(simulated.generator().checksum());
     }
 }

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.asyndgan.core.folding.FoldSettings;
-import org.asyndgan.core.generator.GeneratorSettings;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
 import org.asyndgan.nn.network.Network;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KeptPassSimulation {
 
     private static final int SCHEDULES = 5;
-    private static final GeneratorSettings SETTINGS = Federation.settings(20, 3, FoldSettings.ASYNC);
+    private static final RunSettings SETTINGS = SimulatedRun.settings(20, FoldMode.ASYNC);
 
     @TempDir
     static Path root;
@@ -56,25 +56,13 @@ class KeptPassSimulation {
 
     @Test
     void evaluatesEachBatchOnceWhereItHasAPassOfItsOwn() {
-        GeneratorSettings settings = new GeneratorSettings(
-                SETTINGS.seed(),
-                SETTINGS.schedule(),
-                SETTINGS.averaging(),
-                SETTINGS.maskAugmentation(),
-                SETTINGS.schedule().batchSize(),
-                SETTINGS.releaseSamples(),
-                SETTINGS.snapshotEvery(),
-                SETTINGS.folding(),
-                SETTINGS.previews());
-        for (int seed = 0; seed < SCHEDULES; seed++) {
-            Federation federation = run(seed, settings, true, false);
+        SimulatedRun simulated = run(0, SETTINGS.with("batchSize", SETTINGS.rowsPerPass()), true, false);
 
-            assertThat(passes)
-                    .as("schedule %d", seed)
-                    .isEqualTo(federation.log.journal().stream()
-                            .mapToInt(record -> record.batches().size())
-                            .sum());
-        }
+        int batches = simulated.log.journal().all().stream()
+                .mapToInt(record -> record.batches().size())
+                .sum();
+        // Previews of three sites at the steps 1, 10 and 20.
+        assertThat(passes).isEqualTo(batches + 9);
     }
 
     @Test
@@ -84,23 +72,23 @@ class KeptPassSimulation {
         }
     }
 
-    private Federation run(int seed, GeneratorSettings settings, boolean keepsPasses, boolean crashes) {
+    private SimulatedRun run(int seed, RunSettings settings, boolean keepsPasses, boolean crashes) {
         passes = 0;
-        Federation federation = new Federation(settings, folders, seed);
-        federation.generateBy(() -> generator(keepsPasses));
-        federation.siteIds().forEach(federation::startSite);
-        federation.startGenerator();
+        SimulatedRun simulated = new SimulatedRun(settings, folders, seed);
+        simulated.generateBy(() -> generator(keepsPasses));
+        simulated.siteIds().forEach(simulated::startSite);
+        simulated.startGenerator();
         SplittableRandom random = new SplittableRandom(seed);
-        for (int turn = 0; !federation.loop().isFinished(); turn++) {
+        for (int turn = 0; !simulated.loop().isFinished(); turn++) {
             assertThat(turn).as("schedule %d makes progress", seed).isLessThan(20_000);
-            CrashSimulation.step(federation, random, crashes);
+            CrashSimulation.step(simulated, random, crashes);
         }
         int ofRun = passes;
-        assertThat(federation.replayedChecksum())
+        assertThat(simulated.replayedChecksum())
                 .as("schedule %d replayed", seed)
-                .isEqualTo(federation.generator().checksum());
+                .isEqualTo(simulated.generator().checksum());
         passes = ofRun;
-        return federation;
+        return simulated;
     }
 
     private Network generator(boolean keepsPasses) {

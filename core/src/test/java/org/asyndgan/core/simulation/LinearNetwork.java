@@ -1,10 +1,10 @@
 package org.asyndgan.core.simulation;
 
 import java.util.List;
-import org.asyndgan.nn.backend.RowUse;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
  * y[o] = Σ_i w[o, i] x[i] at every pixel, in plain Java: a network small enough to compute by hand.
@@ -74,7 +74,7 @@ public final class LinearNetwork implements Network {
     }
 
     @Override
-    public void gradientsOfRows(FloatTensor gradient, RowUse use) {
+    public void perSampleGradients(FloatTensor gradient, SampleGradientConsumer use) {
         FloatTensor all = input;
         long[] seedsOfAll = seeds;
         for (int row = 0; row < all.dim(0); row++) {

@@ -1,23 +1,32 @@
 package org.asyndgan.core.simulation;
 
-import java.util.Arrays;
 import java.util.HashSet;
-import java.util.Optional;
-import java.util.Random;
+import java.util.List;
 import java.util.Set;
-import java.util.random.RandomGenerator;
-import org.asyndgan.core.protocol.PrivacyStatement;
-import org.asyndgan.core.site.privacy.PrivacyAccount;
-import org.asyndgan.core.site.privacy.TrainingHistory;
+import java.util.stream.IntStream;
+import org.asyndgan.core.privacy.SecretCoins;
+import org.asyndgan.core.site.PrivacyAccount;
+import org.asyndgan.core.site.PrivateTraining;
+import org.asyndgan.core.site.TrainingHistory;
 
-/** An account that survives its site, with coins that follow from the history and are no secret. */
+/** An account that survives its site, with coins that are no secret. */
 public final class MemoryAccount implements PrivacyAccount {
 
     private final Set<TrainingHistory> charged = new HashSet<>();
+    private final PrivateTraining training;
     private final long most;
 
+    /** Of a site that draws two of its images a step, with noise 1. */
+    public MemoryAccount(int images, long most) {
+        this(
+                new PrivateTraining(
+                        "image", IntStream.range(0, images).mapToObj(List::of).toList(), 2, 1, 1, 1e-5),
+                most);
+    }
+
     /** @param most steps that it pays for */
-    public MemoryAccount(long most) {
+    public MemoryAccount(PrivateTraining training, long most) {
+        this.training = training;
         this.most = most;
     }
 
@@ -27,50 +36,29 @@ public final class MemoryAccount implements PrivacyAccount {
     }
 
     @Override
-    public Optional<Coins> charge(TrainingHistory history) {
-        if (!charged.contains(history) && charged.size() >= most) {
-            return Optional.empty();
-        }
-        charged.add(history);
-        return Optional.of(coins(history));
+    public PrivateTraining training() {
+        return training;
+    }
+
+    @Override
+    public SecretCoins coins() {
+        return new SecretCoins(new byte[16]);
+    }
+
+    @Override
+    public boolean charge(TrainingHistory history) {
+        return charged.contains(history) || (charged.size() < most && charged.add(history));
     }
 
     @Override
     public void requirePaid(TrainingHistory history, long steps) {
         if (!charged.contains(history) || charged.size() < steps) {
-            throw new AssertionError("A snapshot holds steps that were never paid for");
-        }
-    }
-
-    @Override
-    public Coins repeat(TrainingHistory history) {
-        if (!charged.contains(history)) {
             throw new AssertionError("A step is repeated that was never paid for");
         }
-        return coins(history);
-    }
-
-    /** Coins of a history, paid for or not. */
-    public static Coins coins(TrainingHistory history) {
-        long seed = Arrays.hashCode(history.bytes());
-        return new Coins() {
-            @Override
-            public RandomGenerator sampling() {
-                return new Random(seed);
-            }
-
-            @Override
-            public void noise(int stream, double[] target, int from, int length) {
-                Random random = new Random(seed + (stream + 1L) * 0x1_0000_0000L);
-                for (int i = 0; i < length; i++) {
-                    target[from + i] = random.nextGaussian();
-                }
-            }
-        };
     }
 
     @Override
-    public PrivacyStatement statement() {
-        return new PrivacyStatement("image", 4, 1, 1e-5, 1, 0.5, Math.min(1, (double) charged.size() / most));
+    public double spent() {
+        return Math.min(1, (double) charged.size() / most);
     }
 }

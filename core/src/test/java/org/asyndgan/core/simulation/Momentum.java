@@ -1,8 +1,8 @@
 package org.asyndgan.core.simulation;
 
+import org.asyndgan.nn.network.AdamState;
+import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.Parameters;
-import org.asyndgan.nn.optimizer.AdamState;
-import org.asyndgan.nn.optimizer.Optimizer;
 
 /** m ← m / 2 + g, w ← w - η m: an optimiser with a memory, small enough to compute by hand. */
 public final class Momentum implements Optimizer {

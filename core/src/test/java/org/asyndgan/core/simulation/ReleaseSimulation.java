@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.asyndgan.core.folding.FoldSettings;
-import org.asyndgan.core.generator.GeneratorSettings;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.ReleaseCollector;
 import org.asyndgan.core.simulation.FailingWriter.Fault;
@@ -33,7 +33,7 @@ class ReleaseSimulation {
 
     @Test
     void losesNoPairInACrashAndRepeatsThemToTheBit() {
-        GeneratorSettings settings = Federation.settings(STEPS, 3, FoldSettings.ASYNC.sync(3));
+        RunSettings settings = SimulatedRun.settings(STEPS, FoldMode.SYNC);
         List<SyntheticSample> undisturbed = release(run(-1, settings, false));
 
         for (int seed = 0; seed < SCHEDULES; seed++) {
@@ -46,40 +46,40 @@ class ReleaseSimulation {
     @Test
     void givesASampleThatIsPublishedAgainTheSameImageInAsyncModeToo() {
         for (int seed = 0; seed < SCHEDULES; seed++) {
-            Federation federation = run(seed, Federation.settings(STEPS, 3, FoldSettings.ASYNC), true);
+            SimulatedRun simulated = run(seed, SimulatedRun.settings(STEPS, FoldMode.ASYNC), true);
 
-            for (SyntheticSample one : federation.log.samples()) {
-                assertThat(federation.log.samples())
+            for (SyntheticSample one : simulated.log.samples().all()) {
+                assertThat(simulated.log.samples().all())
                         .as("schedule %d", seed)
                         .filteredOn(other -> other.id().equals(one.id()))
                         .allSatisfy(other -> assertThat(other).isEqualTo(one));
             }
-            assertThat(release(federation)).as("schedule %d", seed).isNotEmpty();
+            assertThat(release(simulated)).as("schedule %d", seed).isNotEmpty();
         }
     }
 
-    private static Federation run(int seed, GeneratorSettings settings, boolean crashes) {
-        Federation federation = new Federation(settings, folders, seed);
+    private static SimulatedRun run(int seed, RunSettings settings, boolean crashes) {
+        SimulatedRun simulated = new SimulatedRun(settings, folders, seed);
         SplittableRandom random = new SplittableRandom(seed);
-        federation.siteIds().forEach(federation::startSite);
-        federation.startGenerator();
-        for (int turn = 0; !federation.loop().isFinished(); turn++) {
+        simulated.siteIds().forEach(simulated::startSite);
+        simulated.startGenerator();
+        for (int turn = 0; !simulated.loop().isFinished(); turn++) {
             assertThat(turn).as("schedule %d makes progress", seed).isLessThan(20_000);
-            CrashSimulation.step(federation, random, crashes);
+            CrashSimulation.step(simulated, random, crashes);
         }
-        federation.writer.failNext(crashes && random.nextBoolean() ? Fault.AFTER_THE_WRITE : Fault.NONE);
+        simulated.writer.failNext(crashes && random.nextBoolean() ? Fault.AFTER_THE_WRITE : Fault.NONE);
         try {
-            federation.loop().release();
+            simulated.loop().release();
         } catch (FailingWriter.Crash death) {
-            federation.startGenerator();
-            federation.loop().release();
+            simulated.startGenerator();
+            simulated.loop().release();
         }
-        return federation;
+        return simulated;
     }
 
-    private static List<SyntheticSample> release(Federation federation) {
+    private static List<SyntheticSample> release(SimulatedRun simulated) {
         ReleaseCollector collector = new ReleaseCollector();
-        return federation.log.samples().stream()
+        return simulated.log.samples().all().stream()
                 .map(collector::add)
                 .flatMap(Optional::stream)
                 .findFirst()

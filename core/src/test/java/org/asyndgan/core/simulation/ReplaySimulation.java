@@ -3,73 +3,81 @@ package org.asyndgan.core.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
-import org.asyndgan.core.drawing.MaskLibrary;
-import org.asyndgan.core.folding.FoldSettings;
-import org.asyndgan.core.generator.CentralGenerator;
-import org.asyndgan.core.generator.GeneratorSettings;
+import org.asyndgan.core.checkpoint.TrainingIdentity;
+import org.asyndgan.core.generator.RunAudit;
 import org.asyndgan.core.generator.RunReplay;
-import org.asyndgan.nn.random.Seed;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.RunSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A run replayed by who made it and by others. */
+/** A finished run is replayed and audited. */
 class ReplaySimulation {
 
-    private static final long STEPS = 20;
+    private static final RunSettings RUN = SimulatedRun.settings(20, FoldMode.SYNC);
 
     @TempDir
     Path root;
 
-    private final GeneratorSettings settings = Federation.settings(STEPS, 2, FoldSettings.ASYNC.sync(2));
-    private Federation federation;
+    private SimulatedRun simulated;
     private SnapshotFolder snapshots;
 
     @BeforeEach
     void run() {
-        federation = new Federation(settings, TinySites.in(root, "mercy", "trinity"), 1);
-        federation.siteIds().forEach(federation::startSite);
-        federation.startGenerator();
-        snapshots = new SnapshotFolder(root.resolve("state"), 3, warning -> {});
-        for (long step : new long[] {12, STEPS}) {
-            federation.runTo(step);
-            snapshots.save(step, federation.loop().content());
-        }
+        snapshots = new SnapshotFolder(root.resolve("state"), TrainingIdentity.of(RUN, "generator"), warning -> {});
+        simulated = new SimulatedRun(RUN, TinySites.in(root, "mercy", "trinity"), 1);
+        simulated.siteIds().forEach(simulated::startSite);
+        simulated.startGenerator(RUN, snapshots);
+        simulated.runTo(12);
+        simulated.loop().snapshot();
+        simulated.runTo(20);
     }
 
     @Test
-    void theOneThatMadeItComesToTheSameBits() {
-        assertThat(replay(0.3f).isEqual()).isTrue();
+    void theSameEngineComesToTheSameBits() {
+        long weights = simulated.generator().checksum();
+
+        assertThat(replay()).isEqualTo(new RunReplay.Result(0, 20, 21, weights, weights, Optional.empty()));
+        assertThat(simulated.audit()).isEqualTo(new RunAudit(20, 40, 40, 0, 0, 0, 0, weights, true));
     }
 
     /** An engine that rounds otherwise, as far as one weight shows it. */
     @Test
-    void anotherEngineDoesNotComeToTheSameBits() {
-        assertThat(replay(Math.nextUp(0.3f)).isEqual()).isFalse();
+    void anotherEngineDoesNot() {
+        simulated.generateBy(() -> new LinearNetwork(2, 1, Math.nextUp(0.3f), -0.2f));
+
+        assertThat(replay().parted()).contains(0L);
     }
 
-    /** The generator took none of it when it read it, so that a replay that takes it would draw other batches. */
     @Test
-    void aMaskThatDoesNotFitIsTakenNoMoreThanInTheRun() {
-        federation = new Federation(settings, TinySites.in(root.resolve("other"), "mercy", "trinity"), 1);
-        federation.shareLargeMask(federation.siteIds().get(0));
-        federation.siteIds().forEach(federation::startSite);
-        federation.startGenerator();
-        federation.runTo(STEPS);
-        snapshots = new SnapshotFolder(root.resolve("none"), 3, warning -> {});
+    void bothGoBackAsFarAsTheJournalDoes() {
+        long weights = simulated.generator().checksum();
+        simulated.log.journal().deleteBefore(6);
 
-        assertThat(replay(0.3f).isEqual()).isTrue();
+        assertThat(replay()).isEqualTo(new RunReplay.Result(12, 20, 8, weights, weights, Optional.empty()));
+        assertThat(simulated.audit()).isEqualTo(new RunAudit(20, 40, 30, 0, 0, 0, 0, weights, true));
     }
 
-    private RunReplay.Result replay(float firstWeight) {
-        LinearNetwork network = new LinearNetwork(2, 1, firstWeight, -0.2f);
-        CentralGenerator fresh = new CentralGenerator(
-                network,
-                new Momentum(network.parameters()),
-                new MaskLibrary(new Seed(settings.seed()), settings.maskAugmentation()),
-                settings);
-        return new RunReplay(fresh, federation.log.generatorEnd(() -> 0), Federation.SHAPE, step -> {})
+    @Test
+    void theAuditFindsAJournalThatLosesAStepAndRepeatsAnother() {
+        List<FoldRecord> records = new ArrayList<>(simulated.log.journal().all());
+        records.set(5, records.get(4));
+        simulated.log.journal().deleteBefore(records.size());
+        records.forEach(simulated.log.journal()::add);
+
+        assertThat(simulated.audit())
+                .extracting(RunAudit::lost, RunAudit::foldedTwice)
+                .containsExactly(2L, 2L);
+    }
+
+    private RunReplay.Result replay() {
+        return new RunReplay(simulated.newGenerator(RUN), simulated.log.generatorEnd(() -> 0), step -> {})
                 .replay(snapshots, false);
     }
 }

@@ -2,11 +2,11 @@ package org.asyndgan.core.simulation;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.asyndgan.nn.backend.RowUse;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.network.KeptPass;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
  * A network that tells the input of every forward pass.
@@ -41,8 +41,8 @@ public record WatchedNetwork(Network network, Consumer<FloatTensor> inputs, bool
     }
 
     @Override
-    public void gradientsOfRows(FloatTensor outputGradient, RowUse use) {
-        network.gradientsOfRows(outputGradient, use);
+    public void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use) {
+        network.perSampleGradients(outputGradient, use);
     }
 
     @Override

@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.asyndgan.core.site.DiscriminatorAugmentation.Changes;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.random.Seed;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.Test;
 
 class DiscriminatorAugmentationTest {
@@ -18,15 +17,14 @@ class DiscriminatorAugmentationTest {
     /** The brain with 4,000 and 12,000 steps, of 910 slices of four sites: the former lost by it, the latter gained. */
     @Test
     void isWorthItWhereEachImageIsSeenOften() {
-        assertThat(DiscriminatorAugmentation.whereSeen(4_000 * 4 / 910.0)).isEqualTo(DiscriminatorAugmentation.NONE);
-        assertThat(DiscriminatorAugmentation.whereSeen(12_000 * 4 / 910.0))
-                .isEqualTo(DiscriminatorAugmentation.STANDARD);
+        assertThat(DiscriminatorAugmentation.helps(4_000 * 4 / 910.0)).isFalse();
+        assertThat(DiscriminatorAugmentation.helps(12_000 * 4 / 910.0)).isTrue();
     }
 
     private static final int SIDE = 16;
     private static final int ROWS = 40;
-
-    private final Changes changes = DiscriminatorAugmentation.STANDARD.changes(new Seed(7), ROWS, SIDE);
+    private static final RunSettings PLAIN = RunSettings.DEFAULT.with("image.size", SIDE);
+    private static final RunSettings RUN = PLAIN.with("discriminator.augmented", true);
 
     /** ⟨A(ŷ + u) - A(ŷ), v⟩ = ⟨u, Aᵀv⟩ for what is done to an image, whatever was drawn. */
     @Test
@@ -35,9 +33,9 @@ class DiscriminatorAugmentationTest {
         FloatTensor u = random(2, ROWS, 3, SIDE, SIDE);
         FloatTensor v = random(3, ROWS, 3, SIDE, SIDE);
 
-        FloatTensor moved = changes.images(images);
-        FloatTensor movedFarther = changes.images(sum(images, u));
-        FloatTensor back = changes.carriedBack(v);
+        FloatTensor moved = shown(RUN, images).tensor();
+        FloatTensor movedFarther = shown(RUN, sum(images, u)).tensor();
+        FloatTensor back = shown(RUN, images).toImages(v);
 
         for (int row = 0; row < ROWS; row++) {
             FloatTensor own = v.rows(row, row + 1);
@@ -62,18 +60,13 @@ class DiscriminatorAugmentationTest {
                 })
                 .toList();
 
-        List<TrainingPair> changed = changes.pairs(pairs);
+        DiscriminatorInput changed = DiscriminatorInput.synthetic(RUN, pairs, 7);
 
-        assertThat(changed).isNotEqualTo(pairs);
-        for (int row = 0; row < ROWS; row++) {
-            TrainingPair pair = changed.get(row);
-            for (int p = 0; p < SIDE * SIDE; p++) {
-                assertThat(pair.image().at(p) > -1).isEqualTo(pair.labels().at(p) == 1);
-            }
-            assertThat(changes.labels(pairs.stream().map(TrainingPair::labels).toList())
-                            .get(row)
-                            .toArray())
-                    .isEqualTo(pair.labels().toArray());
+        assertThat(changed.masks())
+                .isNotEqualTo(DiscriminatorInput.real(RUN, pairs).masks());
+        FloatTensor foreground = changed.masks().channels(1, 2);
+        for (int p = 0; p < foreground.size(); p++) {
+            assertThat(changed.tensor().at(p) > -1).isEqualTo(foreground.at(p) == 1);
         }
     }
 
@@ -83,7 +76,7 @@ class DiscriminatorAugmentationTest {
         FloatTensor same = FloatTensor.concatRows(
                 IntStream.range(0, ROWS).mapToObj(row -> one).toList());
 
-        FloatTensor shown = changes.images(same);
+        FloatTensor shown = shown(RUN, same).tensor();
 
         assertThat(IntStream.range(0, ROWS)
                         .mapToObj(row -> List.of(
@@ -96,10 +89,17 @@ class DiscriminatorAugmentationTest {
     @Test
     void leavesImagesAloneUnlessAskedFor() {
         FloatTensor images = random(6, 2, 1, SIDE, SIDE);
-        Changes none = DiscriminatorAugmentation.NONE.changes(new Seed(7), 2, SIDE);
 
-        assertThat(none.images(images)).isSameAs(images);
-        assertThat(none.carriedBack(images)).isSameAs(images);
+        assertThat(shown(PLAIN, images).tensor()).isEqualTo(images);
+        assertThat(shown(PLAIN, images).toImages(images)).isEqualTo(images);
+    }
+
+    private static DiscriminatorInput shown(RunSettings run, FloatTensor images) {
+        LabelMap blank = LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]);
+        List<TrainingPair> pairs = IntStream.range(0, images.dim(0))
+                .mapToObj(row -> new TrainingPair(DiscriminatorInput.row(images, row), blank))
+                .toList();
+        return DiscriminatorInput.synthetic(run, pairs, 7);
     }
 
     private static FloatTensor random(long seed, int... shape) {

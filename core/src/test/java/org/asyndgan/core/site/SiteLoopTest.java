@@ -1,197 +1,270 @@
 package org.asyndgan.core.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import org.asyndgan.core.protocol.BatchId;
-import org.asyndgan.core.protocol.GeneratorVersion;
-import org.asyndgan.core.protocol.MaskUse;
-import org.asyndgan.core.protocol.Rejection;
+import java.util.Optional;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteGradient;
-import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SiteManifest.Presence;
+import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.simulation.LinearNetwork;
+import org.asyndgan.core.simulation.MemoryAccount;
 import org.asyndgan.core.simulation.MemorySnapshots;
-import org.asyndgan.core.simulation.Momentum;
-import org.asyndgan.core.simulation.TinySites;
-import org.asyndgan.core.site.mask.RealPairs;
-import org.asyndgan.core.site.mask.SharedMasks;
-import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.loss.AdversarialLoss;
-import org.asyndgan.nn.optimizer.LearningRate;
-import org.asyndgan.nn.random.Seed;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SiteLoopTest {
 
-    private static final SiteId MERCY = new SiteId("mercy");
-
-    @TempDir
-    Path root;
-
     private final Log log = new Log();
+    private final MemorySnapshots snapshots = new MemorySnapshots();
     private final List<SiteReport> seen = new ArrayList<>();
-    private final List<Boolean> pauses = new ArrayList<>();
-    private SharedMasks masks;
+    private final List<String> told = new ArrayList<>();
+    private Optional<PrivacyAccount> account = Optional.empty();
+    private boolean sendsRealScores;
+    private long nanos;
+    private TinySite site;
+    private SiteDiscriminator discriminator;
+
+    @BeforeEach
+    void openSite(@TempDir Path root) {
+        site = new TinySite(root);
+    }
 
     @Test
     void keepsWhatRealImagesDecideToTheSite() {
-        answerOne(false);
+        draw(1);
+        drain(start());
 
-        SiteReport sent = log.sent.get(0).report();
+        SiteReport sent = ((SiteGradient) log.sent.get(0)).report();
         assertThat(sent.discriminatorLoss()).isEmpty();
         assertThat(sent.realScore()).isEmpty();
         assertThat(sent.computeMillis()).isEmpty();
         assertThat(sent.discriminatorSteps()).isEqualTo(1);
         assertThat(seen.get(0).discriminatorLoss()).isPresent();
         assertThat(seen.get(0).realScore()).isPresent();
+        assertThat(seen.get(0).computeMillis()).hasValue(3);
     }
 
     @Test
-    void sendsItWhereTheSiteSaysSo() {
-        answerOne(true);
+    void sendsItWhereTheSiteSaysSoButNeverUnderPrivacy() {
+        sendsRealScores = true;
+        draw(1);
+        drain(start());
+        account = Optional.of(new MemoryAccount(4, 10));
 
-        assertThat(log.sent.get(0).report()).isEqualTo(seen.get(0));
-        assertThat(log.sent.get(0).report().realScore()).isPresent();
+        assertThat(((SiteGradient) log.sent.get(0)).report().realScore()).isPresent();
+        assertThatThrownBy(this::start).hasMessageContaining("not covered by differential privacy");
     }
 
     @Test
-    void aPauseIsALeaveAfterWhichItGoesOnWhereItWas() {
-        SiteLoop loop = recovered(false);
-        log.waiting.add(batch(0));
+    void goesOnWhereItWasAfterALeave() {
+        SiteLoop loop = start();
+        draw(2);
         loop.turn();
-        loop.pause();
-        loop.pause();
-        log.waiting.add(batch(1));
-
-        assertThat(loop.turn()).isZero();
-        assertThat(log.sent).hasSize(1);
-        assertThat(log.presented).containsExactly(Presence.JOINED, Presence.LEFT);
-
-        loop.resume();
-        loop.resume();
-
-        assertThat(loop.turn()).isEqualTo(1);
-        assertThat(log.sent).extracting(gradient -> gradient.batch().sequence()).containsExactly(0L, 1L);
-        assertThat(log.presented).containsExactly(Presence.JOINED, Presence.LEFT, Presence.JOINED);
-        assertThat(pauses).containsExactly(true, false);
-    }
-
-    @Test
-    void leavesOnceIfItLeavesDuringAPause() {
-        SiteLoop loop = recovered(false);
-        loop.pause();
-
+        loop.leave();
         loop.leave();
 
-        assertThat(log.presented).containsExactly(Presence.JOINED, Presence.LEFT);
+        assertThat(loop.turn()).isZero();
+        assertThat(answered()).containsExactly(0L);
+
+        loop.rejoin();
+        loop.rejoin();
+        drain(loop);
+
+        assertThat(answered()).containsExactly(0L, 1L);
+        assertThat(log.presented).containsExactly(Presence.JOINED, Presence.LEFT, Presence.JOINED);
     }
 
-    private void answerOne(boolean sendsRealScores) {
-        SiteLoop loop = recovered(sendsRealScores);
-        log.waiting.add(batch(0));
+    /** The first snapshot is saved after the first batch. */
+    @Test
+    void replaysOneBatchATurnAndCanStopBetweenTwo() {
+        draw(5);
+        drain(start());
+        long undisturbed = discriminator.checksum();
+
+        SiteLoop stopped = start();
+        stopped.turn();
+        assertThat(discriminator.steps()).isEqualTo(2);
+        stopped.snapshot();
+        drain(start());
+
+        assertThat(discriminator.checksum()).isEqualTo(undisturbed);
+        assertThat(log.sent).hasSize(5);
+        assertThat(told).containsExactly("started at 0 after 0", "started at 5 after 3");
+        assertThat(log.presented).containsOnly(Presence.JOINED);
+    }
+
+    @Test
+    void refusesAnUnsoundBatchAndAnUnreadableRecordOnceAndFreeOfCharge() {
+        account = Optional.of(new MemoryAccount(4, 2));
+        draw(1);
+        log.batches.add(new SiteInbox.Drawn(site.batch(10), 1));
+        log.batches.add(new SiteInbox.Invalid(2, "is no Avro"));
+        draw(1);
+
+        drain(start());
+        drain(start());
+
+        assertThat(answered()).containsExactly(0L, 10L, Long.MAX_VALUE, 3L);
+        assertThat(log.sent.subList(1, 3)).hasOnlyElementsOfType(SiteRefusal.class);
+    }
+
+    @Test
+    void refusesAllOpenBatchesWhenUnreadOnesWereDeleted() {
+        draw(1);
+        drain(start());
+        draw(2);
+        log.first = 3;
+
+        SiteLoop loop = start();
+        drain(loop);
+        draw(1);
+        drain(loop);
+        drain(start());
+
+        assertThat(answered()).containsExactly(0L, Long.MAX_VALUE, 3L);
+        assertThat(discriminator.steps())
+                .as("the replay has not met the hole again")
+                .isEqualTo(2);
+    }
+
+    @Test
+    void comesOutOfAReplayThatRetentionOvertakes() {
+        account = Optional.of(new MemoryAccount(4, 100));
+        draw(6);
+        drain(start());
+        SiteLoop loop = start();
         loop.turn();
+        log.first = 4;
+        draw(1);
+
+        drain(loop);
+        long checksum = discriminator.checksum();
+        drain(start());
+
+        assertThat(told).containsOnlyOnce("lost 3 to 6");
+        assertThat(answered()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
+        assertThat(discriminator.checksum()).isEqualTo(checksum);
     }
 
-    private SyntheticBatch batch(long sequence) {
-        return new SyntheticBatch(
-                new BatchId(MERCY, sequence),
-                GeneratorVersion.INITIAL,
-                List.of(new MaskUse(masks.ids().get(0), 0)),
-                FloatTensor.zeros(1, 1, 8, 8));
+    @Test
+    void leavesWhenItsBudgetIsSpentAndStaysAwayAfterARestart() {
+        account = Optional.of(new MemoryAccount(4, 3));
+        draw(5);
+        drain(start());
+
+        SiteLoop again = start();
+        drain(again);
+        again.rejoin();
+
+        assertThat(again.isBudgetSpent()).isTrue();
+        assertThat(log.sent).hasSize(3);
+        assertThat(log.presented).endsWith(Presence.LEFT);
     }
 
-    private SiteLoop recovered(boolean sendsRealScores) {
-        SiteDataset dataset = TinySites.read(TinySites.in(root, "mercy").get(0), 8);
-        masks = new SharedMasks(MERCY, dataset, "secret".getBytes(StandardCharsets.UTF_8), 1, new Seed(3));
-        LinearNetwork network = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f);
-        DiscriminatorSettings settings = new DiscriminatorSettings(
-                AdversarialLoss.LEAST_SQUARES,
-                new LearningRate(0.02, 1),
-                10,
-                4,
-                DiscriminatorKind.PATCH,
-                DiscriminatorAugmentation.STANDARD,
-                sendsRealScores);
-        SiteDiscriminator discriminator = new SiteDiscriminator(
-                network,
-                new Momentum(network.parameters()),
-                masks,
-                RealPairs.own(masks, step -> new Seed(5).at(step).random()),
-                settings,
-                1,
-                8,
-                8);
-        SiteManifest manifest = new SiteManifest(
-                MERCY, "session", SiteManifest.Presence.JOINED, 4, masks.count(), 8, 8, 1, 2, "percentile", 0);
+    @Test
+    void leavesWithoutASnapshotWhenItsDiscriminatorDiverges() {
+        SyntheticBatch batch = site.batch(0);
+        float[] huge = new float[batch.images().size()];
+        Arrays.fill(huge, Float.MAX_VALUE);
+        log.batches.add(new SiteInbox.Drawn(
+                batch.withImages(FloatTensor.adopt(huge, batch.images().shape())), 0));
+
+        assertThatThrownBy(start()::turn).hasMessageContaining("ADG-401");
+
+        assertThat(log.presented).containsExactly(Presence.JOINED, Presence.LEFT);
+        assertThat(snapshots.newest(SiteState.class)).isEmpty();
+    }
+
+    private void draw(int batches) {
+        for (int i = 0; i < batches; i++) {
+            log.batches.add(new SiteInbox.Drawn(site.batch(log.batches.size()), log.batches.size()));
+        }
+    }
+
+    private static void drain(SiteLoop loop) {
+        for (int turn = 0; loop.turn() > 0; turn++) {
+            assertThat(turn).isLessThan(100);
+        }
+    }
+
+    private List<Long> answered() {
+        return log.sent.stream().map(answer -> answer.batch().sequence()).toList();
+    }
+
+    private SiteLoop start() {
+        SiteObserver observer = new SiteObserver() {
+            @Override
+            public void started(long position, long replayed) {
+                told.add("started at " + position + " after " + replayed);
+            }
+
+            @Override
+            public void answered(SyntheticBatch batch, SiteGradient gradient) {
+                seen.add(gradient.report());
+            }
+
+            @Override
+            public void lost(long from, long to) {
+                told.add("lost " + from + " to " + to);
+            }
+        };
+        discriminator = site.discriminator(TinySite.RUN, account);
+        var cadence = new SnapshotCadence(snapshots, () -> 0, observer);
         SiteLoop loop = new SiteLoop(
-                discriminator,
-                masks,
-                manifest,
-                log,
-                log,
-                new MemorySnapshots(),
-                settings,
-                Duration.ofSeconds(10),
-                () -> Instant.EPOCH,
-                new SiteObserver() {
-                    @Override
-                    public void answered(SyntheticBatch batch, SiteGradient gradient) {
-                        seen.add(gradient.report());
-                    }
-
-                    @Override
-                    public void paused(boolean isPaused) {
-                        pauses.add(isPaused);
-                    }
-                });
+                discriminator, "session", sendsRealScores, log, cadence, () -> nanos += 3_000_000, observer);
         loop.recover();
         return loop;
     }
 
-    /** Both topics of a site, in memory. */
+    /** A site's ports in memory. A poll gives two batches at most. */
     private static final class Log implements SiteInbox, SiteOutbox {
 
-        private final ArrayDeque<SyntheticBatch> waiting = new ArrayDeque<>();
-        private final List<SiteGradient> sent = new ArrayList<>();
+        private final List<Delivery> batches = new ArrayList<>();
+        private final List<SiteAnswer> sent = new ArrayList<>();
         private final List<Presence> presented = new ArrayList<>();
+        private int first;
+        private int next;
+        private long answered;
 
         @Override
         public void startAt(long offset) {
-            assertThat(offset).isZero();
+            next = (int) offset;
         }
 
         @Override
         public List<Delivery> poll() {
-            return waiting.isEmpty() ? List.of() : List.of(new Drawn(waiting.remove(), 0));
+            List<Delivery> polled = new ArrayList<>();
+            if (next < first) {
+                polled.add(new Missed(first - 1));
+                next = first;
+            }
+            int end = Math.min(batches.size(), next + 2);
+            polled.addAll(batches.subList(next, end));
+            next = end;
+            return polled;
         }
 
         @Override
-        public long position() {
-            return 0;
+        public long answered() {
+            return answered;
         }
 
         @Override
-        public void answer(SiteGradient gradient, long position) {
-            sent.add(gradient);
-        }
-
-        @Override
-        public void refuse(Delivery record, Rejection why, long position) {
-            throw new AssertionError(why);
+        public void answer(SiteAnswer answer, long position) {
+            sent.add(answer);
+            answered = position;
         }
 
         @Override

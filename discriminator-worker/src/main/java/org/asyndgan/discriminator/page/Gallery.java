@@ -1,46 +1,68 @@
 package org.asyndgan.discriminator.page;
 
+import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.site.DiscriminatorInput;
 
-/**
- * One image of a batch now and then, over the whole run. Not thread-safe.
- *
- * <p>Over the bound every other one is let go and half as many are taken from then on.
- */
+/** The synthetic images that a page can ask for: whole recent batches, and single images from all of the run. Not thread-safe. */
 final class Gallery {
 
     static final int MOST = 24;
+    static final int PINNED = 4;
 
-    private final List<Kept> kept = new ArrayList<>();
+    private final List<Kept> spread = new ArrayList<>();
+    private final Deque<Kept> pinned = new ArrayDeque<>();
+    private Optional<Kept> newest = Optional.empty();
     private long spacing = 1;
 
-    void offer(JudgedBatch batch) {
-        if (batch.number() % spacing != 0) {
-            return;
+    /** Over {@value #MOST} single images, every other one goes and half as many are taken from then on. */
+    void offer(SyntheticBatch batch, long number, Instant at) {
+        newest = Optional.of(
+                kept(batch, number, at, IntStream.range(0, batch.size()).boxed().toList()));
+        if (number % spacing == 0) {
+            spread.add(kept(batch, number, at, List.of((int) (number / spacing % batch.size()))));
         }
-        int row = (int) (batch.number() / spacing % batch.size());
-        JudgedImage image = batch.image(row);
-        kept.add(new Kept(
-                new SiteView.Judged(batch.number(), batch.step(), batch.at().toEpochMilli(), List.of(row)), image));
-        while (kept.size() > MOST) {
+        while (spread.size() > MOST) {
             spacing *= 2;
-            kept.removeIf(one -> one.entry().number() % spacing != 0);
+            spread.removeIf(one -> one.entry().number() % spacing != 0);
         }
+    }
+
+    private static Kept kept(SyntheticBatch batch, long number, Instant at, List<Integer> rows) {
+        Map<Integer, JudgedImage> images = new HashMap<>();
+        rows.forEach(row ->
+                images.put(row, new JudgedImage(batch.masks().get(row), DiscriminatorInput.row(batch.images(), row))));
+        return new Kept(new SiteView.Judged(number, batch.drawnBy().step(), at.toEpochMilli(), rows), images);
+    }
+
+    /** The newest batch. The last {@value #PINNED} that were handed out here stay available. */
+    Optional<SiteView.Judged> pinNewest() {
+        newest.filter(batch -> !pinned.contains(batch)).ifPresent(pinned::addLast);
+        if (pinned.size() > PINNED) {
+            pinned.removeFirst();
+        }
+        return newest.map(Kept::entry);
     }
 
     List<SiteView.Judged> entries() {
-        return kept.stream().map(Kept::entry).toList();
+        return spread.stream().map(Kept::entry).toList();
     }
 
     Optional<JudgedImage> image(long number, int row) {
-        return kept.stream()
-                .filter(one ->
-                        one.entry().number() == number && one.entry().rows().contains(row))
-                .map(Kept::image)
+        return Stream.concat(pinned.stream(), spread.stream())
+                .filter(one -> one.entry().number() == number && one.images().containsKey(row))
+                .map(one -> one.images().get(row))
                 .findFirst();
     }
 
-    private record Kept(SiteView.Judged entry, JudgedImage image) {}
+    private record Kept(SiteView.Judged entry, Map<Integer, JudgedImage> images) {}
 }

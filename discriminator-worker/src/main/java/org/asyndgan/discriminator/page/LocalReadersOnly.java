@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.page;
 
+import io.micronaut.context.annotation.Requires;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -9,18 +10,20 @@ import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
 import java.net.InetAddress;
 import java.net.URI;
+import java.util.Set;
 
 /**
- * Lets this machine's own readers see the page, and nobody else: it shows real images.
+ * Serves the page to loopback addresses only, because it shows real images. Health and metrics are open to all.
  *
- * <p>A request must come from a loopback address. What changes something must come from the page itself: the browser's {@code
- * Origin}, where it sends one, is this server, and the token that only a page of the same origin can read is there.
+ * <p>A request that changes something needs the CSRF token. Its {@code Origin}, if it has one, must be this server.
  */
-@SitePage
-@ServerFilter({"/", "/page/**", "/api/**"})
+@Requires(env = "site")
+@ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
 final class LocalReadersOnly {
 
     static final String TOKEN = "X-AsynDGAN-Token";
+
+    private static final Set<String> OPEN = Set.of("/health", "/health/liveness", "/health/readiness", "/prometheus");
 
     private final SitePageProperties properties;
     private final PageToken token;
@@ -33,7 +36,8 @@ final class LocalReadersOnly {
     @RequestFilter
     @Nullable
     HttpResponse<String> filter(HttpRequest<?> request) {
-        if (!properties.dangerouslyOpenToOtherMachines() && !isOfThisMachine(request)) {
+        boolean isOpen = OPEN.contains(request.getPath());
+        if (!isOpen && !properties.dangerouslyOpenToOtherMachines() && !isOfThisMachine(request)) {
             return refusal("A site's page shows real images and is for this machine alone. Open it at"
                     + " http://127.0.0.1:PORT/ here, or through an SSH tunnel. /health and /prometheus are open.");
         }

@@ -1,13 +1,14 @@
 package org.asyndgan.discriminator.page;
 
+import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** What a page must know to change something; drawn anew at each start. */
-@SitePage
+/** The page's CSRF token, new at each start. */
+@Requires(env = "site")
 @Singleton
 final class PageToken {
 

@@ -2,11 +2,11 @@ package org.asyndgan.discriminator.page;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.MaskUse;
-import org.asyndgan.core.site.mask.SharedMasks;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
  * The site's own images, for its own page alone.
@@ -15,7 +15,7 @@ import org.asyndgan.nn.tensor.FloatTensor;
  * #SIDE} pixels: it shows whether the generator repeats a real image, not how good it is. At most {@value #MOST} of the
  * site's images are looked at, once, when somebody asks for the first time. Thread-safe.
  */
-public final class RealImages {
+final class RealImages {
 
     private static final int SIDE = 16;
     private static final int MOST = 2000;
@@ -25,6 +25,11 @@ public final class RealImages {
 
     RealImages(SharedMasks masks) {
         this.masks = masks;
+    }
+
+    /** A synthetic image with the mask that it was drawn from. A morphed mask is not that of the real pair. */
+    TrainingPair synthetic(JudgedImage judged) {
+        return new TrainingPair(judged.image(), masks.labels(judged.mask()));
     }
 
     /** The real pair behind a mask, in the orientation in which the mask was used. */

@@ -2,7 +2,7 @@ package org.asyndgan.discriminator.page;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micronaut.core.annotation.Nullable;
+import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
@@ -10,56 +10,44 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Produces;
-import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
-import java.time.InstantSource;
-import java.util.List;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.EightBit;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.asyndgan.worker.page.Drawing;
 import org.asyndgan.worker.page.Json;
 import org.asyndgan.worker.page.PageFiles;
-import org.asyndgan.worker.telemetry.Progress;
+import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A site's own page and what it asks for. Nothing is kept by the browser. */
-@SitePage
+/** Serves a site's page and its JSON API. The browser caches no data. */
+@Requires(env = "site")
 @Controller("/")
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class SiteController {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteController.class);
     private static final String PAGE = "index.html";
-    private static final int MOST_NAMES = 100;
 
     private final PageFiles files =
             new PageFiles(SiteController.class, "/org/asyndgan/discriminator/page/", Set.of(PAGE, "site.js"));
     private final SiteView view;
-    private final Wishes wishes;
+    private final Participation participation;
     private final PageToken token;
-    private final Progress progress;
+    private final WorkerHealth health;
     private final MeterRegistry meters;
-    private final InstantSource clock;
 
     SiteController(
-            SiteView view,
-            Wishes wishes,
-            PageToken token,
-            Progress progress,
-            MeterRegistry meters,
-            InstantSource clock) {
+            SiteView view, Participation participation, PageToken token, WorkerHealth health, MeterRegistry meters) {
         this.view = view;
-        this.wishes = wishes;
+        this.participation = participation;
         this.token = token;
-        this.progress = progress;
+        this.health = health;
         this.meters = meters;
-        this.clock = clock;
     }
 
     @Get
@@ -75,10 +63,10 @@ final class SiteController {
     /** All but series and images. */
     @Get("/api/site")
     HttpResponse<String> site() {
-        return fresh(new Site(
-                view.summary(clock.instant()),
-                wishes.newest().name(),
-                progress.waitingFor(),
+        return fresh(new SiteStatus(
+                view.summary(Instant.now()),
+                participation.choice().name(),
+                health.waitingFor(),
                 bytes("asyndgan.kafka.sent"),
                 bytes("asyndgan.kafka.received"),
                 token.text()));
@@ -89,10 +77,9 @@ final class SiteController {
         return counter == null ? null : (Double) counter.count();
     }
 
-    /** @param names separated by commas; all where there are none */
     @Get("/api/series")
-    HttpResponse<String> series(@Nullable @QueryValue String names) {
-        return fresh(view.series(names == null || names.isBlank() ? List.of() : List.of(names.split(",", MOST_NAMES))));
+    HttpResponse<String> series() {
+        return fresh(view.series());
     }
 
     private static HttpResponse<String> fresh(Object value) {
@@ -113,46 +100,37 @@ final class SiteController {
 
     private static Optional<byte[]> drawn(JudgedImage judged, RealImages real, String kind) {
         return switch (kind) {
-            case "mask" -> Optional.of(png(Drawing.MASK, real.pair(judged.mask())));
-            case "overlay" -> Optional.of(png(Drawing.OVERLAY, real.pair(judged.mask())));
+            case "mask" -> Optional.of(png(Drawing.MASK, real.synthetic(judged)));
+            case "overlay" -> Optional.of(png(Drawing.OVERLAY, real.synthetic(judged)));
             case "real" -> Optional.of(png(Drawing.IMAGE, real.pair(judged.mask())));
             case "nearest" -> Optional.of(png(Drawing.IMAGE, real.nearest(judged)));
-            case "synthetic" ->
-                Optional.of(png(Drawing.IMAGE, real.pair(judged.mask()).labels(), judged.image()));
+            case "synthetic" -> Optional.of(png(Drawing.IMAGE, real.synthetic(judged)));
             default -> Optional.empty();
         };
     }
 
     private static byte[] png(Drawing drawing, TrainingPair pair) {
-        return png(drawing, pair.labels(), pair.image());
+        return drawing.png(pair.labels(), pair.image().dim(0), EightBit.encode(pair.image()));
     }
 
-    private static byte[] png(Drawing drawing, LabelMap labels, FloatTensor image) {
-        return drawing.png(labels, image.dim(0), EightBit.encode(image));
-    }
-
-    /** @param name take-part, pause or leave */
-    @Post("/api/wishes/{name}")
-    HttpResponse<String> wish(@PathVariable String name) {
-        Optional<Wishes.Wish> wish = Wishes.Wish.of(name);
-        wish.ifPresent(known -> {
-            LOG.info("Wished from the page wish={}", name);
-            wishes.wish(known);
-        });
-        return wish.isPresent() ? fresh(wishes.newest().name()) : HttpResponse.notFound();
+    /** @param choice take-part, pause or leave */
+    @Post("/api/participation/{choice}")
+    HttpResponse<String> choose(@PathVariable Participation.Choice choice) {
+        LOG.info("Chosen on the page choice={}", choice);
+        participation.choose(choice);
+        return fresh(participation.choice().name());
     }
 
     /**
-     * What the page asks for again and again.
+     * The status that the page polls.
      *
-     * @param wish newest of the people at the site
      * @param waitingFor what has to come before the worker does more
      * @param bytesSent by all Kafka clients of this process; null before they are there
      * @param bytesReceived likewise
      */
-    record Site(
+    record SiteStatus(
             SiteView.Summary site,
-            String wish,
+            String choice,
             String waitingFor,
             Double bytesSent,
             Double bytesReceived,

@@ -1,36 +1,100 @@
 package org.asyndgan.discriminator.worker;
 
-import java.util.Optional;
-import java.util.random.RandomGenerator;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.privacy.PrivacyLedger;
+import org.asyndgan.core.privacy.PrivacyPlan;
+import org.asyndgan.core.privacy.SecretCoins;
+import org.asyndgan.core.privacy.SubsampledGaussian;
 import org.asyndgan.core.protocol.PrivacyStatement;
-import org.asyndgan.core.site.privacy.PrivacyAccount;
-import org.asyndgan.core.site.privacy.TrainingHistory;
-import org.asyndgan.privacy.ledger.PrivacyLedger;
-import org.asyndgan.privacy.secret.GaussianNoise;
-import org.asyndgan.privacy.secret.SecretCoins;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.PrivacyAccount;
+import org.asyndgan.core.site.PrivateTraining;
+import org.asyndgan.core.site.TrainingHistory;
+import org.asyndgan.worker.WorkerException;
 
-/** A site's account: the ledger pays, and coins and noise follow from its secret and the history of the step. */
+/** One run's share of a site's privacy budget. The ledger, which spans all runs, pays. */
 final class LedgerAccount implements PrivacyAccount, AutoCloseable {
 
-    private final SitePrivacy privacy;
-    private final PrivacyLedger ledger;
-    private final SecretCoins secret;
-    private final String run;
-    private long countedAt = -1;
-    private double spent;
+    /** Steps planned beyond the run's, for answers that the generator drops and blocks that crashes lose. */
+    private static final long SPARE_STEPS = 64;
 
-    LedgerAccount(SitePrivacy privacy, PrivacyLedger ledger, SecretCoins secret, String run) {
-        this.privacy = privacy;
-        this.ledger = ledger;
-        this.secret = secret;
+    private static final double SPARE_SHARE = 0.02;
+
+    /** A run is declined if it needs more than this multiple of the noise that an unspent budget would need. */
+    private static final double MAX_NOISE_FACTOR = 2;
+
+    private final PrivateTraining training;
+    private final String run;
+    private final SecretCoins coins;
+    private final PrivacyLedger ledger;
+
+    /** Opens the ledger for this process alone. The secret of the noise lies beside it and never follows from a seed. */
+    LedgerAccount(Path folder, String run, PrivateTraining training) {
+        this.training = training;
         this.run = run;
+        this.coins = new SecretCoins(SiteSecret.keptIn(folder.resolve("noise-secret")));
+        this.ledger = PrivacyLedger.open(folder, training.unit(), coins, InstantSource.system());
+    }
+
+    /**
+     * Plans the least noise with which a run stays within what earlier runs have left of the budget. A run that was charged
+     * before keeps its noise.
+     *
+     * @throws WorkerException ADG-425 if too little is left
+     */
+    static PrivateTraining plan(SiteProperties properties, SiteImages images, LedgerBook book) {
+        RunSettings run = images.run();
+        long steps = run.steps() + (long) (run.steps() * SPARE_SHARE) + SPARE_STEPS;
+        PrivateTraining unspent = PrivateTraining.plan(
+                images.dataset().trainSize(),
+                properties.privacyUnit() == PrivacyUnit.IMAGE ? List.of() : images.patients(),
+                properties.privacyBatch(),
+                properties.privacyEpsilon(),
+                properties.privacyDelta(),
+                steps);
+        for (LedgerBook.Charge charge : book.charges()) {
+            if (charge.run().equals(run.name())) {
+                return unspent.withNoise(charge.step().noise());
+            }
+        }
+        double noise = new PrivacyPlan(unspent.rate(), unspent.epsilon(), unspent.delta(), book.budget())
+                .noiseFor(steps)
+                .orElse(Double.POSITIVE_INFINITY);
+        if (noise > MAX_NOISE_FACTOR * unspent.noise()) {
+            throw spent(unspent.statement(book.epsilon(unspent.delta())));
+        }
+        return unspent.withNoise(noise);
+    }
+
+    static WorkerException spent(PrivacyStatement statement) {
+        return new WorkerException(
+                "ADG-425",
+                "Too little is left of the site's privacy budget: " + statement.words()
+                        + ". The site takes part again if it is started with a larger --privacy-epsilon.",
+                null);
+    }
+
+    LedgerBook book() {
+        return ledger.book();
     }
 
     @Override
-    public Optional<Coins> charge(TrainingHistory history) {
-        return ledger.charge(run, history.bytes(), privacy.step(), privacy.budget(), privacy.delta())
-                ? Optional.of(new OfStep(secret, history.bytes()))
-                : Optional.empty();
+    public PrivateTraining training() {
+        return training;
+    }
+
+    @Override
+    public SecretCoins coins() {
+        return coins;
+    }
+
+    @Override
+    public boolean charge(TrainingHistory history) {
+        var step = new SubsampledGaussian(training.rate(), training.noise());
+        return ledger.charge(run, history.bytes(), step, training.epsilon(), training.delta());
     }
 
     @Override
@@ -39,45 +103,12 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
     }
 
     @Override
-    public Coins repeat(TrainingHistory history) {
-        ledger.requireCharged(history.bytes());
-        return new OfStep(secret, history.bytes());
-    }
-
-    @Override
-    public PrivacyStatement statement() {
-        long steps = ledger.book().steps();
-        if (steps != countedAt) {
-            spent = ledger.book().epsilon(privacy.delta());
-            countedAt = steps;
-        }
-        return new PrivacyStatement(
-                privacy.unit().word(),
-                privacy.training().units().size(),
-                privacy.budget().orElse(Double.POSITIVE_INFINITY),
-                privacy.delta(),
-                privacy.training().noise(),
-                privacy.training().rate(),
-                spent);
+    public double spent() {
+        return ledger.book().epsilon(training.delta());
     }
 
     @Override
     public void close() {
         ledger.close();
-    }
-
-    /** Both follow from the history, each in a stream of its own. */
-    @SuppressWarnings("ArrayRecordComponent") // handed over once, never compared
-    private record OfStep(SecretCoins secret, byte[] history) implements Coins {
-
-        @Override
-        public RandomGenerator sampling() {
-            return secret.at("units of a step", history);
-        }
-
-        @Override
-        public void noise(int stream, double[] target, int from, int length) {
-            GaussianNoise.fill(secret.at("noise of a step " + stream, history), target, from, length);
-        }
     }
 }

@@ -1,132 +1,93 @@
 package org.asyndgan.discriminator.worker;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import org.asyndgan.core.checkpoint.WholeFile;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.WholeFile;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.failure.FileTrouble;
 import org.asyndgan.worker.WorkerException;
 
-/** What a site keeps to itself, each in a file of its state folder that its owner alone may read. */
-enum SiteSecret {
-    /** Keeps anybody outside from telling which mask is whose. */
-    MASKS(
-            "mask-secret",
-            "The secret behind the masks' ids",
-            "without it the site must join a new run, because masks lent under the old ids are lost"),
-
-    /** Keeps anybody outside from telling which real pairs a step is made of. */
-    PAIRS(
-            "pair-secret",
-            "The secret behind the site's choice of real pairs",
-            "without it what the site repeats after a restart is not what it answered, so it must join a new run"),
-
-    /** Coins and noise of training under differential privacy; beside the ledger, for all runs on the same images. */
-    NOISE(
-            "noise-secret",
-            "The secret behind the noise of private training",
-            "without it what the site repeats after a restart is not what it answered, so it must join a new run, and all"
-                    + " that was spent stays spent");
+/**
+ * 32 random bytes in a file that only its owner may read.
+ *
+ * <p>Ids of masks, morphs and the choice of real pairs follow from a site's secret. It is the same in all runs, so a new run
+ * draws no new morphs of the same masks.
+ */
+public final class SiteSecret {
 
     private static final int BYTES = 32;
 
-    private final String file;
-    private final String purpose;
-    private final String loss;
-
-    SiteSecret(String file, String purpose, String loss) {
-        this.file = file;
-        this.purpose = purpose;
-        this.loss = loss;
-    }
+    private SiteSecret() {}
 
     /**
-     * The secret in the state folder, drawn and written there at the first start.
+     * Sets a site's secret, for repeatable runs on one machine.
      *
-     * @throws WorkerException ADG-411 if the file cannot be written, or read again
+     * @param state folder of all runs
+     * @throws WorkerException ADG-411 if the file cannot be written
      */
-    byte[] keptIn(Path state) {
-        Path path = state.resolve(file);
-        try {
-            if (Files.exists(path)) {
-                return read(path);
-            }
+    public static void write(Path state, SiteId site, byte[] secret) {
+        write(file(state, site), secret);
+    }
+
+    /** @throws WorkerException ADG-411 if the site's secret in this folder of all runs is missing or damaged */
+    public static byte[] read(Path state, SiteId site) {
+        return read(file(state, site));
+    }
+
+    static Path file(Path state, SiteId site) {
+        return state.resolve("site-" + site + ".secret");
+    }
+
+    /** Reads the secret, which is drawn first if the file is missing. */
+    static byte[] keptIn(Path file) {
+        if (!Files.exists(file)) {
             byte[] fresh = new byte[BYTES];
             new SecureRandom().nextBytes(fresh);
-            WholeFile.write(path, beside -> {
+            write(file, fresh);
+        }
+        return read(file);
+    }
+
+    private static byte[] read(Path file) {
+        try {
+            String text = Files.readString(file).strip();
+            if (!text.matches("\\p{XDigit}{" + 2 * BYTES + "}")) {
+                throw unusable(file, "it does not hold " + 2 * BYTES + " hexadecimal digits", null);
+            }
+            return HexFormat.of().parseHex(text);
+        } catch (IOException e) {
+            throw unusable(file, FileTrouble.reason(e), e);
+        }
+    }
+
+    private static void write(Path file, byte[] secret) {
+        FileAttribute<?>[] ownerOnly =
+                file.getFileSystem().supportedFileAttributeViews().contains("posix")
+                        ? new FileAttribute<?>[] {
+                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                        }
+                        : new FileAttribute<?>[0];
+        try {
+            WholeFile.write(file, beside -> {
                 Files.deleteIfExists(beside);
-                Files.createFile(beside, ownerOnly());
-                Files.writeString(beside, HexFormat.of().formatHex(fresh));
+                Files.writeString(
+                        Files.createFile(beside, ownerOnly), HexFormat.of().formatHex(secret));
             });
-            return fresh;
         } catch (IOException e) {
-            throw unusable(path, FileTrouble.reason(e), e);
+            throw unusable(file, FileTrouble.reason(e), e);
         }
     }
 
-    /**
-     * The secret of a run that has begun: it is not drawn anew.
-     *
-     * @throws WorkerException ADG-411 if the file is missing or cannot be read
-     */
-    byte[] foundIn(Path state) {
-        Path path = state.resolve(file);
-        try {
-            return read(path);
-        } catch (IOException e) {
-            throw unusable(path, FileTrouble.reason(e), e);
-        }
-    }
-
-    private byte[] read(Path path) throws IOException {
-        byte[] secret;
-        try {
-            secret = HexFormat.of().parseHex(Files.readString(path).strip());
-        } catch (IllegalArgumentException e) {
-            throw unusable(path, "it is no hexadecimal number", e);
-        }
-        if (secret.length != BYTES) {
-            throw unusable(path, "it has " + secret.length + " bytes instead of " + BYTES, null);
-        }
-        return secret;
-    }
-
-    private WorkerException unusable(Path path, String why, Exception cause) {
+    private static WorkerException unusable(Path file, String why, Exception cause) {
         return new WorkerException(
                 "ADG-411",
-                purpose + ", " + path + ", cannot be used: " + why + ". Restore it from a backup; " + loss + ".",
+                "The secret " + file + " cannot be used: " + why + ". Check its folder's rights, or restore it from a"
+                        + " backup; with a new secret the site can take part in new runs only.",
                 cause);
-    }
-
-    private static FileAttribute<?>[] ownerOnly() {
-        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
-    }
-
-    /** A secret that is none to whoever knows the seed: for repeatable runs on one machine. */
-    byte[] derivedFrom(long seed, SiteId site) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            // As it was when masks had the only secret, so that their ids stay what they are.
-            digest.update(
-                    (this == MASKS ? "asyndgan mask seed" : "asyndgan " + file).getBytes(StandardCharsets.US_ASCII));
-            digest.update(site.slug().getBytes(StandardCharsets.US_ASCII));
-            return digest.digest(ByteBuffer.allocate(Long.BYTES).putLong(seed).array());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java runtime has SHA-256", e);
-        }
     }
 }

@@ -1,7 +1,7 @@
 /**
- * One site's discriminator as an application of its own, inside the site's walls.
+ * The application that runs at a site.
  *
- * <p>{@link org.asyndgan.discriminator.worker.DiscriminatorWorker} starts it. The real images are read
- * into memory here and nothing of them leaves it but the gradients that the core's loop computes.
+ * <p>{@link org.asyndgan.discriminator.worker.DiscriminatorWorker} starts it. For each run {@code SiteRole} loads the images, opens
+ * the privacy ledger and connects the core's loop to Kafka. {@code DryRun} shows what would be published.
  */
 package org.asyndgan.discriminator.worker;

@@ -1,4 +1,4 @@
-// A site's own page. It asks its worker every two seconds, as long as somebody looks.
+// A site's own page. It polls its worker every two seconds while it is visible.
 import { Chart, csv } from './charts.js';
 import { bytes, duration, element, number, save } from './format.js';
 import { cell, overlay, picture, sized } from './pictures.js';
@@ -10,18 +10,19 @@ const every = 2000;
 let site;
 let worker;
 let table;
+let shownRun;
 let shownBatch;
 let shownGallery = '';
 let clockSkew = 0;
 let isLost = false;
 
 const kinds = {
-  discriminatorLoss: 'loss of the discriminator (stays here)',
-  adversarialLoss: 'loss of the generator at this site (sent)',
-  realScore: 'how real it takes your images to be (stays here)',
-  fakeScore: 'how real it takes synthetic images to be (sent)',
-  gradientNorm: 'size of the gradients sent',
-  computeMillis: 'time of one answer, ms (stays here)',
+  discriminatorLoss: 'loss of the discriminator',
+  adversarialLoss: 'loss of the generator at this site',
+  realScore: 'score of your images (1 is real)',
+  fakeScore: 'score of synthetic images (1 is real)',
+  gradientNorm: 'norm of the gradients sent',
+  computeMillis: 'time of one answer, ms',
 };
 
 async function json(path, options) {
@@ -46,12 +47,18 @@ async function refresh() {
 
 function show() {
   const facts = site.facts;
+  if (facts?.run !== shownRun) {
+    shownRun = facts?.run;
+    shownBatch = undefined;
+    shownGallery = '';
+    for (const id of ['settings', 'batch', 'gallery']) find(id).replaceChildren();
+  }
   find('name').textContent = facts ? `${facts.site} in run ${facts.run}` : '';
   document.title = facts ? `${facts.site}: ${site.state} – AsynDGAN site` : 'AsynDGAN site';
   find('big-batches').textContent = number(site.batches);
   find('big-received').textContent = bytes(worker.bytesReceived);
   find('big-sent').textContent = bytes(worker.bytesSent);
-  const alerts = [site.trouble, site.advice && `${site.band}. ${site.advice}`].filter((text) => text);
+  const alerts = [site.trouble].filter((text) => text);
   find('alerts').hidden = alerts.length === 0;
   find('alerts').firstElementChild.replaceChildren(...alerts.map((text) => element('li', text)));
   showPart();
@@ -67,34 +74,35 @@ function show() {
 function showState() {
   const badge = find('badge');
   const tone = { 'taking part': 'good', finished: 'good', paused: 'warn', left: 'warn' }[site?.state] ?? 'warn';
-  const text = isLost ? (site?.state === 'left' || worker?.wish === 'LEAVE' ? 'left, the worker has ended' : 'no answer from the worker') : site.state;
+  const text = isLost ? (site?.state === 'left' || worker?.choice === 'LEAVE' ? 'left, the worker has ended' : 'no answer from the worker') : site.state;
   if (badge.textContent !== text) badge.textContent = text;
   badge.className = `badge ${isLost ? 'bad' : tone}`;
   find('age').textContent = !site?.judged ? '' : `last batch judged ${duration(Math.max(0, Date.now() - clockSkew - site.judged.at))} ago`;
-  for (const id of ['pause', 'leave', 'take-part']) find(id).disabled = isLost || !['taking part', 'paused'].includes(site?.state);
+  for (const id of ['pause', 'take-part']) find(id).disabled = isLost;
+  find('leave').disabled = isLost || !['taking part', 'paused'].includes(site?.state);
 }
 
 function showPart() {
-  const isPaused = worker.wish === 'PAUSE';
+  const isPaused = worker.choice === 'PAUSE';
   find('pause').hidden = isPaused;
   find('take-part').hidden = !isPaused;
   find('part-note').textContent = `Waits for ${worker.waitingFor}.`;
 }
 
 const questions = {
-  pause: ['Pause this site?', 'The site leaves the run for a while: its state is saved, nothing is read or sent. The run goes on'
+  pause: ['Pause this site?', 'The site leaves the run for a while: its state is saved, nothing is read or sent, no other run is joined. The run goes on'
     + ' without it and its journal says so. It takes part again when you say so here, or when the worker is started again.', 'Pause'],
   leave: ['Leave the run?', 'The site saves its state, says that it leaves, and its worker ends, this page with it. The run goes on'
     + ' without it. What was sent stays sent. The site can come back: start its worker again with the same settings.', 'Leave'],
 };
 
-async function wish(name) {
+async function choose(name) {
   try {
-    await json(`/api/wishes/${name}`, { method: 'POST', headers: { 'X-AsynDGAN-Token': worker.token } });
+    await json(`/api/participation/${name}`, { method: 'POST', headers: { 'X-AsynDGAN-Token': worker.token } });
     find('answer').textContent = { pause: 'Pausing.', leave: 'Leaving.', 'take-part': 'Coming back.' }[name];
-    worker.wish = name.toUpperCase().replace('-', '_');
+    worker.choice = name.toUpperCase().replace('-', '_');
   } catch (failure) {
-    find('answer').textContent = 'The worker did not take the wish. Load the page again.';
+    find('answer').textContent = 'The worker did not take the choice. Load the page again.';
   }
   refresh();
 }
@@ -104,14 +112,14 @@ function ask(name) {
   find('sure-title').textContent = title;
   find('sure-text').textContent = text;
   find('sure-yes').textContent = yes;
-  find('sure-yes').onclick = () => { find('sure').close(); wish(name); };
+  find('sure-yes').onclick = () => { find('sure').close(); choose(name); };
   find('sure').showModal();
 }
 
 function figure(batch, row) {
   const facts = site.facts;
   const size = sized(find('zoom').value, facts, find('main'), 5, 860);
-  const source = (kind) => `/api/images/${batch.number}/${row}/${kind}.png`;
+  const source = (kind) => `/api/images/${batch.number}/${row}/${kind}.png?run=${facts.run}`;
   const bright = find('brightness').value;
   const views = element('div', undefined, 'views');
   const parts = [
@@ -182,15 +190,12 @@ function newest(name) {
 }
 
 function showDiscriminator() {
-  find('band').textContent = site.band;
-  find('band').className = `badge ${site.advice ? 'warn' : site.band === 'balanced' ? 'good' : ''}`;
-  find('band-note').textContent = `From ${site.basis}.`;
   terms('discriminator', [
     ['steps', number(site.judged?.number ?? null)],
     ['takes your images to be real', number(newest('realScore'))],
     ['takes synthetic images to be real', number(newest('fakeScore'))],
     ['parameters', number(site.facts?.parameters ?? null)],
-    ['state on disk', site.snapshotAt === null ? 'none of this start yet' : `of step ${number(site.snapshotStep)}, ${duration(site.now - site.snapshotAt)} ago`],
+    ['state on disk', site.snapshotAt === null ? 'not saved since the start' : `saved ${duration(site.now - site.snapshotAt)} ago`],
   ]);
 }
 
@@ -199,14 +204,14 @@ function showWire() {
   if (!facts) return;
   const scores = facts.sendsRealScores ? 'sent' : 'not sent';
   const rows = [
-    ['Came: synthetic images', `${number(site.images)} in ${number(site.batches)} batches`, 'drawn by the generator from your masks'],
-    ['Came: refused', number(site.refused), 'records that were not what they should be'],
-    ['Left: gradients', number(site.batches), 'how each synthetic image should change, one for each batch'],
-    ['Left: masks', number(facts.masks), 'under ids that mean nothing outside'],
-    ['Left: losses on real images', scores, 'asyndgan.site.send-real-scores decides'],
-    ['Left, all together', bytes(worker.bytesSent), 'by this start of the worker, Kafka\'s own words included'],
-    ['Came, all together', bytes(worker.bytesReceived), 'likewise'],
-    ['Stays: real images', number(facts.trainingImages), 'with file names and all that tells a patient'],
+    ['Received: synthetic images', `${number(site.images)} in ${number(site.batches)} batches`, 'drawn by the generator from your masks'],
+    ['Received and refused', number(site.refused), 'batches that were unreadable or broke the rules of the run'],
+    ['Outgoing: gradients', number(site.batches), 'how each synthetic image should change, one for each batch'],
+    ['Outgoing: masks', number(facts.masks), 'under ids that mean nothing outside'],
+    ['Outgoing: losses on real images', scores, 'with their scores and computing times; set by --send-real-scores'],
+    ['Outgoing in total', bytes(worker.bytesSent), 'since the worker started, with protocol overhead'],
+    ['Received in total', bytes(worker.bytesReceived), 'since the worker started, with protocol overhead'],
+    ['Stays: real images', number(facts.trainingImages), 'with file names and patient ids'],
     ['Stays: discriminator', `${number(facts.parameters)} numbers`, 'what it learnt from your images'],
   ];
   const body = find('wire').tBodies[0];
@@ -220,21 +225,22 @@ function showWire() {
 }
 
 function showBudget() {
-  const spent = site.budget;
-  find('budget-meter').hidden = !spent?.limit;
-  find('budget').textContent = spent
-    ? `Epsilon ${number(spent.epsilon)} ${spent.limit ? `of ${number(spent.limit)}` : 'and no bound,'} spent at delta ${spent.delta}, for each ${spent.unit}.`
-      + (spent.limit ? ' The site leaves the run when it is spent.' : '')
-    : 'This site trains without a privacy budget: nothing is added to what it learns, and no bound is promised.';
-  if (spent?.limit) {
-    find('budget-meter').max = spent.limit;
-    find('budget-meter').value = spent.epsilon;
+  if (!site.facts) return;
+  const budget = site.budget;
+  find('budget-meter').hidden = !budget;
+  find('budget').textContent = budget
+    ? `Epsilon ${number(budget.spent)} of ${number(budget.epsilon)} spent at delta ${budget.delta}, for each ${budget.unit}. The site leaves the run when it is spent.`
+    : 'This site trains without a privacy budget: it adds no noise and has no differential privacy.';
+  if (budget) {
+    find('budget-meter').max = budget.epsilon;
+    find('budget-meter').value = budget.spent;
     find('budget-meter').setAttribute('aria-label', 'Epsilon spent');
   }
 }
 
 function settings() {
-  return (site.facts?.settings ?? '').split(' ').map((entry) => [entry.slice(0, entry.indexOf('=')), entry.slice(entry.indexOf('=') + 1)]);
+  return (site.facts?.settings ?? '').split(' ').map((entry) => [entry.slice(0, entry.indexOf('=')), entry.slice(entry.indexOf('=') + 1)])
+    .concat(Object.entries(site.facts?.runSettings ?? {}).map(([name, value]) => [`run.${name}`, String(value)]));
 }
 
 function showSettings() {
@@ -243,7 +249,7 @@ function showSettings() {
 
 find('pause').addEventListener('click', () => ask('pause'));
 find('leave').addEventListener('click', () => ask('leave'));
-find('take-part').addEventListener('click', () => wish('take-part'));
+find('take-part').addEventListener('click', () => choose('take-part'));
 find('sure-no').addEventListener('click', () => find('sure').close());
 for (const id of ['opacity', 'brightness', 'zoom']) {
   find(id).addEventListener('input', () => { showBatch(true); showGallery(true); });

@@ -5,22 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Map;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.site.mask.SharedMasks;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.label.ClassTable;
-import org.asyndgan.nn.random.Seed;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.Test;
 
 class SiteViewTest {
@@ -28,8 +29,7 @@ class SiteViewTest {
     private static final Instant NOW = Instant.parse("2026-11-01T10:00:00Z");
     private static final int SIDE = 16;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final SiteView view = new SiteView(lock);
+    private final SiteView view = new SiteView();
     private final SharedMasks masks = masks();
 
     @Test
@@ -45,30 +45,20 @@ class SiteViewTest {
         assertThat(summary.refused()).isEqualTo(1);
         assertThat(summary.judged().number()).isEqualTo(2);
         assertThat(summary.judged().rows()).containsExactly(0, 1, 2, 3);
-        assertThat(view.series(List.of("discriminatorLoss"))
-                        .series()
-                        .get("discriminatorLoss")
-                        .last())
-                .containsExactly(null, 0.02f, 0.02f);
+        assertThat(view.series().series().get("discriminatorLoss").last()).containsExactly(null, 0.02f, 0.02f);
     }
 
     @Test
-    void doesNotMakeTheWorkerWaitForAReader() throws Exception {
+    void keepsItsCurvesOverAReconnectionButNotIntoAnotherRun() {
         opened();
-        lock.lock();
-        try {
-            Thread worker = new Thread(() -> {
-                answer(1, 1);
-                view.state("paused");
-            });
-            worker.start();
-            worker.join(); // for ever, if it waited
-        } finally {
-            lock.unlock();
-        }
-
-        assertThat(view.summary(NOW).state()).isEqualTo("paused");
+        answer(1, 1);
+        opened();
         assertThat(view.summary(NOW).batches()).isEqualTo(1);
+
+        opened("second");
+
+        assertThat(view.summary(NOW).seriesNames()).isEmpty();
+        assertThat(view.image(1, 0)).isEmpty();
     }
 
     @Test
@@ -76,13 +66,13 @@ class SiteViewTest {
         opened();
         answer(1, 2);
         view.summary(NOW);
-        for (int number = 2; number <= 1 + SiteView.PINNED; number++) {
+        for (int number = 2; number <= 1 + Gallery.PINNED; number++) {
             answer(number, 2);
             view.summary(NOW);
         }
         answer(1000, 2);
 
-        long newest = 1 + SiteView.PINNED;
+        long newest = 1 + Gallery.PINNED;
         assertThat(view.image(newest, 1)).isPresent();
         assertThat(view.image(newest, 2)).isEmpty();
         assertThat(view.image(1000, 1)).as("no page knows of it").isEmpty();
@@ -105,27 +95,12 @@ class SiteViewTest {
     }
 
     @Test
-    void saysThatADiscriminatorKnowsEveryImage() {
-        opened();
-        for (int number = 1; number <= 30; number++) {
-            answer(number, 1);
-        }
-
-        // L_D of 0.02 is 8 % of what a coin loses, 0.25.
-        assertThat(view.summary(NOW).band()).isEqualTo("discriminator too strong");
-        assertThat(view.summary(NOW).basis()).isEqualTo("its loss on real and synthetic images");
-    }
-
-    @Test
     void tellsThePrivacyBudgetThatTheSiteStates() {
         opened();
         assertThat(view.summary(NOW).budget()).isNull();
 
         view.stated(new PrivacyStatement("patient", 40, 3, 1e-5, 1.1, 0.1, 0.52));
-        assertThat(view.summary(NOW).budget()).isEqualTo(new SiteView.Budget(0.52, 3.0, 1e-5, "patient"));
-
-        view.stated(new PrivacyStatement("image", 40, Double.POSITIVE_INFINITY, 1e-5, 1.1, 0.1, 0.52));
-        assertThat(view.summary(NOW).budget()).isEqualTo(new SiteView.Budget(0.52, null, 1e-5, "image"));
+        assertThat(view.summary(NOW).budget().spent()).isEqualTo(0.52);
     }
 
     @Test
@@ -142,8 +117,11 @@ class SiteViewTest {
     }
 
     private void opened() {
-        view.opened(
-                new SiteView.Facts("nuclei", "mercy", 4, 4, 1, SIDE, SIDE, 10, "LEAST_SQUARES", 100, false, ""), masks);
+        opened("nuclei");
+    }
+
+    private void opened(String name) {
+        view.opened(RunSettings.DEFAULT.with("name", name), masks, 10, false, "");
     }
 
     private void answer(int number, int size) {
@@ -157,8 +135,8 @@ class SiteViewTest {
                         new GeneratorVersion(1, number),
                         uses,
                         FloatTensor.zeros(size, 1, SIDE, SIDE)),
-                new SiteReport(0.02, 0.9, 0.9, 0.1, number, 5),
-                0.5,
+                number,
+                Map.of("discriminatorLoss", 0.02),
                 NOW);
     }
 
@@ -179,6 +157,7 @@ class SiteViewTest {
                         new ClassTable(List.of(0, 255)),
                         DatasetSettings.resized(SIDE).withChannels(1),
                         pairs),
+                MaskSource.OWN,
                 "a secret of the test".getBytes(StandardCharsets.UTF_8),
                 1,
                 new Seed(1));

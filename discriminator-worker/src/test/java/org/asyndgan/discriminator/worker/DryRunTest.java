@@ -10,12 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.asyndgan.core.protocol.SharedMask;
-import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.transport.codec.RunCodec;
 import org.asyndgan.worker.WorkerException;
-import org.asyndgan.worker.setting.SettingsException;
+import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,9 +27,10 @@ class DryRunTest {
         String summary = run(Map.of("asyndgan.site.send-real-scores", true));
 
         assertThat(summary)
-                .contains(", of how many patients is not known, because manifest.csv does not name one for each.")
+                .contains("; manifest.csv does not name a patient for each.")
                 .contains("It also sends how it judges its real images and how long it computed (send-real-scores).")
-                .contains("Neither its images nor its masks are protected by differential privacy (privacy=none)");
+                .contains(
+                        "Neither its images nor its masks are protected by differential privacy (no privacy-epsilon)");
     }
 
     @Test
@@ -44,7 +41,7 @@ class DryRunTest {
         run(Map.of());
 
         assertThat(files("leaves/masks")).isEqualTo(first);
-        assertThat(files("state")).containsExactly("mask-secret");
+        assertThat(files("state")).containsExactly("site-mercy.secret");
     }
 
     @Test
@@ -54,57 +51,30 @@ class DryRunTest {
 
         assertThatThrownBy(() -> run(Map.of()))
                 .isInstanceOf(WorkerException.class)
-                .hasMessage(
-                        "Folder " + there + " of the dry run is not empty, and what lies there would be taken for what"
-                                + " the site publishes. Name another with --dry-run, or empty it. (ADG-424)");
+                .hasMessage("Folder " + there + " of the dry run is not empty, and its files would be taken for what"
+                        + " the site publishes. Name another with --dry-run. (ADG-424)");
     }
 
     @Test
-    void saysThatAMaskCannotBeWritten() throws IOException {
-        DryRun dryRun = new DryRun(folder.resolve("leaves"), "nuclei", new RunCodec("nuclei"));
-        Files.writeString(folder.resolve("leaves/masks"), "in the way");
+    void saysThatTheFolderCannotBeWritten() throws IOException {
+        Files.writeString(folder.resolve("leaves"), "in the way");
 
-        assertThatThrownBy(() -> dryRun.share(
-                        List.of(new SharedMask(new SiteId("mercy"), "1", LabelMap.of(1, 1, 2, new byte[1])))))
+        assertThatThrownBy(() -> run(Map.of()))
                 .isInstanceOf(WorkerException.class)
                 .hasMessageStartingWith("Folder " + folder.resolve("leaves") + " of the dry run cannot be written: ")
                 .hasMessageEndingWith(". Name another with --dry-run. (ADG-424)");
     }
 
-    @Test
-    void needsABudgetToBeMeant() {
-        assertThatThrownBy(() -> run(Map.of("asyndgan.site.privacy-epsilon", 3)))
-                .isInstanceOf(SettingsException.class)
-                .hasMessageContaining("asyndgan.site.privacy is none");
-    }
-
-    @Test
-    void needsTheNameOfTheRun() {
-        assertThatThrownBy(() -> run(Map.of("asyndgan.link.run", "")))
-                .isInstanceOf(SettingsException.class)
-                .hasMessageContaining("asyndgan.link.run");
-    }
-
     private String run(Map<String, Object> more) {
         Map<String, Object> settings = new HashMap<>(Map.of(
-                "asyndgan.link.run",
-                "nuclei",
                 "asyndgan.site.name",
                 "mercy",
                 "asyndgan.site.data",
                 SAMPLES.toString(),
-                "asyndgan.site.state",
-                folder.resolve("state").toString(),
-                "asyndgan.site.image-size",
-                32,
-                "asyndgan.site.channels",
-                1,
-                "asyndgan.site.width",
-                4,
-                "asyndgan.site.layers",
-                2));
+                "asyndgan.state",
+                folder.resolve("state").toString()));
         settings.putAll(more);
-        return DiscriminatorWorker.dryRun(settings, folder.resolve("leaves"));
+        return DiscriminatorWorker.dryRun(WorkerArguments.of(settings), folder.resolve("leaves"));
     }
 
     private List<String> files(String under) throws IOException {

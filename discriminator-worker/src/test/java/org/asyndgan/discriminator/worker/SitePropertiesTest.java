@@ -1,18 +1,35 @@
 package org.asyndgan.discriminator.worker;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.micronaut.core.convert.ConversionService;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.SettingsException;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SitePropertiesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"classwise-patch", "classwise_patch", "CLASSWISE_PATCH"})
-    void readsAChoiceAsPagesAndFlagsSpellIt(String word) {
-        assertThat(ConversionService.SHARED.convertRequired(word, DiscriminatorKind.class))
-                .isEqualTo(DiscriminatorKind.CLASSWISE_PATCH);
+    @CsvSource({
+        "privacy-unit=patient, without privacy-epsilon the site has no differential privacy",
+        "privacy-epsilon=3, Setting asyndgan.site.privacy-ledger is missing",
+        "privacy-epsilon=0 privacy-ledger=l, must be above 0",
+        "privacy-epsilon=3 privacy-ledger=l send-real-scores=true, does not cover scores of real images",
+        "privacy-epsilon=3 privacy-ledger=state/l, lies within the state folder",
+        "privacy-epsilon=3 privacy-ledger=l privacy-unit=patient, needs the patient of every training image",
+        "privacy-epsilon=3 privacy-ledger=l initial-weights=d.safetensors, There is no setting asyndgan.site.initial-weights"
+    })
+    void refusesAPrivacyThatItWouldNotHave(String settings, String why) {
+        Map<String, Object> all = new HashMap<>();
+        for (String setting : (settings + " name=mercy data=../samples/nuclei/fluorescence-a").split(" ", -1)) {
+            all.put("asyndgan.site." + setting.split("=", 2)[0], setting.split("=", 2)[1]);
+        }
+
+        assertThatThrownBy(() -> SiteImages.list(Settings.bind(all, SiteProperties.class), Path.of("state")))
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContaining(why);
     }
 }

@@ -3,51 +3,56 @@ package org.asyndgan.discriminator.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.site.LocalSite;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SiteSecretTest {
+
+    private static final SiteId MERCY = new SiteId("mercy");
 
     @TempDir
     Path state;
 
     @Test
     void isDrawnOnceAndKept() {
-        byte[] first = SiteSecret.PAIRS.keptIn(state);
+        byte[] first = SiteSecret.keptIn(state.resolve("new/one"));
 
-        assertThat(SiteSecret.PAIRS.keptIn(state)).isEqualTo(first);
-        assertThat(SiteSecret.PAIRS.foundIn(state)).isEqualTo(first).hasSize(32);
-        assertThat(SiteSecret.MASKS.keptIn(state)).isNotEqualTo(first);
+        assertThat(SiteSecret.keptIn(state.resolve("new/one"))).isEqualTo(first).hasSize(32);
+        assertThat(SiteSecret.keptIn(state.resolve("other"))).isNotEqualTo(first);
     }
 
     @Test
-    void isNotDrawnAnewInTheMiddleOfARun() {
-        assertThatThrownBy(() -> SiteSecret.PAIRS.foundIn(state))
-                .hasMessageStartingWith("The secret behind the site's choice of real pairs, ")
-                .hasMessageEndingWith(
-                        "Restore it from a backup; without it what the site repeats after a restart is not what"
-                                + " it answered, so it must join a new run. (ADG-411)");
+    @DisabledOnOs(OS.WINDOWS)
+    void isForItsOwnerAlone() throws IOException {
+        SiteSecret.write(state, MERCY, LocalSite.secretOf(1, MERCY));
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SiteSecret.file(state, MERCY))))
+                .isEqualTo("rw-------");
     }
 
     @Test
-    void refusesAFileThatIsCutOff() throws Exception {
-        Files.writeString(state.resolve("pair-secret"), "00ff");
+    void refusesAFileThatIsCutOff() throws IOException {
+        Path file = Files.writeString(state.resolve("one"), "00ff");
 
-        assertThatThrownBy(() -> SiteSecret.PAIRS.keptIn(state)).hasMessageContaining("it has 2 bytes instead of 32");
+        assertThatThrownBy(() -> SiteSecret.keptIn(file))
+                .hasMessageContaining("it does not hold 64 hexadecimal digits");
     }
 
     @Test
-    void derivedOnesDifferByPurposeSiteAndSeed() {
-        SiteId mercy = new SiteId("mercy");
+    void derivedOnesDifferBySiteAndSeed() {
+        SiteSecret.write(state, MERCY, LocalSite.secretOf(1, MERCY));
 
-        byte[] first = SiteSecret.PAIRS.derivedFrom(1, mercy);
-
-        assertThat(SiteSecret.PAIRS.derivedFrom(1, mercy)).isEqualTo(first);
-        assertThat(SiteSecret.MASKS.derivedFrom(1, mercy)).isNotEqualTo(first);
-        assertThat(SiteSecret.PAIRS.derivedFrom(2, mercy)).isNotEqualTo(first);
-        assertThat(SiteSecret.PAIRS.derivedFrom(1, new SiteId("st-mary"))).isNotEqualTo(first);
+        assertThat(SiteSecret.keptIn(SiteSecret.file(state, MERCY)))
+                .isEqualTo(LocalSite.secretOf(1, MERCY))
+                .isNotEqualTo(LocalSite.secretOf(2, MERCY))
+                .isNotEqualTo(LocalSite.secretOf(1, new SiteId("st-mary")));
     }
 }

@@ -1,313 +1,278 @@
 package org.asyndgan.generator.worker;
 
-import java.time.InstantSource;
-import java.util.LinkedHashMap;
+import static org.asyndgan.worker.telemetry.EventType.debug;
+import static org.asyndgan.worker.telemetry.EventType.info;
+import static org.asyndgan.worker.telemetry.EventType.warn;
+
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.asyndgan.core.generator.Arrival;
+import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorObserver;
+import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.Rejection;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.worker.telemetry.Events;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.transport.link.LossyOutbox;
+import org.asyndgan.worker.RunContext;
+import org.asyndgan.worker.telemetry.EventType;
 import org.asyndgan.worker.telemetry.Pace;
-import org.asyndgan.worker.telemetry.Progress;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.MDC;
+import org.asyndgan.worker.telemetry.Telemetry;
 
-/**
- * Tells what the generator does: metrics, events, log lines, progress.
- *
- * <p>Event types: {@code started}, {@code stepped}, {@code dropped} (how many of which site for which kind of reason),
- * {@code member}, {@code refused}, {@code snapshotted}, {@code unsnapshotted}, {@code reincarnated}, {@code releasing}, {@code released}, {@code finished}, {@code stopped}.
- */
+/** The generator's table of events, and their fields. It also lets SIGTERM end a recovery or a release. */
 final class GeneratorTelemetry implements GeneratorObserver {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GeneratorTelemetry.class);
+    private static final EventType REPLAYED = debug("replayed").health("replayed step {step}", "its own recovery");
+    private static final EventType STARTED = info("started")
+            .published()
+            .gauge("asyndgan.generator.step", "step")
+            .gauge("asyndgan.generator.incarnation", "incarnation")
+            .health("step {step} of {steps}", "sites");
+    private static final EventType STEPPED = info("stepped")
+            .published()
+            .logEvery(100)
+            .counter("asyndgan.generator.steps")
+            .gauge("asyndgan.generator.step", "step")
+            .gauge("asyndgan.generator.learning.rate", "learningRate")
+            .timer("asyndgan.generator.step.duration", "millis")
+            .health("step {step} of {steps}", "gradients");
+    private static final EventType FOLDED = debug("folded")
+            .counter("asyndgan.generator.folds", "site")
+            .age("asyndgan.generator.site.silence", "site")
+            .stepHistogram("asyndgan.generator.lag", "lag")
+            .summary("asyndgan.generator.gradient.norm", "norm", "site")
+            .gauge("asyndgan.generator.adversarial.loss", "adversarialLoss", "site")
+            .gauge("asyndgan.generator.discriminator.loss", "discriminatorLoss", "site")
+            .timer("asyndgan.generator.round.trip", "millis", "site");
+    private static final EventType DROPPED =
+            debug("dropped").published().counter("asyndgan.generator.drops", "site", "reason");
+    private static final EventType SITE = debug("site")
+            .gauge("asyndgan.generator.pending.batches", "pending", "site")
+            .gauge("asyndgan.generator.site.active", "active", "site");
+    private static final EventType MEMBER = info("member").published().trouble("{site}", "");
+    private static final EventType REFUSED = warn("refused")
+            .published()
+            .counter("asyndgan.generator.refused", "site")
+            .trouble("{site}", "a record of site {site} {reason}");
+    private static final EventType SNAPSHOTTED = info("snapshotted")
+            .published()
+            .gauge("asyndgan.generator.snapshot.step", "step")
+            .age("asyndgan.generator.snapshot.age")
+            .trouble("snapshots", "");
+    private static final EventType UNSNAPSHOTTED = warn("unsnapshotted")
+            .published()
+            .counter("asyndgan.generator.snapshot.failures")
+            .trouble("snapshots", "{reason}");
+    private static final EventType DAMAGED = warn("damaged");
+    private static final EventType REINCARNATED = warn("reincarnated").published();
+    private static final EventType RELEASING =
+            debug("releasing").published().health("released {samples} of {count} pairs", "its own release");
+    private static final EventType RELEASED = info("released").published();
+    private static final EventType FINISHED =
+            info("finished").published().health("finished at step {step}", "nothing: the run is over");
+    private static final EventType STOPPED = info("stopped").published();
 
-    private final GeneratorMeters meters;
-    private final Events events;
-    private final Progress progress;
-    private final InstantSource clock;
-    private final Consumer<Preview> previews;
-    private final int minSites;
-    private final Map<String, String> provenance;
-    private final long logEvery;
-    private final int batchSize;
-    private final Pace pace;
-    private long step;
-    private long steps;
-    private boolean isWithoutSnapshot;
+    private final RunContext context;
+    private final RunSettings run;
+    private final Telemetry telemetry;
+    private final LossyOutbox<Preview> previews;
+    private final Pace pace = new Pace();
+    private final Map<BatchId, Long> drawnAtNanos = new HashMap<>();
+    private long turnBeganNanos;
 
-    GeneratorTelemetry(
-            GeneratorMeters meters,
-            Events events,
-            Progress progress,
-            InstantSource clock,
-            int minSites,
-            GeneratorProperties properties,
-            Map<String, String> provenance,
-            Consumer<Preview> previews) {
-        this.meters = meters;
-        this.events = events;
-        this.progress = progress;
-        this.clock = clock;
-        this.previews = previews;
-        this.minSites = minSites;
-        this.provenance = Map.copyOf(provenance);
-        this.logEvery = properties.logEvery();
-        this.batchSize = properties.batchSize();
-        this.pace = new Pace(clock);
+    GeneratorTelemetry(RunContext context) {
+        this.context = context;
+        this.run = context.run();
+        this.telemetry = context.telemetry();
+        this.previews = context.own(LossyOutbox.previews(context.link(), run));
+    }
+
+    @Override
+    public void replayed(FoldRecord record) {
+        telemetry.event(REPLAYED).step(record.made().step()).emit();
+        context.checkStop();
     }
 
     @Override
     public void started(CentralGenerator generator, long replayed) {
-        step = generator.version().step();
-        steps = generator.steps();
-        meters.started(generator);
-        LOG.info(
-                "Started step={} steps={} incarnation={} replayed={} sites={}",
-                step,
-                steps,
-                generator.version().incarnation(),
-                replayed,
-                sites(generator));
-        events.publish(
-                "started",
-                step,
-                Map.of(
-                        "steps",
-                        (double) steps,
-                        "replayed",
-                        (double) replayed,
-                        "parameters",
-                        (double) generator.parameterCount(),
-                        "batchSize",
-                        (double) batchSize),
-                Map.of("sites", sites(generator)));
-        events.publish("configured", step, Map.of(), provenance);
-        progress.did(
-                "step " + step + " of " + steps,
-                generator.membership().sites().isEmpty()
-                        ? "manifests and masks of " + minSites + " sites"
-                        : "gradients");
+        telemetry
+                .event(STARTED)
+                .step(generator.version().step())
+                .with("steps", run.steps())
+                .with("incarnation", generator.version().incarnation())
+                .with("replayed", replayed)
+                .with("sites", names(generator.members().keySet()))
+                .with("parameters", generator.parameterCount())
+                .with("batchSize", run.batchSize())
+                .with(TrainingIdentity.ENGINE, Engine.fingerprint())
+                .with("java", Runtime.version())
+                .emit();
+        showSites(generator);
     }
 
-    private static String sites(CentralGenerator generator) {
-        return generator.membership().sites().keySet().stream()
-                .map(SiteId::slug)
-                .collect(Collectors.joining(","));
+    void beginTurn(Set<SiteId> awaited) {
+        turnBeganNanos = System.nanoTime();
+        context.health().waitFor(awaited.isEmpty() ? "a site that takes part" : "sites " + names(awaited));
     }
 
     @Override
     public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
-        step = record.made().step();
-        MDC.put("step", Long.toString(step));
-        meters.recorded(record, reports, generator);
-        record.members().forEach(this::changed);
-        if (!record.drops().isEmpty()) {
-            dropped(record);
-        }
         if (!record.folds().isEmpty()) {
-            pace.tick();
-            events.publish("stepped", step, valuesOf(record, reports, generator), Map.of());
+            stepped(record, reports, generator);
         }
-        if (!record.folds().isEmpty() && (step % logEvery == 0 || step == 1 || record.finished())) {
-            LOG.info(
-                    "Stepped step={} steps={} perSecond={} losses={}",
-                    step,
-                    steps,
-                    rounded(pace.perSecond()),
-                    losses(reports));
+        record.members().forEach(this::changed);
+        record.folds().forEach(fold -> folded(fold, reports.get(fold.batch().site())));
+        record.drops().forEach(this::dropped);
+        record.batches().forEach(batch -> drawnAtNanos.put(batch, System.nanoTime()));
+        showSites(generator);
+    }
+
+    private void stepped(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
+        pace.tick();
+        Telemetry.Event event = telemetry
+                .event(STEPPED)
+                .step(record.made().step())
+                .with("steps", run.steps())
+                .with("stepsPerSecond", pace.perSecond())
+                .with("millis", millisSince(turnBeganNanos))
+                .with("learningRate", run.rate().at(record.made().step(), run.steps()))
+                .with("drops", record.drops().size());
+        Map<String, Double> ofFolds = new TreeMap<>();
+        for (FoldRecord.Fold fold : record.folds()) {
+            SiteId site = fold.batch().site();
+            ofFolds.merge("folds." + site, 1.0, Double::sum);
+            ofFolds.merge("lag." + site, (double) fold.lag(), Math::max);
+            ofFolds.put("gradientNorm." + site, fold.norm());
         }
-        progress.did(
-                "step " + step + " of " + steps,
-                record.finished() ? "nothing: the run is over" : waitingFor(generator));
+        ofFolds.forEach(event::with);
+        reports.forEach((site, report) -> event.with("adversarialLoss." + site, report.adversarialLoss())
+                .with("discriminatorLoss." + site, report.discriminatorLoss())
+                .with("realScore." + site, report.realScore())
+                .with("fakeScore." + site, report.fakeScore())
+                .with("pending." + site, generator.openOf(site).size()));
+        event.emit();
+    }
+
+    private void changed(FoldRecord.MemberChange change) {
+        telemetry
+                .event(MEMBER)
+                .with("site", change.site())
+                .with("status", change.status().name().toLowerCase(Locale.ROOT))
+                .with("images", change.images())
+                .emit();
+    }
+
+    private void folded(FoldRecord.Fold fold, SiteReport report) {
+        Long drawnAt = drawnAtNanos.remove(fold.batch());
+        telemetry
+                .event(FOLDED)
+                .with("site", fold.batch().site())
+                .with("lag", fold.lag())
+                .with("norm", fold.norm())
+                .with("adversarialLoss", report.adversarialLoss())
+                .with("discriminatorLoss", report.discriminatorLoss())
+                .with("millis", drawnAt == null ? OptionalDouble.empty() : OptionalDouble.of(millisSince(drawnAt)))
+                .emit();
+    }
+
+    private void dropped(FoldRecord.Drop drop) {
+        drawnAtNanos.remove(drop.batch());
+        telemetry
+                .event(DROPPED)
+                .with(drop.why().kind().label() + "." + drop.batch().site(), 1)
+                .local("site", drop.batch().site())
+                .local("reason", drop.why().kind().label())
+                .local("because", drop.why().reason())
+                .emit();
+    }
+
+    private void showSites(CentralGenerator generator) {
+        generator.members().forEach((site, member) -> telemetry
+                .event(SITE)
+                .with("site", site)
+                .with("pending", generator.openOf(site).size())
+                .with("active", member.status() == FoldRecord.Status.JOINED ? 1 : 0)
+                .emit());
     }
 
     @Override
     public void previewed(List<Preview> drawn) {
-        drawn.forEach(previews);
-    }
-
-    private void dropped(FoldRecord record) {
-        Map<String, Double> values = new TreeMap<>();
-        for (FoldRecord.Drop drop : record.drops()) {
-            LOG.debug(
-                    "Dropped batch={} kind={} reason=\"the gradient {}\"",
-                    drop.batch(),
-                    drop.why().kind().label(),
-                    drop.why().reason());
-            values.merge(drop.why().kind().label() + "." + drop.batch().site(), 1.0, Double::sum);
-        }
-        events.publish("dropped", step, values, Map.of());
-    }
-
-    private void changed(FoldRecord.MemberChange change) {
-        progress.trouble(change.site().slug(), "");
-        LOG.info("Site {} site={} images={} step={}", change.status(), change.site(), change.images(), step);
-        events.publish(
-                "member",
-                step,
-                Map.of("images", (double) change.images()),
-                Map.of(
-                        "site",
-                        change.site().slug(),
-                        "status",
-                        change.status().name().toLowerCase(Locale.ROOT)));
-    }
-
-    private Map<String, Double> valuesOf(
-            FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
-        Map<String, Double> values = new TreeMap<>();
-        values.put("steps", (double) steps);
-        values.put("stepsPerSecond", pace.perSecond());
-        values.put("learningRate", record.learningRate());
-        values.put("drops", (double) record.drops().size());
-        reports.forEach((site, report) -> {
-            values.put("adversarialLoss." + site, report.adversarialLoss());
-            report.discriminatorLoss().ifPresent(loss -> values.put("discriminatorLoss." + site, loss));
-            report.realScore().ifPresent(score -> values.put("realScore." + site, score));
-            values.put("fakeScore." + site, report.fakeScore());
-        });
-        for (FoldRecord.Fold fold : record.folds()) {
-            SiteId site = fold.batch().site();
-            values.merge("folds." + site, 1.0, Double::sum);
-            values.merge("lag." + site, (double) fold.lag(), Math::max);
-            values.put("gradientNorm." + site, fold.norm());
-            values.put("pending." + site, (double) generator.pendingOf(site).size());
-        }
-        return values;
-    }
-
-    private static String losses(Map<SiteId, SiteReport> reports) {
-        Map<String, String> losses = new LinkedHashMap<>();
-        reports.forEach((site, report) -> losses.put(
-                site.slug(),
-                rounded(report.adversarialLoss())
-                        + (report.discriminatorLoss().isPresent()
-                                ? "/" + rounded(report.discriminatorLoss().getAsDouble())
-                                : "")));
-        return losses.entrySet().stream()
-                .map(entry -> entry.getKey() + ":" + entry.getValue())
-                .collect(Collectors.joining(","));
-    }
-
-    private static String rounded(double value) {
-        return String.format(Locale.ROOT, "%.3f", value);
-    }
-
-    private static String waitingFor(CentralGenerator generator) {
-        String sites = generator.membership().sites().keySet().stream()
-                .filter(site -> !generator.pendingOf(site).isEmpty())
-                .map(SiteId::slug)
-                .collect(Collectors.joining(", "));
-        return sites.isEmpty() ? "a site that takes part" : "gradients of " + sites;
+        drawn.forEach(previews::send);
     }
 
     @Override
-    public void invalid(Arrival.Invalid record) {
-        LOG.warn(
-                "Unreadable site={} offset={} reason=\"the record {}\"",
-                record.site(),
-                record.offset(),
-                record.reason());
-        meters.unreadable(record.site());
+    public void rejected(SiteId site, Rejection why) {
+        telemetry
+                .event(REFUSED)
+                .with("site", site)
+                .with("kind", why.kind().label())
+                .with("reason", why.reason())
+                .emit();
     }
 
     @Override
-    public void refused(SiteId site, Rejection why) {
-        LOG.warn(
-                "Refused site={} kind={} reason=\"the site {}\"",
-                site,
-                why.kind().label(),
-                why.reason());
-        progress.trouble(site.slug(), "site " + site + " " + why.reason());
-        events.publish(
-                "refused",
-                step,
-                Map.of(),
-                Map.of("site", site.slug(), "kind", why.kind().label(), "reason", why.reason()));
+    public void snapshotted(long step) {
+        telemetry.event(SNAPSHOTTED).step(step).emit();
     }
 
     @Override
-    public void snapshotted(long at) {
-        LOG.info("Snapshotted step={}", at);
-        isWithoutSnapshot = false;
-        progress.trouble("snapshots", "");
-        meters.snapshotted(at, clock.millis());
-        events.publish("snapshotted", at, Map.of(), Map.of());
+    public void notSnapshotted(long step, String why) {
+        telemetry.event(UNSNAPSHOTTED).step(step).with("reason", why).emit();
+    }
+
+    void damagedSnapshot(String sentence) {
+        telemetry.event(DAMAGED).with("reason", sentence).emit();
     }
 
     @Override
-    public void notSnapshotted(long at, String why) {
-        if (!isWithoutSnapshot) {
-            LOG.warn("Not snapshotted, goes on without step={} because=\"{}\"", at, why);
-            events.publish("unsnapshotted", at, Map.of(), Map.of("reason", why));
-        }
-        isWithoutSnapshot = true;
-        meters.notSnapshotted();
-        progress.trouble("snapshots", why);
-    }
-
-    @Override
-    public void reincarnated(GeneratorVersion version, long since, String why) {
-        LOG.warn(
-                "Began incarnation={} step={}; what was folded after that step is lost because=\"{}\"",
-                version.incarnation(),
-                since,
-                why);
-        events.publish(
-                "reincarnated",
-                version.step(),
-                Map.of("incarnation", (double) version.incarnation()),
-                Map.of("reason", why));
+    public void reincarnated(GeneratorVersion version, String why) {
+        telemetry
+                .event(REINCARNATED)
+                .step(version.step())
+                .with("incarnation", version.incarnation())
+                .with("reason", why)
+                .emit();
     }
 
     @Override
     public void released(SyntheticSample newest) {
         int samples = newest.index() + 1;
-        boolean isWhole = samples == newest.count();
-        long at = newest.drawnBy().step();
-        progress.did("released " + samples + " of " + newest.count() + " pairs", "its own release");
-        events.publish(
-                isWhole ? "released" : "releasing",
-                at,
-                Map.of("samples", (double) samples, "count", (double) newest.count()),
-                Map.of());
-        if (isWhole) {
-            LOG.info("Released samples={} step={}", samples, at);
+        boolean isComplete = samples == newest.count();
+        telemetry
+                .event(isComplete ? RELEASED : RELEASING)
+                .with("samples", samples)
+                .with("count", newest.count())
+                .emit();
+        if (!isComplete) {
+            context.checkStop();
         }
     }
 
-    /** The run is over and released. */
     void finished() {
-        LOG.info("Finished step={} steps={}", step, steps);
-        events.publish("finished", step, Map.of(), Map.of());
-        progress.did("finished at step " + step, "nothing: the run is over");
+        telemetry.event(FINISHED).step(run.steps()).with("steps", run.steps()).emit();
     }
 
-    /** The worker leaves before the run is over. */
     void stopped() {
-        LOG.info("Stopped step={} steps={}", step, steps);
-        events.publish("stopped", step, Map.of(), Map.of());
+        telemetry.event(STOPPED).with("steps", run.steps()).emit();
     }
 
-    void damagedSnapshot(String sentence) {
-        LOG.warn("{}", sentence);
+    private static double millisSince(long nanos) {
+        return (System.nanoTime() - nanos) / 1e6;
     }
 
-    void tookStep(java.time.Duration duration) {
-        meters.tookStep(duration);
+    private static String names(Set<SiteId> sites) {
+        return sites.stream().map(SiteId::slug).collect(Collectors.joining(","));
     }
 }

@@ -1,25 +1,214 @@
 package org.asyndgan.generator.worker;
 
-import java.util.Map;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.checkpoint.TrainingIdentity;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorLoop;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.RunStatus;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.segmentation.PairAugmentation;
+import org.asyndgan.nn.architecture.ResnetGenerator;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.transport.link.GeneratorLink;
+import org.asyndgan.transport.link.JournalReader;
+import org.asyndgan.transport.link.RunAdmin;
+import org.asyndgan.transport.link.RunCatalog;
+import org.asyndgan.transport.log.LinkSettings;
+import org.asyndgan.worker.EnoughMemory;
+import org.asyndgan.worker.InitialWeights;
+import org.asyndgan.worker.RunContext;
+import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.Worker;
+import org.asyndgan.worker.WorkerRole;
+import org.asyndgan.worker.setting.LinkProperties;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.SettingsException;
+import org.asyndgan.worker.setting.WorkerArguments;
+import org.asyndgan.worker.setting.WorkerProperties;
 
-/** Trains the central generator against the sites of a run, and releases what it has learnt to draw. */
-public final class GeneratorWorker {
+/** Creates a run or resumes it, trains the central generator against the sites, and releases the synthetic pairs. */
+public final class GeneratorWorker implements WorkerRole {
 
-    private GeneratorWorker() {}
+    static final String NAME = "generator";
+    static final String WEIGHTS_FLAG = "--initial-weights";
+    static final String SHAPE_FLAGS =
+            "--generator-width, --generator-blocks, --generator-site-code, --image-channels and --image-labels";
 
-    /** Flags such as {@code --asyndgan.generator.steps=100} win over environment and files. */
-    public static void main(String[] arguments) {
-        System.exit(run(Worker.properties(arguments)));
+    private final WorkerProperties worker;
+    private final GeneratorProperties properties;
+    private final WorkerArguments arguments;
+    private final LinkSettings link;
+    private final Set<SiteId> sites;
+    private final Set<SiteId> without;
+    private boolean isAnnounced;
+    private boolean isFinished;
+
+    GeneratorWorker(Settings settings, WorkerArguments arguments) {
+        this.worker = settings.bind(WorkerProperties.class);
+        if (worker.run() == null) {
+            throw SettingsException.missing("asyndgan.run (--run)", "the name of the run to create or resume");
+        }
+        this.properties = settings.bind(GeneratorProperties.class);
+        this.arguments = arguments;
+        this.link = settings.bind(LinkProperties.class).settings();
+        this.sites = idsOf(properties.sites());
+        this.without = idsOf(properties.without());
     }
 
-    /**
-     * Runs until the run is finished and released, or the process is told to end.
-     *
-     * @param properties such as {@code asyndgan.generator.steps}; they win over environment and files
-     * @return 0 when done or stopped in good order, 1 after a failure, which one sentence on stderr names
-     */
-    public static int run(Map<String, Object> properties) {
-        return Worker.run("generator", GeneratorSpec::of, properties);
+    /** Takes arguments such as {@code --asyndgan.run=nuclei}. A run that it creates has the default settings. */
+    public static void main(String[] arguments) {
+        System.exit(run(WorkerArguments.parse(arguments)));
+    }
+
+    /** Runs until the release is published or the process is told to end; returns an exit code of {@link Worker}. */
+    public static int run(WorkerArguments arguments) {
+        return Worker.run(NAME, arguments, settings -> new GeneratorWorker(settings, arguments));
+    }
+
+    @Override
+    public void announce() {
+        try (RunCatalog catalog = new RunCatalog(link)) {
+            Optional<RunSettings> known = catalog.find(worker.run()).map(RunStatus::settings);
+            isFinished = catalog.isFinished(worker.run());
+            // An announcement calls the sites to this run: not at a reconnection, nor if the flags are about to be
+            // refused.
+            if (isFinished
+                    || isAnnounced
+                    || known.flatMap(arguments::unmetCondition).isPresent()) {
+                return;
+            }
+            known.ifPresent(run -> sites.addAll(catalog.sitesOf(run)));
+            RunSettings run = known.orElseGet(() -> Settings.mapped("the run's settings", this::newRun));
+            requireSites(run);
+            int side = run.image().size();
+            EnoughMemory.require(ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side));
+            RunAdmin.open(link, run, List.copyOf(sites));
+            isAnnounced = true;
+        }
+    }
+
+    @Override
+    public RunTask open(RunContext context) {
+        RunSettings run = context.run();
+        GeneratorTelemetry telemetry = new GeneratorTelemetry(context);
+        if (isFinished) {
+            return new FinishedRun(telemetry);
+        }
+        Path state = context.state();
+        Network network = context.own(CentralGenerator.network(run));
+        InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights())
+                .assignTo(network.parameters(), SHAPE_FLAGS);
+        CentralGenerator generator = CentralGenerator.of(run, network);
+        TrainingIdentity identity = TrainingIdentity.of(run, NAME)
+                .with("checksum of the initial weights", Long.toHexString(generator.checksum()));
+        SnapshotFolder snapshots = new SnapshotFolder(state, identity, telemetry::damagedSnapshot);
+        if (!snapshots.requireSameTraining()) {
+            requireSameBeginning(generator);
+        }
+        GeneratorLoop loop = new GeneratorLoop(
+                generator,
+                sites,
+                without,
+                context.own(new GeneratorLink(link, run, List.copyOf(sites))),
+                new SnapshotCadence(snapshots, System::nanoTime, telemetry),
+                System::nanoTime,
+                telemetry);
+        loop.recover();
+        return new OpenRun(loop, context, telemetry);
+    }
+
+    private static Set<SiteId> idsOf(List<String> names) {
+        return Settings.mapped(
+                GeneratorProperties.PREFIX,
+                () -> new TreeSet<>(
+                        names.stream().map(String::strip).map(SiteId::new).toList()));
+    }
+
+    /** Checks all it can first, because sites join a run as soon as it is announced and its settings never change. */
+    private RunSettings newRun() {
+        RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
+        run.requireNetworksFit();
+        PairAugmentation unused = PairAugmentation.parse(run.segmentation().augmentation());
+        if (properties.initialWeights() != null) {
+            try (Network network = CentralGenerator.network(run)) {
+                InitialWeights.lookedUpIn(worker.stateOf(run, NAME), WEIGHTS_FLAG, properties.initialWeights())
+                        .assignTo(network.parameters(), SHAPE_FLAGS);
+            }
+        }
+        return run;
+    }
+
+    private void requireSites(RunSettings run) {
+        if (sites.isEmpty()) {
+            throw SettingsException.missing("asyndgan.generator.sites (--sites)", "the sites that may take part");
+        }
+        if (!sites.containsAll(without) || without.containsAll(sites)) {
+            throw SettingsException.refused("--without names " + without + ", but the run's sites are " + sites
+                    + "; name some of these, and not all");
+        }
+        if (run.quorum() > sites.size()) {
+            throw SettingsException.refused(
+                    "--quorum " + run.quorum() + " cannot be met by the sites " + sites + "; lower it or add sites");
+        }
+    }
+
+    /** A generator that cannot resume the run must fail before its link fences the one that is at work. */
+    private void requireSameBeginning(CentralGenerator generator) {
+        try (JournalReader journal = new JournalReader(link, generator.run())) {
+            journal.replay(0, record -> GeneratorLoop.requireSameBeginning(generator, record));
+        }
+    }
+
+    private record OpenRun(GeneratorLoop loop, RunContext context, GeneratorTelemetry telemetry) implements RunTask {
+
+        @Override
+        public int turn() {
+            telemetry.beginTurn(loop.awaited());
+            return loop.turn();
+        }
+
+        @Override
+        public boolean isDone() {
+            return loop.isFinished();
+        }
+
+        @Override
+        public void finish() {
+            loop.release();
+            RunAdmin.finish(context.link(), context.run());
+            telemetry.finished();
+        }
+
+        @Override
+        public void stop() {
+            loop.snapshot();
+            telemetry.stopped();
+        }
+    }
+
+    /** A run whose release is complete: nothing is computed or released again. */
+    private record FinishedRun(GeneratorTelemetry telemetry) implements RunTask {
+
+        @Override
+        public int turn() {
+            return 0;
+        }
+
+        @Override
+        public boolean isDone() {
+            return true;
+        }
+
+        @Override
+        public void finish() {
+            telemetry.finished();
+        }
     }
 }

@@ -1,7 +1,7 @@
 /**
- * The central generator as an application of its own.
+ * The central generator as an application.
  *
- * <p>{@link org.asyndgan.generator.worker.GeneratorWorker} starts it. Its settings become values of the
- * core once, its loop is the core's; what is here watches the loop and tells others of it.
+ * <p>{@link org.asyndgan.generator.worker.GeneratorWorker} creates a run and connects the core's loop to Kafka. {@link
+ * org.asyndgan.generator.worker.GeneratorReplay} computes a run again from its topics.
  */
 package org.asyndgan.generator.worker;

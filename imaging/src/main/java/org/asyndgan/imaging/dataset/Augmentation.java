@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.asyndgan.imaging.image.Dihedral;
 
-/** Which symmetries a training pair is shown in, each as often as the other. */
+/** The flips and rotations that augment training pairs, drawn uniformly. */
 public enum Augmentation {
-    /** As it is. */
     NONE(Dihedral.IDENTITY),
-    /** Mirrored left to right or not: for bodies, which have an up and a down. */
+    /** Horizontal flip: for anatomy, which has a fixed up direction. */
     MIRROR(Dihedral.IDENTITY, Dihedral.LEFT_RIGHT),
-    /** Mirrored along none, one or both axes. */
+    /** Horizontal and vertical flips. */
     FLIPS(Dihedral.IDENTITY, Dihedral.LEFT_RIGHT, Dihedral.UP_DOWN, new Dihedral(2)),
     /** All eight symmetries of the square: for cells and tissue, which have no direction. */
     DIHEDRAL(
@@ -24,7 +23,7 @@ public enum Augmentation {
             new Dihedral(6),
             new Dihedral(7));
 
-    // Never handed out, so never changed; the JDK has no type that says so.
+    // The array is never exposed or modified.
     @SuppressWarnings("ImmutableEnumChecker")
     private final Dihedral[] symmetries;
 
@@ -32,12 +31,12 @@ public enum Augmentation {
         this.symmetries = symmetries;
     }
 
-    /** Those of the symmetries that keep rows rows and columns columns, the identity first: what predictions are averaged over. */
+    /** The symmetries that do not swap the axes, identity first; used for test-time augmentation. */
     public List<Dihedral> flips() {
         return Arrays.stream(symmetries).filter(one -> one.element() % 2 == 0).toList();
     }
 
-    /** In words, as of images that are shown so. */
+    /** A description for reports. */
     public String words() {
         return switch (this) {
             case NONE -> "as they are";
@@ -47,7 +46,6 @@ public enum Augmentation {
         };
     }
 
-    /** One of the symmetries. */
     public Dihedral draw(SplittableRandom random) {
         return symmetries[random.nextInt(symmetries.length)];
     }

@@ -1,12 +1,12 @@
 package org.asyndgan.imaging.dataset;
 
 /**
- * What is done to images between the file and the network.
+ * Preprocessing and augmentation of images.
  *
  * @param imageSize N: the network sees squares of N x N pixels, at least 8
  * @param fit how an image becomes such a square
- * @param loadSize with {@link Fit#CROP}, the length in pixels to which an image's shorter side is
- *     scaled before a window is cut; 0 keeps the file's resolution. With {@link Fit#RESIZE} always 0
+ * @param loadSize with {@link Fit#CROP}, the length in pixels to which an image's shorter side is scaled before a
+ *     window is cut; 0 keeps the file's resolution. With {@link Fit#RESIZE} always 0
  * @param channels 1 (grey) or 3 (colour); {@link #AUTO_CHANNELS} takes 3 if any image is in colour
  * @param intensityScaling of the images, to [-1, 1]
  * @param augmentation of training pairs
@@ -24,16 +24,16 @@ public record DatasetSettings(
 
     public DatasetSettings {
         if (imageSize < 8) {
-            throw new IllegalArgumentException(
-                    "An image size of " + imageSize + " pixels is too small for the networks; set it to 8 or more");
+            throw new IllegalArgumentException("An image size of " + imageSize
+                    + " pixels is too small for the networks; set --image-size to 8 or more");
         }
         if (fit == Fit.RESIZE && loadSize != 0) {
             throw new IllegalArgumentException("A load size of " + loadSize
-                    + " has no meaning with fit resize, which scales to the image size; set fit to crop");
+                    + " has no effect with --image-fit resize, which scales to the image size; use --image-fit crop");
         }
         if (fit == Fit.CROP && loadSize != 0 && loadSize < imageSize) {
             throw new IllegalArgumentException("Images scaled to a load size of " + loadSize
-                    + " pixels hold no window of the image size, " + imageSize + "; set the load size to "
+                    + " pixels are smaller than the image size, " + imageSize + "; set --image-load-size to "
                     + imageSize + " or more, or to 0 for the files' own resolution");
         }
         if (channels != AUTO_CHANNELS && channels != 1 && channels != 3) {
@@ -46,12 +46,6 @@ public record DatasetSettings(
     public static DatasetSettings resized(int imageSize) {
         return new DatasetSettings(
                 imageSize, Fit.RESIZE, 0, AUTO_CHANNELS, IntensityScaling.PERCENTILE, Augmentation.DIHEDRAL);
-    }
-
-    /** Windows of images whose shorter side is scaled to {@code loadSize}; 0 keeps their resolution. */
-    public static DatasetSettings cropped(int imageSize, int loadSize) {
-        return new DatasetSettings(
-                imageSize, Fit.CROP, loadSize, AUTO_CHANNELS, IntensityScaling.PERCENTILE, Augmentation.DIHEDRAL);
     }
 
     /** The length an image's shorter side is scaled to; 0 where the file's resolution is kept. */

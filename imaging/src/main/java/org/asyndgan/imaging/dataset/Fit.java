@@ -1,15 +1,15 @@
 package org.asyndgan.imaging.dataset;
 
-/** How an image of any size becomes the square a network sees. */
+/** How an image of any size is fitted to the network's square input. */
 public enum Fit {
     /**
-     * The shorter side is scaled to the network's size; along the longer side training draws a window
-     * anywhere, and tests take the middle. The aspect is kept: a round nucleus stays round.
+     * Scales the shorter side to the input size and keeps the aspect ratio. Training takes a random crop, testing the
+     * centre crop.
      */
     RESIZE,
     /**
-     * Windows at the file's own resolution, or after scaling the shorter side to {@code loadSize}:
-     * training draws one anywhere, and tests take the fewest that cover the image.
+     * Crops at native resolution, or after scaling the shorter side to {@code loadSize}. Training takes a random crop;
+     * testing tiles the image.
      */
     CROP
 }

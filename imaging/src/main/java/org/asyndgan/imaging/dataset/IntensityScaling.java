@@ -1,10 +1,10 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.RawImage;
-import org.asyndgan.nn.tensor.FloatTensor;
 
-/** How an image's intensities become [-1, 1]; part of a run's provenance, by name. */
+/** Intensity normalisation to [-1, 1]. The run file stores the constant's name. */
 public enum IntensityScaling {
     /** 0 becomes -1 and the largest value of the bit depth (255 or 65535) becomes 1. */
     NONE {
@@ -14,12 +14,10 @@ public enum IntensityScaling {
         }
     },
     /**
-     * Each image by itself: its 0.5th percentile becomes -1, its 99.5th becomes 1, and what lies
-     * beyond is clipped. All channels of an image share the two, so colours keep their hue.
+     * Per image: maps the 0.5th percentile to -1 and the 99.5th to 1, and clips. Channels share the window, which
+     * preserves hue.
      *
-     * <p>A percentile is the smallest value that at least that share of the samples does not exceed.
-     * Where the two coincide, the image's smallest and largest values take their place; an image of
-     * one value alone becomes -1 throughout.
+     * <p>Percentiles are nearest-rank. If both are equal, minimum and maximum are used; a constant image becomes -1.
      */
     PERCENTILE {
         @Override
@@ -35,7 +33,6 @@ public enum IntensityScaling {
         }
     };
 
-    /** The window of an image's intensities. */
     abstract IntensityWindow window(RawImage image);
 
     /** The image [C, H, W] in [-1, 1]. */

@@ -1,31 +1,24 @@
 package org.asyndgan.imaging.dataset;
 
 import org.asyndgan.imaging.file.ImageHeader;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.ImageFile;
-import org.asyndgan.imaging.folder.PairFile;
-import org.asyndgan.imaging.folder.SiteFolder;
-import org.asyndgan.imaging.folder.Split;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Resize;
 
 /**
- * Heap that a site's pairs take, told from the heads of their images alone.
+ * Estimates the heap bytes of a site's pairs from the image headers.
  *
  * @param kept all pairs at working size: 2 bytes a sample and 1 a label
- * @param reading the largest pair while it is read: its file's samples twice, and 8 bytes a pixel for its labels and their
- *     objects
- * @param heldOut pairs held out, as the networks see them: 4 bytes a sample and 1 a label
- * @param training the same of the training pairs
+ * @param reading the largest pair while it is read: its file's samples twice, and 8 bytes a pixel for its labels and
+ *     their objects
+ * @param heldOut validation and test pairs as network input: 4 bytes a sample and 1 a label
  */
-public record PairMemory(long kept, long reading, long heldOut, long training) {
+public record PairMemory(long kept, long reading, long heldOut) {
 
     /** @throws DatasetException ADG-206 if a file is no image */
     public static PairMemory of(SiteFolder folder, DatasetSettings settings) {
         long kept = 0;
         long reading = 0;
         long heldOut = 0;
-        long training = 0;
         for (PairFile pair : folder.pairs()) {
             ImageHeader header = ImageFile.header(pair.image());
             Resize working = settings.shorterSide() > 0
@@ -38,13 +31,11 @@ public record PairMemory(long kept, long reading, long heldOut, long training) {
                     ? 1
                     : Crop.grid(working.height(), working.width(), settings.imageSize())
                             .size();
-            if (pair.split() == Split.TRAIN) {
-                training += windows * ofOnePair(settings);
-            } else {
+            if (pair.split() != Split.TRAIN) {
                 heldOut += windows * ofOnePair(settings);
             }
         }
-        return new PairMemory(kept, reading, heldOut, training);
+        return new PairMemory(kept, reading, heldOut);
     }
 
     /** Bytes of one pair as the networks see it. */
@@ -56,7 +47,7 @@ public record PairMemory(long kept, long reading, long heldOut, long training) {
         return settings.channels() == DatasetSettings.AUTO_CHANNELS ? 3 : settings.channels();
     }
 
-    /** The most that a site takes while it is loaded. */
+    /** Peak bytes while the site is loaded. */
     public long loading() {
         return kept + reading;
     }

@@ -9,22 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.ImageFile;
-import org.asyndgan.imaging.folder.PairFile;
-import org.asyndgan.imaging.folder.SiteFolder;
-import org.asyndgan.imaging.folder.Split;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.label.ClassTable;
-import org.asyndgan.imaging.label.LabelReading;
 
 /**
- * One site's real pairs in memory, at working size: scaled already, not yet cut to the window.
+ * One site's real pairs in memory, at working size: resized but not yet cropped.
  *
- * <p>Images are kept in 16 bits a sample. Immutable, so any thread may draw. Equal arguments give equal
- * pairs in any order of calls: a draw depends on nothing but its index and seed.
+ * <p>Images have 16 bits per sample. Immutable and thread-safe. A draw depends only on its index and seed.
  */
 public final class SiteDataset {
 
@@ -61,18 +53,18 @@ public final class SiteDataset {
         return load(folder, classes, settings, pair -> {});
     }
 
-    /** As {@link #load(SiteFolder, ClassTable, DatasetSettings)}, each pair shown to somebody before it is scaled. */
+    /** Also passes each pair to an observer before it is resized. */
     public static SiteDataset load(
-            SiteFolder folder, ClassTable classes, DatasetSettings settings, Consumer<LoadedPair> beholder) {
+            SiteFolder folder, ClassTable classes, DatasetSettings settings, Consumer<LoadedPair> observer) {
         DatasetSettings resolved = settings.channels() == DatasetSettings.AUTO_CHANNELS
                 ? settings.withChannels(channels(folder))
                 : settings;
-        LabelReading reading = LabelReading.of(folder);
+        LabelReader reading = LabelReader.of(folder);
         Map<Split, List<WorkingPair>> pairs = new EnumMap<>(Split.class);
         for (PairFile file : folder.pairs()) {
             // One pair at a time is held at its file's size.
             LoadedPair pair = LoadedPair.read(file, reading);
-            beholder.accept(pair);
+            observer.accept(pair);
             pairs.computeIfAbsent(file.split(), split -> new ArrayList<>())
                     .add(WorkingPair.of(pair, classes, resolved));
         }
@@ -115,10 +107,8 @@ public final class SiteDataset {
     }
 
     /**
-     * The pairs of several sites as if they were one site's: what nobody may do with patients' images, and what an
-     * experiment compares with.
+     * Pools several sites into one, as the centralised baseline of an experiment.
      *
-     * @param name of the site that there would be
      * @param sites at least one; all of one class table and one number of channels
      */
     public static SiteDataset pooled(String name, List<SiteDataset> sites) {
@@ -139,7 +129,7 @@ public final class SiteDataset {
                 name, first.classes, first.settings, List.copyOf(train), List.copyOf(validation), List.copyOf(test));
     }
 
-    /** 3 if any image is in colour; colours that are all equal count as grey, so pixels must be looked at. */
+    /** 3 if any image is in colour. RGB files with equal channels count as grey, so they must be decoded. */
     private static int channels(SiteFolder folder) {
         boolean isColoured = folder.pairs().stream()
                 .map(PairFile::image)
@@ -161,7 +151,6 @@ public final class SiteDataset {
         return settings;
     }
 
-    /** Number of training pairs. */
     public int trainSize() {
         return train.size();
     }
@@ -172,7 +161,7 @@ public final class SiteDataset {
     }
 
     /**
-     * A training pair, cut and augmented as the seed says.
+     * A training pair with a seeded random crop and symmetry.
      *
      * @param index 0 … {@link #trainSize()} - 1
      * @return image [C, N, N] in [-1, 1] and its labels
@@ -191,22 +180,14 @@ public final class SiteDataset {
         return view.symmetry.of(view.window.of(pair.labels()));
     }
 
-    /**
-     * The pairs held out to score on, not augmented: with {@link Fit#RESIZE} the middle of each image, with {@link
-     * Fit#CROP} the fewest windows that cover it.
-     */
+    /** The test pairs, not augmented: centre crops with {@link Fit#RESIZE}, tiles with {@link Fit#CROP}. */
     public List<TrainingPair> testPairs() {
         return cut(test);
     }
 
-    /** The pairs held out to choose weights by, cut as {@link #testPairs()}. */
+    /** The validation pairs, cropped like {@link #testPairs()}. */
     public List<TrainingPair> validationPairs() {
         return cut(validation);
-    }
-
-    /** All training pairs, cut as {@link #testPairs()} and not augmented: for a network that learns beside their site. */
-    public List<TrainingPair> trainingPairs() {
-        return cut(train);
     }
 
     private List<TrainingPair> cut(List<WorkingPair> whole) {
@@ -233,7 +214,7 @@ public final class SiteDataset {
         return new View(window, settings.augmentation().draw(random));
     }
 
-    /** Scatters the bits, so that neighbouring seeds draw unrelated numbers (finaliser of SplitMix64). */
+    /** The SplitMix64 finaliser; it decorrelates neighbouring seeds. */
     private static long mixed(long bits) {
         long z = bits * 0x9E3779B97F4A7C15L;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
@@ -241,7 +222,7 @@ public final class SiteDataset {
         return z ^ (z >>> 31);
     }
 
-    /** SHA-256 over all training pairs at working size, in hexadecimal: the same as long as they are. Stays at the site. */
+    /** Hexadecimal SHA-256 of all training pairs at working size; it never leaves the site. */
     public String fingerprint() {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -252,12 +233,10 @@ public final class SiteDataset {
         }
     }
 
-    /** The site and counts alone. */
     @Override
     public String toString() {
         return "site " + site + ": " + train.size() + " training and " + test.size() + " test pairs";
     }
 
-    /** Which part of an image is shown, and how it is turned. */
     private record View(Crop window, Dihedral symmetry) {}
 }

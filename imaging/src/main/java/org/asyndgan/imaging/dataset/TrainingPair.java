@@ -1,8 +1,8 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
  * A real image and its labels as the networks see them.
@@ -19,7 +19,7 @@ public record TrainingPair(FloatTensor image, LabelMap labels) {
         }
     }
 
-    /** The pair with its image in 8 bits, as synthetic ones arrive. */
+    /** The pair with its image quantised to 8 bits, like synthetic images. */
     public TrainingPair inEightBits() {
         return new TrainingPair(EightBit.rounded(image), labels);
     }

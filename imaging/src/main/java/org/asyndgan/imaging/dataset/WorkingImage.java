@@ -1,17 +1,14 @@
 package org.asyndgan.imaging.dataset;
 
 import java.nio.file.Path;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.ImageFile;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
- * An image without labels, normalised and scaled as training images are, but whole: not cut to a window.
+ * An unlabelled image, normalised and resized like training images, but not cropped.
  *
- * @param file where it came from
  * @param height of the file's image
  * @param width of the file's image
  * @param image in [-1, 1], shape [C, H, W], H and W at least the settings' image size
@@ -30,11 +27,12 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
     }
 
     /**
-     * An image that was read already.
+     * Preprocesses a decoded image.
      *
-     * @param file where it came from
+     * @param file for messages
      * @param settings with the number of channels decided
-     * @throws DatasetException ADG-209 if it holds no window of the image size, ADG-210 if it has more channels than the settings
+     * @throws DatasetException ADG-209 if it holds no window of the image size, ADG-210 if it has more channels than
+     *     the settings
      */
     public static WorkingImage of(Path file, RawImage raw, DatasetSettings settings) {
         if (raw.channels() > settings.channels()) {
@@ -51,9 +49,9 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
         if (Math.min(image.dim(1), image.dim(2)) < settings.imageSize()) {
             throw new DatasetException(
                     "ADG-209",
-                    "Image " + file + " is " + LoadedPair.size(raw) + " pixels and holds no window of "
+                    "Image " + file + " is " + LoadedPair.size(raw) + " pixels, too small for a crop of "
                             + settings.imageSize() + " x " + settings.imageSize()
-                            + ", which the network was trained on. Enlarge it, or use a network trained with fit resize.");
+                            + ", which the network was trained on. Enlarge it, or use a network trained with --image-fit resize.");
         }
         return new WorkingImage(file, raw.height(), raw.width(), image);
     }

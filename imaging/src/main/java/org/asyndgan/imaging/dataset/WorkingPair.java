@@ -2,15 +2,12 @@ package org.asyndgan.imaging.dataset;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.PairFile;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
-import org.asyndgan.imaging.label.ClassTable;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /** A pair at working size, its image in 16 bits a sample. */
 final class WorkingPair {
@@ -51,8 +48,8 @@ final class WorkingPair {
             throw new DatasetException(
                     "ADG-209",
                     "Image " + pair.file().image() + " is " + LoadedPair.size(raw)
-                            + " pixels and holds no window of " + settings.imageSize() + " x "
-                            + settings.imageSize() + ". Lower the image size, or set fit to resize.");
+                            + " pixels, too small for a crop of " + settings.imageSize() + " x "
+                            + settings.imageSize() + ". Lower --image-size, or use --image-fit resize.");
         }
         char[] samples = new char[samples(pair.file(), settings.channels(), raw.height(), raw.width())];
         for (int i = 0; i < samples.length; i++) {
@@ -61,7 +58,7 @@ final class WorkingPair {
         return new WorkingPair(settings.channels(), samples, labels);
     }
 
-    /** C · H · W: of a grey image in a run of colour three times what its file holds. */
+    /** C · H · W, checked for overflow: a colour run triples a grey image. */
     static int samples(PairFile file, int channels, int height, int width) {
         try {
             return Math.multiplyExact(Math.multiplyExact(channels, height), width);
@@ -69,7 +66,7 @@ final class WorkingPair {
             throw new DatasetException(
                     "ADG-206",
                     "Image " + file.image() + " is " + width + " x " + height + " pixels, more in " + channels
-                            + " channels than can be held at once. Cut it into smaller images, or set fit to resize.",
+                            + " channels than can be held at once. Cut it into smaller images, or use --image-fit resize.",
                     tooMany);
         }
     }
@@ -78,8 +75,9 @@ final class WorkingPair {
         if (pair.image().channels() > channels) {
             throw new DatasetException(
                     "ADG-210",
-                    "Image " + pair.file().image() + " is in colour, but the run's images have 1 channel. Set"
-                            + " channels to 3 at every site, or convert the image to grey.");
+                    "Image " + pair.file().image()
+                            + " is in colour, but the run's images have 1 channel. Start the run with --image-channels 3"
+                            + ", or convert the image to grey.");
         }
     }
 
@@ -93,7 +91,6 @@ final class WorkingPair {
         return FloatTensor.adopt(values, channels, side, side);
     }
 
-    /** Every sample and label, and the sizes. */
     void addTo(MessageDigest digest) {
         ByteBuffer bytes = ByteBuffer.allocate(3 * Integer.BYTES + samples.length * Character.BYTES);
         bytes.putInt(channels)

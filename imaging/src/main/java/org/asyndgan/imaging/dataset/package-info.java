@@ -1,10 +1,9 @@
 /**
- * A site's real pairs of image and labels, read, checked and kept in memory.
+ * Finds, validates and loads a site's 2D images and labels.
  *
- * <p>{@link org.asyndgan.imaging.folder.DatasetFolder} finds the sites, {@link
- * org.asyndgan.imaging.inspect.DatasetSummary} looks at every file and agrees on the classes, {@link
- * org.asyndgan.imaging.dataset.SiteDataset} holds one site's pairs and hands them out. Whatever is wrong
- * with the files is a {@link org.asyndgan.imaging.folder.DatasetException} of one sentence or two, with
- * a code. The formats are PNG and JPEG, read by the JDK, and TIFF.
+ * <p>{@code DatasetFolder} finds the sites. {@code SiteFolder} lists a site's pairs and their splits, from a manifest
+ * or the {@code NnUnet} layout. {@code LabelMapping} and {@code ClassTable} convert label values to classes.
+ * {@code SiteDataset} holds the preprocessed pairs in memory. {@code PngFile} and {@code LabelFile} write files in the
+ * same format. Invalid input raises {@code DatasetException}.
  */
 package org.asyndgan.imaging.dataset;

@@ -13,9 +13,9 @@ import javax.imageio.stream.ImageInputStream;
 import javax.imageio.stream.MemoryCacheImageInputStream;
 
 /**
- * What the tags of a TIFF file say, and of PNG and JPEG those that their EXIF part has.
+ * The tags of a TIFF file, or the EXIF tags of a PNG or JPEG file.
  *
- * <p>EXIF is a small TIFF file inside another: in the segment APP1 of a JPEG, in the chunk eXIf of a PNG.
+ * <p>EXIF is an embedded TIFF structure: segment APP1 of a JPEG, chunk eXIf of a PNG.
  */
 final class FileTags {
 
@@ -68,7 +68,7 @@ final class FileTags {
             }
             return new FileTags(Format.OTHER, exifOfPng(stream).map(FileTags::exif), false);
         } catch (EOFException tooShort) {
-            // Whatever is no image is told by whoever decodes it.
+            // The decoder reports files that are not images.
             return new FileTags(Format.OTHER, Optional.empty(), false);
         } finally {
             stream.reset();
@@ -86,7 +86,7 @@ final class FileTags {
             return first(new TIFFReader().read(new MemoryCacheImageInputStream(new ByteArrayInputStream(content))));
         } catch (IOException damaged) {
             throw new UnreadableException(
-                    "its EXIF part is damaged, so that nobody knows which way up it is",
+                    "its EXIF data is damaged, so its orientation is unknown",
                     "Save it again without EXIF, upright.",
                     damaged);
         }
@@ -98,7 +98,7 @@ final class FileTags {
         stream.seek(2);
         while (true) {
             int marker = stream.readUnsignedShort();
-            // Past the start of the scan or outside of the format there are no more headers.
+            // Headers end at SOS, EOI or an invalid marker.
             if (marker < 0xFFC0 || marker == 0xFFDA || marker == 0xFFD9) {
                 return new FileTags(Format.JPEG, exif.map(FileTags::exif), isFourColour);
             }
@@ -110,7 +110,7 @@ final class FileTags {
                 stream.readFully(content);
                 exif = Optional.of(content);
             } else if (isFrame(marker)) {
-                // Bits, height and width stand before the number of colours.
+                // Skip precision, height and width to reach the component count.
                 stream.skipBytes(5);
                 isFourColour = stream.readUnsignedByte() == 4;
             }
@@ -118,7 +118,7 @@ final class FileTags {
         }
     }
 
-    /** SOF0 to SOF15 without the tables among them. */
+    /** SOF0 to SOF15, excluding DHT, JPG and DAC. */
     private static boolean isFrame(int marker) {
         return marker >= 0xFFC0 && marker <= 0xFFCF && marker != 0xFFC4 && marker != 0xFFC8 && marker != 0xFFCC;
     }
@@ -150,18 +150,18 @@ final class FileTags {
         return format == Format.JPEG;
     }
 
-    /** Whether samples went through a JPEG, in a file of its own or within a TIFF. */
+    /** Whether the file is a JPEG or a JPEG-compressed TIFF. */
     boolean isLossy() {
         return isJpeg() || (isTiff() && JPEG_WITHIN.contains(number(COMPRESSION).orElse(1)));
     }
 
-    /** @throws UnreadableException if samples of a TIFF file are neither colours nor transparency, as those of several stains */
+    /** @throws UnreadableException if a TIFF has channels other than grey, RGB and alpha, such as several stains */
     void requireColours() {
         int channels = isTiff() ? number(SAMPLES_PER_PIXEL).orElse(1) : 1;
         if (channels > 4 || (channels == 2 && number(EXTRA_SAMPLES).orElse(0) == 0)) {
             throw new UnreadableException(
                     "it has " + channels + " channels that are neither grey nor red, green and blue",
-                    "Save the channel that counts as grey, or three of them as RGB.");
+                    "Save the relevant channel as grey, or three of them as RGB.");
         }
     }
 
@@ -169,17 +169,15 @@ final class FileTags {
         return Orientation.ofTag(number(ORIENTATION).orElse(1));
     }
 
-    /** Bits a sample, where the file says so. */
+    /** BitsPerSample of a TIFF; empty for other formats. */
     Optional<Integer> bits() {
         return isTiff() ? Optional.of(number(BITS_PER_SAMPLE).orElse(1)) : Optional.empty();
     }
 
-    /** Whether a TIFF file says that 0 is white. */
     boolean isWhiteZero() {
         return isTiff() && photometric() == WHITE_IS_ZERO;
     }
 
-    /** Whether stored samples are no colours yet. */
     boolean needsConversion() {
         return photometric() == YCBCR;
     }
@@ -188,7 +186,7 @@ final class FileTags {
         return number(PHOTOMETRIC).orElse(1);
     }
 
-    /** @throws UnreadableException if the samples mean something that is not read */
+    /** @throws UnreadableException if the colour space or sample format is unsupported */
     void requireReadable() {
         if (isFourColour || (isTiff() && photometric() == CMYK)) {
             throw new UnreadableException("its colours are CMYK", TO_RGB);
@@ -198,13 +196,12 @@ final class FileTags {
         }
         if (photometric() > PALETTE && !needsConversion()) {
             throw new UnreadableException(
-                    "its colours are of a kind that is not read (photometric interpretation " + photometric() + ")",
-                    TO_RGB);
+                    "its colour space is unsupported (photometric interpretation " + photometric() + ")", TO_RGB);
         }
         if (number(SAMPLE_FORMAT).orElse(1) == SIGNED) {
             throw new UnreadableException(
                     "its samples are signed numbers",
-                    "Add what makes the smallest of them 0 or more, and save it with unsigned samples of 8 or 16 bits.");
+                    "Add an offset so that none is negative, and save it with unsigned samples of 8 or 16 bits.");
         }
     }
 

@@ -24,38 +24,38 @@ import javax.imageio.ImageReader;
 import javax.imageio.ImageTypeSpecifier;
 import javax.imageio.spi.ImageReaderSpi;
 import javax.imageio.stream.ImageInputStream;
-import org.asyndgan.failure.FileTrouble;
+import org.asyndgan.base.FileTrouble;
 
 /**
- * Decodes PNG, JPEG and TIFF files, whole or not at all.
+ * Decodes PNG, JPEG and TIFF files.
  *
- * <p>What a decoder only warns of, such as a file that ends too early, is an error here.
+ * <p>Decoder warnings, such as for a truncated file, are errors.
  */
 public final class ImageDecoder {
 
     private static final String SAVE_AGAIN = "Save it again as PNG, TIFF or JPEG with 8 or 16 bits a sample.";
-    private static final String COPY_AGAIN = "Copy it anew from where it came from.";
+    private static final String COPY_AGAIN = "Copy it again from its source.";
     private static final String LFS = "version https://git-lfs";
     private static final long PNG = 0x89504E470D0A1A0AL;
     private static final int PNG_END = 0x49454E44;
-    private static final String BROKEN = "its content is broken or of a kind that is not read";
+    private static final String BROKEN = "its content is damaged or unsupported";
 
     static {
-        // The files are local: a disk cache for their streams would only copy patients' images about.
+        // A disk cache would copy patient images into the temporary folder.
         ImageIO.setUseCache(false);
     }
 
     private ImageDecoder() {}
 
-    /** @throws UnreadableException if the file is no such image, or not whole */
+    /** @throws UnreadableException if the file is unsupported or damaged */
     public static StoredImage read(Path file) {
         return open(file, ImageDecoder::decode);
     }
 
     /**
-     * Reads the head of a file alone.
+     * Reads only the header.
      *
-     * @throws UnreadableException if the file is no such image
+     * @throws UnreadableException if the file is unsupported or damaged
      */
     public static ImageHeader header(Path file) {
         return open(file, ImageDecoder::describe);
@@ -81,7 +81,7 @@ public final class ImageDecoder {
         } catch (UnreadableException told) {
             throw told;
         } catch (IOException | RuntimeException e) {
-            // What is damaged makes decoders fail in any way, such as by a cast or a division by 0.
+            // Decoders throw arbitrary runtime exceptions on damaged files.
             String told = String.valueOf(e.getMessage());
             if (endsTooEarly(e) || lacksChunks(file)) {
                 throw truncated(e);
@@ -91,20 +91,18 @@ public final class ImageDecoder {
         }
     }
 
-    /** ImageIO does not say why it opens a file or does not. */
+    /** Finds out why a file could not be opened, which ImageIO does not report. */
     private static UnreadableException unopened(Path file) {
         try {
             Files.newInputStream(file).close();
-            return new UnreadableException("it is no PNG, TIFF or JPEG", SAVE_AGAIN);
+            return new UnreadableException("it is not a PNG, TIFF or JPEG", SAVE_AGAIN);
         } catch (IOException e) {
             return new UnreadableException(
-                    "it cannot be opened (" + FileTrouble.reason(e) + ")",
-                    "Whoever runs this needs the right to read it.",
-                    e);
+                    "it cannot be opened (" + FileTrouble.reason(e) + ")", "Give this user read permission.", e);
         }
     }
 
-    /** Decoders say so by kinds and in words of their own. */
+    /** Each decoder reports truncation with its own exception type and message. */
     private static boolean endsTooEarly(Throwable refusal) {
         for (Throwable cause = refusal; cause != null; cause = cause.getCause()) {
             if (cause instanceof EOFException || isAboutTheEnd(String.valueOf(cause.getMessage()))) {
@@ -123,7 +121,7 @@ public final class ImageDecoder {
                 || lower.contains("eofexception");
     }
 
-    /** Says whether a file is a PNG that ends within a chunk or before the last one; whatever is no PNG is none. */
+    /** Whether the file is a PNG that ends before its IEND chunk. */
     private static boolean lacksChunks(Path file) {
         try (RandomAccessFile png = new RandomAccessFile(file.toFile(), "r")) {
             if (png.length() < Long.BYTES || png.readLong() != PNG) {
@@ -172,21 +170,21 @@ public final class ImageDecoder {
         throw other(stream);
     }
 
-    /** What a file is that nobody here reads. */
+    /** Identifies an unsupported format for the error message. */
     private static UnreadableException other(ImageInputStream stream) throws IOException {
         byte[] start = new byte[LFS.length()];
         int read = Math.max(0, stream.read(start));
         String text = new String(start, 0, read, StandardCharsets.ISO_8859_1);
         if (text.equals(LFS)) {
             return new UnreadableException(
-                    "it is a pointer of Git LFS to an image", "Fetch the images themselves with git lfs pull.");
+                    "it is a Git LFS pointer, not an image", "Fetch the images themselves with git lfs pull.");
         }
         if (text.startsWith("RIFF") && text.startsWith("WEBP", 8)) {
             return new UnreadableException(
                     "it is a WebP image, and WebP is not read",
                     "Convert it to PNG, such as with dwebp IN.webp -o OUT.png (package webp of Debian and Ubuntu).");
         }
-        return new UnreadableException("it is no PNG, TIFF or JPEG", SAVE_AGAIN);
+        return new UnreadableException("it is not a PNG, TIFF or JPEG", SAVE_AGAIN);
     }
 
     private static void requireNoWarning(List<String> warnings) {
@@ -204,20 +202,25 @@ public final class ImageDecoder {
     private static void requireOnePage(ImageReader reader) throws IOException {
         int pages = reader.getNumImages(true);
         if (pages == 0) {
-            throw truncated(null); // the list of images is the last thing in the file
+            throw truncated(null); // the image directory is at the end of the file
         }
         if (pages != 1) {
-            throw new UnreadableException("it holds " + pages + " images, and a file holds one here", SAVE_AGAIN);
+            throw new UnreadableException(
+                    "it holds " + pages + " images, but only one per file is supported", SAVE_AGAIN);
         }
     }
 
-    private static StoredImage decode(ImageReader reader, FileTags tags) throws IOException {
-        // Phones write a second JPEG behind the photograph, with more of its light.
+    private static void requireSupported(ImageReader reader, FileTags tags) throws IOException {
+        // Phones append a second JPEG, the HDR gain map.
         if (!tags.isJpeg()) {
             requireOnePage(reader);
         }
         tags.requireReadable();
         tags.requireColours();
+    }
+
+    private static StoredImage decode(ImageReader reader, FileTags tags) throws IOException {
+        requireSupported(reader, tags);
         if (tags.isTiff() && !tags.needsConversion()) {
             ColorModel stored = reader.getRawImageType(0).getColorModel();
             return stored(reader.readRaster(0, null), stored, tags);
@@ -253,12 +256,13 @@ public final class ImageDecoder {
         int bits = colours instanceof IndexColorModel ? tags.bits().orElse(8) : colours.getComponentSize(0);
         if (bits > 16 || bits < 1 || (bits > 8 && bits < 16)) {
             throw new UnreadableException(
-                    "its samples are whole numbers of " + bits + " bits, and those of 8 or 16 are read", SAVE_AGAIN);
+                    "its samples are whole numbers of " + bits + " bits, but only 8 or 16 are supported", SAVE_AGAIN);
         }
         return bits;
     }
 
     private static ImageHeader describe(ImageReader reader, FileTags tags) throws IOException {
+        requireSupported(reader, tags);
         int height = reader.getHeight(0);
         int width = reader.getWidth(0);
         ImageTypeSpecifier type = reader.getRawImageType(0);
@@ -274,10 +278,16 @@ public final class ImageDecoder {
                 ? 1
                 : Math.max(1, DataBuffer.getDataTypeSize(type.getSampleModel().getDataType()) / 8);
         boolean swaps = tags.orientation().swapsAxes();
-        return new ImageHeader(swaps ? width : height, swaps ? height : width, isGrey ? 1 : 3, samples, bytes, palette);
+        return new ImageHeader(
+                swaps ? width : height,
+                swaps ? height : width,
+                isGrey ? 1 : 3,
+                samples,
+                bytes,
+                palette,
+                tags.orientation());
     }
 
-    /** What is done with an opened file. */
     @FunctionalInterface
     private interface Reading<T> {
         T of(ImageReader reader, FileTags tags) throws IOException;

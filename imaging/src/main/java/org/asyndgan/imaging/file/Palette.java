@@ -21,12 +21,11 @@ public final class Palette {
         return new Palette(colours);
     }
 
-    /** Number of entries. */
     public int size() {
         return colours.length;
     }
 
-    /** Number of different colours; what fills a palette up repeats one. */
+    /** The number of distinct colours. */
     public int colours() {
         return (int) Arrays.stream(colours).distinct().count();
     }
@@ -43,18 +42,18 @@ public final class Palette {
         return colours[index] & 0xFF;
     }
 
-    /** Says whether any entry is no grey: such a palette shows classes, a palette of greys brightness. */
+    /** Whether any entry is not grey. A colour palette encodes classes, a grey one intensities. */
     public boolean isColoured() {
         return Arrays.stream(colours)
                 .anyMatch(colour -> (colour >> 16) != (colour & 0xFF) || (colour >> 8 & 0xFF) != (colour & 0xFF));
     }
 
-    /** Says whether two palettes show an index alike; an index that one of them lacks is not shown alike. */
+    /** Whether both palettes have this index, with the same colour. */
     public boolean agreesAt(int index, Palette other) {
         return index < colours.length && index < other.colours.length && colours[index] == other.colours[index];
     }
 
-    /** The colour of an index as web pages write it, such as {@code #ff0000}; "nothing" beyond the palette. */
+    /** The colour as {@code #ff0000}; "nothing" if the index is out of range. */
     public String colour(int index) {
         return index < colours.length ? String.format(Locale.ROOT, "#%06x", colours[index]) : "nothing";
     }
@@ -69,7 +68,6 @@ public final class Palette {
         return Arrays.hashCode(colours);
     }
 
-    /** The number of entries alone. */
     @Override
     public String toString() {
         return "palette of " + colours.length + " colours";

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.asyndgan.imaging.image.RawImage;
 
 /**
- * The samples of a decoded file, together with what says how they are meant.
+ * The samples of a decoded file and the metadata that interprets them.
  *
- * <p>Rows and columns are those that viewers show: the file's {@link Orientation} is applied by every reading.
+ * <p>All accessors apply the file's {@link Orientation}.
  */
 public final class StoredImage {
 
@@ -26,18 +26,16 @@ public final class StoredImage {
     }
 
     /**
-     * What the samples are.
+     * The sample format.
      *
      * @param colours 1 or 3, the bands before alpha
      * @param bits a sample: 1 to 8, or 16; of floating-point samples 32 or 64
-     * @param isFloat whether samples are floating-point numbers
      * @param isWhiteZero whether 0 is white, as a TIFF file may say
      * @param hasAlpha whether the last band is alpha
-     * @param isLossy whether the file is a JPEG, whose samples are near what was saved
+     * @param isLossy whether the samples were JPEG-compressed
      */
     record Kind(int colours, int bits, boolean isFloat, boolean isWhiteZero, boolean hasAlpha, boolean isLossy) {
 
-        /** The largest sample of these bits. */
         int ceiling() {
             return (1 << bits) - 1;
         }
@@ -59,17 +57,14 @@ public final class StoredImage {
         return palette;
     }
 
-    /** Whether the file is a JPEG. */
     public boolean isLossy() {
         return kind.isLossy();
     }
 
-    /** Whether samples are floating-point numbers. */
     public boolean isFloat() {
         return kind.isFloat();
     }
 
-    /** Whether 0 is white. */
     public boolean isWhiteZero() {
         return kind.isWhiteZero();
     }
@@ -93,12 +88,12 @@ public final class StoredImage {
     }
 
     /**
-     * The numbers of a label: an indexed image's indices, or else its greys.
+     * The values of a label file: palette indices or grey values.
      *
-     * <p>Where 0 is white, the numbers are those stored, because programs that write masks of two values so mean
-     * them so. One to four bits are stretched to eight, as viewers do.
+     * <p>WhiteIsZero files are not inverted, because tools that write binary masks mean the stored values. Depths of 1
+     * to 4 bits are scaled to 8.
      *
-     * @param byIndex whether an indexed image is its indices; if not, it is the greys of its palette
+     * @param byIndex whether to read palette indices instead of the palette's greys
      * @return one channel, or three where the colours differ
      */
     public RawImage numbers(boolean byIndex) {
@@ -109,17 +104,16 @@ public final class StoredImage {
         return greyIfEqual(planes(sample -> sample * factor));
     }
 
-    /** How an alpha channel bears on a label's colours. */
+    /** Whether a label's alpha channel carries information. */
     public enum Alpha {
         /** There is none, or it is the same everywhere, or nothing but the background is transparent. */
         HARMLESS,
-        /** All colours are one, so that only alpha tells pixels apart. */
+        /** The colour is constant, so the mask is in the alpha channel. */
         CARRIES_ALL,
-        /** Pixels that show nothing have colours of their own, or pixels are half transparent. */
+        /** Some non-zero pixels are fully or partly transparent. */
         CONTRADICTS
     }
 
-    /** Says whether the colours alone tell what the image shows. */
     public Alpha alpha() {
         if (!kind.hasAlpha()) {
             return Alpha.HARMLESS;

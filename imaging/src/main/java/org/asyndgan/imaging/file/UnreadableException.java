@@ -2,7 +2,7 @@ package org.asyndgan.imaging.file;
 
 import java.io.Serial;
 
-/** A file that no decoder here reads whole; the message completes "File F cannot be read: …". */
+/** A file cannot be decoded; the message completes "File F cannot be read: …". */
 public final class UnreadableException extends RuntimeException {
 
     @Serial
@@ -11,7 +11,7 @@ public final class UnreadableException extends RuntimeException {
     private final String remedy;
 
     /**
-     * @param why such as "it is no PNG, TIFF or JPEG"; no full stop
+     * @param why such as "it is not a PNG, TIFF or JPEG"; no full stop
      * @param remedy a whole sentence: what to do
      */
     public UnreadableException(String why, String remedy) {
@@ -23,7 +23,6 @@ public final class UnreadableException extends RuntimeException {
         this.remedy = remedy;
     }
 
-    /** What to do, a whole sentence. */
     public String remedy() {
         return remedy;
     }

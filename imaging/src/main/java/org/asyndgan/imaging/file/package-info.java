@@ -1,7 +1,7 @@
 /**
- * Image files as they are stored: which decoder reads them, which way up they are, what their palette is.
+ * Decodes 2D image files with their orientation and palette; the entry point is {@code ImageDecoder}.
  *
- * <p>PNG and JPEG are read by the JDK, TIFF by TwelveMonkeys, which knows BigTIFF, predictors of 16 bits and
- * floating-point samples. What a data set makes of the samples is not decided here.
+ * <p>The JDK reads PNG and JPEG. TwelveMonkeys reads TIFF, including BigTIFF, 16-bit predictors and floating-point
+ * samples.
  */
 package org.asyndgan.imaging.file;

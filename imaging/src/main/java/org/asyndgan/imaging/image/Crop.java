@@ -3,7 +3,7 @@ package org.asyndgan.imaging.image;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 
 /**
  * A square window of an image and of its labels.
@@ -21,14 +21,14 @@ public record Crop(int top, int left, int side) {
         }
     }
 
-    /** A window anywhere in an image, each place as likely as the other. */
+    /** A uniformly random crop. */
     public static Crop random(int height, int width, int side, SplittableRandom random) {
         requireRoom(height, width, side);
         int top = random.nextInt(height - side + 1);
         return new Crop(top, random.nextInt(width - side + 1), side);
     }
 
-    /** The window in the middle; of two middles the upper left one. */
+    /** The centre crop, rounded towards the upper left. */
     public static Crop centre(int height, int width, int side) {
         requireRoom(height, width, side);
         return new Crop((height - side) / 2, (width - side) / 2, side);
@@ -73,7 +73,6 @@ public record Crop(int top, int left, int side) {
         return FloatTensor.adopt(part, channels, side, side);
     }
 
-    /** The part of a label map inside the window. */
     public LabelMap of(LabelMap labels) {
         requireInside(labels.height(), labels.width());
         byte[] part = new byte[side * side];

@@ -1,15 +1,14 @@
 package org.asyndgan.imaging.image;
 
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 
 /**
- * One of the eight symmetries of a square: an optional mirroring left to right, then quarter turns.
+ * One of the eight symmetries of a square: an optional horizontal flip, then 90° rotations.
  *
- * <p>Applied to an image and its labels alike, it augments a pair without inventing a pixel. An odd
- * number of turns swaps height and width.
+ * <p>An odd number of rotations swaps height and width.
  *
- * @param element 0 … 7; the two low bits count quarter turns counter-clockwise, bit 2 mirrors left to
- *     right beforehand; 0 changes nothing
+ * @param element 0 … 7; the two low bits count quarter turns counter-clockwise, bit 2 mirrors left to right beforehand;
+ *     0 changes nothing
  */
 public record Dihedral(int element) {
 
@@ -23,7 +22,6 @@ public record Dihedral(int element) {
         }
     }
 
-    /** The symmetry that undoes this one. */
     public Dihedral inverse() {
         return mirrors() ? this : new Dihedral((4 - turns()) % 4);
     }
@@ -48,7 +46,6 @@ public record Dihedral(int element) {
         return FloatTensor.adopt(moved, channels, turnedHeight(height, width), turnedWidth(height, width));
     }
 
-    /** The labels, mirrored and turned. */
     public LabelMap of(LabelMap labels) {
         int[] sources = sources(labels.height(), labels.width());
         byte[] moved = new byte[labels.size()];

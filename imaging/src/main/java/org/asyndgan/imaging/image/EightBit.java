@@ -1,12 +1,12 @@
 package org.asyndgan.imaging.image;
 
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 
 /**
- * Images in [-1, 1] as unsigned bytes: 0 is -1, 255 is 1, and 127.5 would be 0.
+ * Quantises images in [-1, 1] to unsigned bytes: 0 is -1 and 255 is 1.
  *
- * <p>A site that receives synthetic images in 8 bits rounds its real ones alike, so that the
- * discriminator cannot tell them by their steps of grey.
+ * <p>Sites quantise real images like synthetic ones, so that the discriminator cannot separate them by their grey
+ * levels.
  */
 public final class EightBit {
 
@@ -29,7 +29,7 @@ public final class EightBit {
         return FloatTensor.adopt(values, shape);
     }
 
-    /** The image after a way through 8 bits, without the bytes. */
+    /** Equivalent to encoding and then decoding. */
     public static FloatTensor rounded(FloatTensor image) {
         float[] values = new float[image.size()];
         for (int i = 0; i < values.length; i++) {

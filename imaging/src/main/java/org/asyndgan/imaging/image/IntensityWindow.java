@@ -1,10 +1,10 @@
 package org.asyndgan.imaging.image;
 
 /**
- * The samples of an image that become black and white: low is -1, high is 1, and what lies beyond is clipped.
+ * Maps intensities linearly to [-1, 1], with clipping.
  *
  * @param low sample that becomes -1
- * @param high sample that becomes 1; an image in which it is not above {@code low} becomes -1 and 1 alone
+ * @param high sample that becomes 1; if it is not above {@code low}, the result is binary
  */
 public record IntensityWindow(int low, int high) {
 

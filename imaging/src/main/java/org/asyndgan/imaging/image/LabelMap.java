@@ -1,17 +1,15 @@
 package org.asyndgan.imaging.image;
 
 import java.util.Arrays;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 
 /**
- * One class index for every pixel of an image: the mask x that conditions the generator.
+ * One class index per pixel: the mask x that conditions the generator. Class 0 is the background.
  *
- * <p>Immutable as long as an array given to {@link #adopt} is left alone by its giver. Class 0 is the
- * background. Prints its shape only.
+ * <p>Immutable, provided that an array passed to {@link #adopt} is not modified.
  */
 public final class LabelMap {
 
-    /** The most classes a map can have. */
     public static final int MOST_CLASSES = 128;
 
     private final int height;
@@ -56,9 +54,9 @@ public final class LabelMap {
     }
 
     /**
-     * The most likely class of every pixel.
+     * The argmax over classes.
      *
-     * @param scores [K, H, W]: one-hot masks, probabilities or logits; the first of equals wins
+     * @param scores [K, H, W]: one-hot masks, probabilities or logits; ties go to the lowest class
      */
     public static LabelMap mostLikely(FloatTensor scores) {
         int classes = scores.dim(0);

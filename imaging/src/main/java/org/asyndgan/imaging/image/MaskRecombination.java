@@ -4,11 +4,11 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
- * Masks made of others: what is to be found in one case, put into the outline of another, then turned, scaled, shifted and smoothly
- * displaced.
+ * Synthesises masks: pastes the lesion of one case into the anatomy of another, then applies a random affine and
+ * elastic warp.
  *
- * <p>What is moved is the last class where there are three or more; it lands where it lay beside the middle of its own outline, as
- * far as there is outline. With two classes there is nothing to put into anything, and masks are only warped.
+ * <p>The lesion is the last class. It keeps its offset from the foreground centroid and is clipped to the new
+ * foreground. Masks with two classes are only warped.
  */
 public final class MaskRecombination {
 
@@ -21,10 +21,10 @@ public final class MaskRecombination {
     private MaskRecombination() {}
 
     /**
-     * A mask that is neither of two.
+     * Combines two masks.
      *
-     * @param outline whose outline it has
-     * @param found whose last class it has; asked only where there are three classes or more
+     * @param outline provides the anatomy
+     * @param found provides the lesion; called only with three or more classes
      */
     public static LabelMap of(LabelMap outline, Supplier<LabelMap> found, SplittableRandom random) {
         LabelMap mask = outline.classes() < FEWEST_CLASSES ? outline : joined(outline, found.get());
@@ -54,7 +54,7 @@ public final class MaskRecombination {
         return LabelMap.adopt(outline.height(), width, outline.classes(), joined);
     }
 
-    /** The class with the most pixels between the ground and the last one; the ground where there is none. */
+    /** The most frequent foreground class other than the last; 0 if there is none. */
     private static byte commonest(LabelMap mask, int last) {
         int[] pixels = mask.histogram();
         int most = 0;
@@ -64,7 +64,7 @@ public final class MaskRecombination {
         return (byte) most;
     }
 
-    /** The mean row or column of all that is not ground; the middle of the image where that is nothing. */
+    /** The row or column of the foreground centroid; the image centre for an empty mask. */
     private static int middle(LabelMap mask, boolean ofRows) {
         long sum = 0;
         long count = 0;
@@ -78,7 +78,7 @@ public final class MaskRecombination {
         return count == 0 ? half : (int) (sum / count);
     }
 
-    /** A warp as small as patients of one kind differ: at most 10°, 10 % and 5 % of the side, and 3 % of it displaced. */
+    /** A random warp: up to 10° rotation, about 10 % scaling and 5 % shift, with an elastic σ of 3 % of the width. */
     public static Warp warp(LabelMap mask, SplittableRandom random) {
         Warp warp = new Warp(
                 mask.height(),
@@ -91,7 +91,7 @@ public final class MaskRecombination {
         return warp;
     }
 
-    /** Evenly from minus to plus. */
+    /** Uniform in [-most, most). */
     private static double around(double most, SplittableRandom random) {
         return most * (2 * random.nextDouble() - 1);
     }

@@ -14,7 +14,7 @@ public final class RawImage {
     private final int height;
     private final int width;
     private final int bits;
-    // One of the two is empty: large images of 8 bits take a byte a sample.
+    // Only the array that matches the bit depth is used; the other is empty.
     private final byte[] bytes;
     private final char[] samples;
 
@@ -28,7 +28,7 @@ public final class RawImage {
     }
 
     /**
-     * An image that owns these samples from now on; the caller must not write to them again.
+     * Takes ownership of the samples; the caller must not modify them afterwards.
      *
      * @param channels 1 (grey) or 3 (red, green, blue)
      * @param bits 8 or 16; a sample lies in 0 … 2^bits - 1
@@ -121,7 +121,6 @@ public final class RawImage {
         return true;
     }
 
-    /** The first channel alone. */
     public RawImage firstChannel() {
         if (channels == 1) {
             return this;
@@ -136,7 +135,6 @@ public final class RawImage {
                 bits == 8 ? samples : Arrays.copyOf(samples, plane));
     }
 
-    /** Says whether all samples are equal. */
     public boolean isUniform() {
         for (int i = 1; i < size(); i++) {
             if (at(i) != at(0)) {

@@ -2,17 +2,15 @@ package org.asyndgan.imaging.image;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 
 /**
- * Brings an image and its labels to another size.
+ * Resamples images and labels.
  *
- * <p>Images: each pixel is the mean of the area it covers where the size shrinks, and bilinear
- * between pixel centres where it grows. Labels: a pixel is foreground where at least half of the area
- * it covers is, of the foreground class with the largest share; where the size grows it takes the
- * nearest pixel. An object that would vanish so although it covers at least a quarter of a pixel's
- * area keeps one pixel, the one it covers most, whatever else lies there: small nuclei and small
- * tumours stay, specks of noise do not.
+ * <p>Images are downsampled by area averaging and upsampled bilinearly. Labels are upsampled by nearest neighbour. A
+ * downsampled label pixel takes the largest foreground class if at least half of its area is foreground. An object that
+ * would vanish keeps the one pixel that it covers most, if its area is at least a quarter of a pixel. This preserves
+ * small nuclei and tumours.
  *
  * @param height rows of the result
  * @param width columns of the result
@@ -29,7 +27,7 @@ public record Resize(int height, int width) {
         }
     }
 
-    /** Keeps the aspect and brings the shorter side of an image to a length. */
+    /** Scales the shorter side to a length and keeps the aspect ratio. */
     public static Resize shorterSide(int height, int width, int length) {
         int shorter = Math.min(height, width);
         return new Resize(
@@ -67,7 +65,7 @@ public record Resize(int height, int width) {
     }
 
     /**
-     * A file's image at the new size, without ever being whole in floating point.
+     * Normalises and resizes row by row, without a full-size float copy.
      *
      * @param channels of the result; a grey image is repeated
      * @return [channels, height, width] in [-1, 1]
@@ -92,7 +90,7 @@ public record Resize(int height, int width) {
         return FloatTensor.adopt(result, channels, height, width);
     }
 
-    /** The rows of an image, scaled in width; the last two are remembered, because neighbours share them. */
+    /** Horizontally resized rows; caches the last two, which adjacent output rows share. */
     private static final class NarrowRows {
 
         private final RawImage image;
@@ -128,7 +126,6 @@ public record Resize(int height, int width) {
         }
     }
 
-    /** The labels at the new size. */
     public LabelMap of(LabelMap labels) {
         if (labels.height() == height && labels.width() == width) {
             return labels;
@@ -180,7 +177,7 @@ public record Resize(int height, int width) {
         if (pixelArea <= 1) {
             return;
         }
-        Components objects = Components.of(labels);
+        ConnectedComponents objects = ConnectedComponents.of(labels);
         boolean[] kept = new boolean[objects.count() + 1];
         for (int p = 0; p < labels.size(); p++) {
             kept[objects.at(p)] |= result[target(labels, p)] == labels.at(p);

@@ -1,14 +1,14 @@
 package org.asyndgan.imaging.image;
 
 import java.util.SplittableRandom;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 
 /**
- * Where each pixel of a warped pair comes from: one map for image and labels, so that they stay together.
+ * An affine and elastic warp, applied identically to an image and its labels.
  *
- * <p>A pixel p of the result comes from c + R(p − c − t) / s + d(p), with c the middle, R a rotation, s a scale, t a shift and d
- * an elastic displacement: normal vectors on a grid of 4 × 4 over the image, in between by cubic interpolation (Ronneberger et
- * al. 2015). Images are read bilinearly, labels at the nearest pixel; beyond the border lies the mirror image.
+ * <p>Output pixel p samples c + R(p − c − t) / s + d(p), with centre c, rotation R, scale s and shift t. The
+ * displacement d is Gaussian on a 4 × 4 grid, interpolated cubically (Ronneberger et al. 2015). Images are sampled
+ * bilinearly and labels by nearest neighbour, with reflection padding.
  */
 public final class Warp {
 
@@ -46,7 +46,7 @@ public final class Warp {
     /**
      * Adds an elastic displacement.
      *
-     * @param deviation of either coordinate on the grid, pixels
+     * @param deviation standard deviation of each grid coordinate, pixels
      */
     public void displace(double deviation, SplittableRandom random) {
         displace(rows, grid(deviation, random));
@@ -74,12 +74,12 @@ public final class Warp {
         }
     }
 
-    /** A pixel's place between the first and the last line of the grid, from 0 to GRID − 1. */
+    /** A pixel's grid coordinate, 0 to GRID − 1. */
     private static double place(int position, int length) {
         return length == 1 ? 0 : (double) position * (GRID - 1) / (length - 1);
     }
 
-    /** Catmull and Rom's cubic through GRID values; beyond the ends lie these. */
+    /** Catmull-Rom spline through GRID values, with the end values repeated. */
     private static double cubic(double[] values, int from, int stride, double at) {
         int cell = Math.min(GRID - 2, (int) at);
         double t = at - cell;
@@ -99,7 +99,7 @@ public final class Warp {
     }
 
     /**
-     * The image, read between pixels.
+     * Warps an image.
      *
      * @param image [C, H, W]
      */
@@ -126,7 +126,6 @@ public final class Warp {
         return FloatTensor.adopt(warped, image.shape());
     }
 
-    /** The labels, each pixel as the nearest one was. */
     public LabelMap of(LabelMap labels) {
         byte[] warped = new byte[labels.size()];
         for (int p = 0; p < warped.length; p++) {
@@ -137,7 +136,7 @@ public final class Warp {
         return LabelMap.adopt(height, width, labels.classes(), warped);
     }
 
-    /** The position within 0 … length − 1 that a mirror at both borders shows at a position, without repeating the border. */
+    /** Reflects a position into 0 … length − 1 without repeating the border pixel. */
     private static int mirrored(int position, int length) {
         if (position >= 0 && position < length) {
             return position;

@@ -1,8 +1,7 @@
 /**
- * Images and label maps as values: what a file holds, what a network sees, and the ways between.
+ * In-memory images and label maps, and their transforms: resize, crop, flip, warp and quantisation.
  *
- * <p>A real image is a {@link org.asyndgan.nn.tensor.FloatTensor} [C, H, W] in [-1, 1]; its labels are
- * a {@link org.asyndgan.imaging.image.LabelMap}. Every transform exists for both, so a pair never comes
- * apart. Nothing here reads files or the clock.
+ * <p>A decoded file is a {@code RawImage}. Network input is a {@code org.asyndgan.base.FloatTensor} [C, H, W] in [-1,
+ * 1] with a {@code LabelMap}; every geometric transform applies to both. This package does no I/O.
  */
 package org.asyndgan.imaging.image;

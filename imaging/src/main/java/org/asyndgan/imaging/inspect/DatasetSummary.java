@@ -7,25 +7,25 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Doubt;
+import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedPair;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.DatasetFolder;
-import org.asyndgan.imaging.folder.Doubt;
-import org.asyndgan.imaging.folder.PairFile;
-import org.asyndgan.imaging.folder.SiteFolder;
-import org.asyndgan.imaging.folder.Split;
+import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.label.ClassTable;
-import org.asyndgan.imaging.label.LabelReading;
 
 /**
- * What a data set holds, found by reading every file once.
+ * Statistics of a data set, from one pass over all files.
  *
  * @param sites in the order of names
  * @param classes all label values that occur at any site, and 0
  * @param channels 3 if any image is in colour, else 1
- * @param doubts about single sites and about images that are there twice
- * @param notes which images are there twice, the first few
+ * @param doubts about single sites and duplicate images
+ * @param notes the first few duplicates
  */
 public record DatasetSummary(
         List<Site> sites, ClassTable classes, int channels, List<Doubt> doubts, List<String> notes) {
@@ -45,7 +45,7 @@ public record DatasetSummary(
     public static DatasetSummary of(DatasetFolder folder) {
         List<Site> sites = new ArrayList<>();
         List<Doubt> doubts = new ArrayList<>();
-        ImageTwins twins = new ImageTwins();
+        DuplicateImages twins = new DuplicateImages();
         SortedSet<Integer> values = new TreeSet<>();
         for (SiteFolder site : folder.sites()) {
             Site found = survey(site, twins);
@@ -64,7 +64,7 @@ public record DatasetSummary(
             throw new DatasetException(
                     "ADG-214",
                     "The labels under " + folder.root() + " hold " + values.size() + " different values"
-                            + (values.contains(0) ? "" : " beside 0") + ", but a value is a class and there can be "
+                            + (values.contains(0) ? "" : " beside 0") + ", but each value is a class and the limit is "
                             + LabelMap.MOST_CLASSES
                             + ". Use the same values for the same classes at all sites; --label-map changes those of"
                             + " one.");
@@ -75,8 +75,8 @@ public record DatasetSummary(
                 sites, ClassTable.of(values).named(folder.classNames()), channels, doubts, twins.notes());
     }
 
-    private static Site survey(SiteFolder site, ImageTwins twins) {
-        LabelReading reading = LabelReading.of(site);
+    private static Site survey(SiteFolder site, DuplicateImages twins) {
+        LabelReader reading = LabelReader.of(site);
         SiteSurvey survey = new SiteSurvey(site, reading);
         for (PairFile file : site.pairs()) {
             LoadedPair pair = LoadedPair.read(file, reading);
@@ -86,12 +86,12 @@ public record DatasetSummary(
         return survey.site();
     }
 
-    /** The symmetries in which pairs can be shown to a network without becoming what no site would have. */
+    /** The augmentation that keeps the images' orientation realistic. */
     public Augmentation symmetry() {
-        return Uprightness.symmetryOf(sites.stream().map(Site::uprightness).toList());
+        return OrientationEvidence.symmetryOf(
+                sites.stream().map(Site::uprightness).toList());
     }
 
-    /** Pairs for one purpose, over all sites. */
     public int pairs(Split split) {
         return sites.stream().mapToInt(site -> site.pairs(split)).sum();
     }
@@ -101,7 +101,7 @@ public record DatasetSummary(
         return shorterSides().firstKey();
     }
 
-    /** The shorter side that at least half of the images reach, pixels. */
+    /** The median shorter side, pixels. */
     public int usualShorterSide() {
         TreeMap<Integer, Integer> all = shorterSides();
         int images = all.values().stream().mapToInt(Integer::intValue).sum();
@@ -122,11 +122,10 @@ public record DatasetSummary(
     }
 
     /**
-     * What one site holds.
+     * Statistics of one site.
      *
-     * @param name of the site
      * @param train training pairs
-     * @param validation pairs to choose weights by
+     * @param validation validation pairs
      * @param test test pairs
      * @param sizes how many images have each size, written width x height
      * @param shorterSides how many images have a shorter side of so many pixels
@@ -136,9 +135,8 @@ public record DatasetSummary(
      * @param brightest largest sample of all images
      * @param labelValues values that occur in the labels, ascending
      * @param foreground mean share of an image's pixels with a label above 0, in [0, 1]
-     * @param uprightness how many images show which way is up
+     * @param uprightness evidence of a fixed orientation
      * @param notes how its files are read, and what is left aside
-     * @param doubts what looks wrong
      */
     public record Site(
             String name,
@@ -153,7 +151,7 @@ public record DatasetSummary(
             int brightest,
             List<Integer> labelValues,
             double foreground,
-            Uprightness uprightness,
+            OrientationEvidence uprightness,
             List<String> notes,
             List<Doubt> doubts) {
 

@@ -4,34 +4,34 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Doubt;
+import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.DatasetFolder;
-import org.asyndgan.imaging.folder.Doubt;
-import org.asyndgan.imaging.folder.SiteFolder;
-import org.asyndgan.imaging.label.ClassTable;
-import org.asyndgan.imaging.label.LabelReading;
+import org.asyndgan.imaging.dataset.SiteFolder;
 
 /**
- * A site's pairs in memory, and what was found while they were read.
+ * A site's loaded pairs and their inspection.
  *
  * @param inspection of this site alone
  */
 public record InspectedSite(SiteDataset dataset, Inspection inspection) {
 
     /**
-     * Reads every pair of a site; once, if the classes are known, or else twice.
+     * Loads a site in one pass if the classes are known, otherwise in two.
      *
-     * @param classes agreed by all sites of the run; nothing where this site's labels decide
+     * @param classes the run's classes; empty to derive them from this site's labels
      * @throws DatasetException ADG-205 to 207, 209, 210 or 214 to 217 if a file does not fit
      */
     public static InspectedSite load(
             Path data, SiteFolder folder, Optional<ClassTable> classes, DatasetSettings settings) {
         DatasetFolder alone = new DatasetFolder(data, List.of(folder));
         ClassTable table = classes.orElseGet(() -> DatasetSummary.of(alone).classes());
-        SiteSurvey survey = new SiteSurvey(folder, LabelReading.of(folder));
-        ImageTwins twins = new ImageTwins();
+        SiteSurvey survey = new SiteSurvey(folder, LabelReader.of(folder));
+        DuplicateImages twins = new DuplicateImages();
         SiteDataset dataset = SiteDataset.load(folder, table, settings, pair -> {
             survey.add(pair);
             twins.add(folder.name(), pair.file(), pair.image(), pair.label());

@@ -9,21 +9,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.DatasetFolder;
-import org.asyndgan.imaging.folder.Doubt;
-import org.asyndgan.imaging.folder.LabelMapping;
-import org.asyndgan.imaging.folder.SiteFolder;
-import org.asyndgan.imaging.folder.SiteName;
-import org.asyndgan.imaging.folder.Split;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Doubt;
+import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.SiteName;
+import org.asyndgan.imaging.dataset.Split;
 
 /**
- * What a folder of images would be used as, for people: what is there and what looks wrong.
+ * The inspection report of a data set.
  *
- * @param lines what is there
- * @param remarks those of them that say how files are read and what is left aside, each with its site
- * @param doubts what looks wrong, though a run could use it
- * @param refusal why no run could use the folder; empty if one could
+ * @param lines the summary
+ * @param remarks the lines about decoding and skipped files, prefixed with their site
+ * @param doubts warnings
+ * @param refusal the error that makes the data set unusable, if any
  */
 public record Inspection(List<String> lines, List<String> remarks, List<Doubt> doubts, Optional<String> refusal) {
 
@@ -36,11 +36,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
         doubts = List.copyOf(doubts);
     }
 
-    /**
-     * Reads every image; whatever is wrong with the folder becomes the refusal.
-     *
-     * @param mapping of label values
-     */
+    /** Reads every image; a {@link DatasetException} becomes the refusal. */
     public static Inspection of(Path root, LabelMapping mapping) {
         try {
             DatasetFolder folder = DatasetFolder.open(root).with(mapping);
@@ -50,11 +46,11 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
         }
     }
 
-    /** What is known of a folder whose files were read. */
     public static Inspection of(DatasetFolder folder, DatasetSummary summary) {
         List<String> lines = new ArrayList<>();
         List<String> remarks = new ArrayList<>();
-        lines.add(folder.root() + ": " + folder.sites().size() + " sites, " + summary.pairs(Split.TRAIN) + " training"
+        lines.add(folder.root() + ": " + folder.sites().size() + (folder.sites().size() == 1 ? " site, " : " sites, ")
+                + summary.pairs(Split.TRAIN) + " training"
                 + (summary.pairs(Split.VALIDATION) == 0 ? "" : ", " + summary.pairs(Split.VALIDATION) + " validation")
                 + " and " + summary.pairs(Split.TEST) + " test pairs, "
                 + (summary.channels() == 1 ? "grey" : "colour") + ", label values " + summary.classes());
@@ -84,20 +80,19 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
         Set<String> columns = new LinkedHashSet<>();
         folder.sites().forEach(site -> columns.addAll(site.leftAside().columns()));
         if (!columns.isEmpty()) {
-            notes.add("Columns of the manifest without meaning here: " + String.join(", ", columns));
+            notes.add("Unused manifest columns: " + String.join(", ", columns));
         }
         if (!folder.leftAside().isEmpty()) {
-            notes.add("No sites of this data set: " + String.join(", ", folder.leftAside()));
+            notes.add("Folders that are not sites: " + String.join(", ", folder.leftAside()));
         }
         return notes;
     }
 
-    /** Whether a run could use the folder. */
     public boolean isUsable() {
         return refusal.isEmpty();
     }
 
-    /** All there is to say: what is there, then what looks wrong, or why the folder cannot be used. */
+    /** The full report: summary, warnings and refusal. */
     public List<String> all() {
         List<String> all = new ArrayList<>(lines);
         doubts.forEach(doubt -> all.add(doubt.text()));
@@ -108,25 +103,24 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
         return all;
     }
 
-    /** Doubts that make a score mean little. */
+    /** The doubts that make scores unreliable. */
     public List<Doubt> seriousDoubts() {
         return doubts.stream().filter(Doubt::spoilsScores).toList();
     }
 
     /**
-     * Insists that there is no doubt that makes a score mean little.
+     * Requires serious doubts to be accepted.
      *
-     * @param isAccepted whether somebody accepted such doubts
-     * @param how they are accepted, such as {@code --accept-doubts}
-     * @throws DatasetException ADG-220 if there are such doubts and nobody accepted them
+     * @param how the flag to name in the message
+     * @throws DatasetException ADG-220 if they are not
      */
     public void requireAccepted(boolean isAccepted, String how) {
         if (!isAccepted && !seriousDoubts().isEmpty()) {
             throw new DatasetException(
                     "ADG-220",
-                    "The data set can be used, but a score would mean little: "
+                    "The data set can be used, but scores would be unreliable: "
                             + seriousDoubts().stream().map(Doubt::text).collect(Collectors.joining(" "))
-                            + " Mend that, or go on all the same with " + how + ".");
+                            + " Fix that, or continue with " + how + ".");
         }
     }
 
@@ -166,11 +160,13 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
         }
         doubts.addAll(PatientOverlap.doubts(folder));
         doubts.addAll(conventions(summary));
-        doubts.addAll(NamedClasses.doubts(folder, summary));
+        doubts.addAll(ClassNameCheck.doubts(folder, summary));
         for (DatasetSummary.Site site : summary.sites()) {
             if (site.train() > 0 && site.train() < FEW_PAIRS) {
-                doubts.add(Doubt.aside("Site " + site.name() + " has " + site.train()
-                        + " training pairs, few for a discriminator; use windows (fit crop, several views a pair)."));
+                doubts.add(
+                        Doubt.aside(
+                                "Site " + site.name() + " has " + site.train()
+                                        + " training pairs, few for a discriminator; use --image-fit crop with --image-views above 1."));
             }
             if (!site.labelValues()
                     .containsAll(summary.classes()
@@ -188,7 +184,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
             }
             if (!SiteName.isAllowed(site.name())) {
                 doubts.add(Doubt.aside(SiteName.refusal(site.name())
-                        + ". A worker can be given another name with --name; train wants the folder renamed."));
+                        + ". A worker can be given another name with --name; for train, rename the folder."));
             }
         }
         String grey = summary.sites().stream()
@@ -203,13 +199,12 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
                 .distinct()
                 .count();
         if (bits > 1) {
-            doubts.add(Doubt.aside(
-                    "Some sites have 8 and some 16 bits a sample; normalise by percentile, not by bit depth."));
+            doubts.add(Doubt.aside("Some sites have 8 and some 16 bits a sample; use --image-scaling percentile."));
         }
         return doubts;
     }
 
-    /** Sites that have no label value above 0 in common most likely write one class in two ways. */
+    /** Sites with disjoint foreground values probably encode the same class differently. */
     private static List<Doubt> conventions(DatasetSummary summary) {
         List<Doubt> doubts = new ArrayList<>();
         List<DatasetSummary.Site> marked =

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.asyndgan.imaging.folder.DatasetFolder;
-import org.asyndgan.imaging.folder.Doubt;
-import org.asyndgan.imaging.folder.SiteFolder;
-import org.asyndgan.imaging.folder.Split;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Doubt;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 
-/** Patients whose images both train and test, at one site or at two. */
+/** Detects patient leakage between training and test, within and across sites. */
 final class PatientOverlap {
 
     private static final Pattern LAST_NUMBER = Pattern.compile("[ _.-]*\\d+$");
@@ -36,22 +36,20 @@ final class PatientOverlap {
             told.addAll(both);
             if (!both.isEmpty()) {
                 doubts.add(Doubt.serious("Site " + site.name() + ": " + both.size()
-                        + " patients have test pairs and others; a test would reward remembering them."));
+                        + " patients are both in and outside the test set; this leakage inflates test scores."));
             }
         }
         folder.sites().forEach(site -> inNames(site).ifPresent(doubts::add));
         tested.retainAll(learned);
         tested.removeAll(told);
         if (!tested.isEmpty()) {
-            doubts.add(
-                    Doubt.serious(
-                            tested.size() + " patients have test pairs at one site and others at another; a test"
-                                    + " would reward remembering them. If they are other people, give them names of their own."));
+            doubts.add(Doubt.serious(tested.size() + " patients have test pairs at one site and others at another; this"
+                    + " leakage inflates test scores. If they are different people, give them different ids."));
         }
         return doubts;
     }
 
-    /** Where no patients are named, names that differ in their last number alone may be one patient's. */
+    /** Without patient ids, file names that differ only in a trailing number may belong to one patient. */
     private static Optional<Doubt> inNames(SiteFolder site) {
         if (site.pairs().stream().anyMatch(pair -> pair.patient().isPresent())) {
             return Optional.empty();
@@ -65,13 +63,14 @@ final class PatientOverlap {
                         && group.getValue().size() > 1)
                 .map(Map.Entry::getKey)
                 .toList();
-        // One group is a row of numbers, and as many groups as pairs are names.
+        // A single group is plain numbering; very small groups are not patients.
         return both.isEmpty()
                         || groups.size() == 1
                         || groups.size() * 2 > site.pairs().size()
                 ? Optional.empty()
                 : Optional.of(Doubt.aside("Site " + site.name() + ": if names that begin with " + both.get(0)
-                        + " are one patient's, that patient has test pairs and others, and so have " + (both.size() - 1)
+                        + " are one patient's, that patient is both in and outside the test set, and so are "
+                        + (both.size() - 1)
                         + " more; a column patient in a manifest.csv keeps patients together."));
     }
 

@@ -5,29 +5,29 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.Doubt;
+import org.asyndgan.imaging.dataset.LabelReader;
+import org.asyndgan.imaging.dataset.LabelSurvey;
 import org.asyndgan.imaging.dataset.LoadedPair;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.Doubt;
-import org.asyndgan.imaging.folder.PairFile;
-import org.asyndgan.imaging.folder.SiteFolder;
-import org.asyndgan.imaging.folder.Split;
+import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
-import org.asyndgan.imaging.label.LabelReading;
-import org.asyndgan.imaging.label.LabelSurvey;
 
-/** Gathers what the pairs of one site have in common, pair by pair, and what looks wrong with them. */
+/** Accumulates the statistics and warnings of one site, pair by pair. */
 final class SiteSurvey {
 
     private static final double MOSTLY_MARKED = 0.9;
 
-    /** Least share of labels of either kind that makes a doubt. */
+    /** Inversion is reported if inverted and normal labels each make up at least this fraction. */
     private static final double SWAPPED = 0.1;
 
     private final SiteFolder folder;
     private final boolean isByIndex;
     private final LabelSurvey labels = new LabelSurvey();
-    private final UprightnessSurvey uprightness = new UprightnessSurvey();
+    private final OrientationSurvey uprightness = new OrientationSurvey();
     private final TreeMap<String, Integer> sizes = new TreeMap<>();
     private final TreeMap<Integer, Integer> shorterSides = new TreeMap<>();
     private int channels = 1;
@@ -41,7 +41,7 @@ final class SiteSurvey {
     private int floats;
     private int whiteZero;
 
-    SiteSurvey(SiteFolder folder, LabelReading reading) {
+    SiteSurvey(SiteFolder folder, LabelReader reading) {
         this.folder = folder;
         this.isByIndex = reading.isByIndex();
     }
@@ -78,7 +78,7 @@ final class SiteSurvey {
             throw new DatasetException(
                     "ADG-214",
                     "With label " + file.label() + " the labels of its site hold " + found
-                            + " different values, but a value is a class and there can be " + LabelMap.MOST_CLASSES
+                            + " different values, but each value is a class and the limit is " + LabelMap.MOST_CLASSES
                             + ". If values number single objects (instance masks), make them one class with"
                             + " --label-map 1-65535=1; if they are parts of an anatomy, join or leave out some, such as with"
                             + " --label-map 1-90=1,91-65535=0; if the labels went through a JPEG or were scaled, export them"
@@ -141,35 +141,33 @@ final class SiteSurvey {
             doubts.add(Doubt.serious(site + ": no label marks anything, so that its discriminator sees empty masks."));
         }
         if (labels.lacksBackground()) {
-            doubts.add(
-                    Doubt.serious(site + ": no label holds 0, which is the background; say with --label-map which value"
-                            + " is, such as 1=0."));
+            doubts.add(Doubt.serious(site + ": no label holds 0, which is the background; map the background to 0 with"
+                    + " --label-map, such as 1=0."));
         } else if (foreground / pairs > MOSTLY_MARKED) {
             doubts.add(Doubt.aside(String.format(
                     Locale.ROOT,
-                    "%s has labels above 0 in %.1f %% of the pixels; if 0 and its marks are swapped, say so with"
+                    "%s has labels above 0 in %.1f %% of the pixels; if background and foreground are swapped, use"
                             + " --label-map, such as 0=255,255=0.",
                     site,
                     foreground / pairs * 100)));
         }
         if (labels.hasTwoConventions()) {
-            doubts.add(
-                    Doubt.serious(site + " writes its marks as 1 in some labels and as 255 in others; if they are one"
+            doubts.add(Doubt.serious(
+                    site + " stores the foreground as 1 in some labels and as 255 in others; if they are one"
                             + " class, say so with --label-map 255=1."));
         }
         int framed = labels.framed();
         if (framed >= SWAPPED * pairs && framed <= (1 - SWAPPED) * pairs) {
             doubts.add(
                     Doubt.aside(site + ": " + framed + " of " + pairs + " labels are marked all along their edge, the"
-                            + " others are not; if 0 and the mark are swapped in them, export them again."));
+                            + " others are not; if they are inverted, export them again."));
         }
         if (labels.looksLikeJpeg()) {
-            doubts.add(
-                    Doubt.serious(site + ": label values lie close to 0 and to 255, as a JPEG leaves them. Export the"
-                            + " labels again without one, or map them with --label-map 1-127=0,128-255=255."));
+            doubts.add(Doubt.serious(site + ": label values lie close to 0 and to 255, which suggests JPEG artefacts."
+                    + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255."));
         } else if (labels.looksLikeObjects()) {
             doubts.add(Doubt.serious(site + ": the " + labels.values().size()
-                    + " label values look like numbers of single objects, not like classes; make them one class with"
+                    + " label values look like instance ids, not classes; make them one class with"
                     + " --label-map 1-65535=1. If they are parts of an anatomy, join those that belong together, such as with"
                     + " --label-map 1-36=1,37-90=2."));
         } else if (!labels.softValues().isEmpty()) {
@@ -179,9 +177,5 @@ final class SiteSurvey {
                     + " smoothing, or map them with --label-map, such as 1-127=0,128-255=255."));
         }
         return doubts;
-    }
-
-    LabelSurvey labels() {
-        return labels;
     }
 }

@@ -1,2 +1,7 @@
-/** What a data set looks like to whoever has not seen it: files, classes, twins, patients on both sides, doubts. */
+/**
+ * Data set statistics and quality checks before training.
+ *
+ * <p>{@code DatasetSummary} reads every file once. {@code Inspection} reports on it, with warnings about duplicates,
+ * train/test leakage and inconsistent labels. {@code InspectedSite} runs the same checks while a site loads.
+ */
 package org.asyndgan.imaging.inspect;

@@ -85,7 +85,7 @@ final class DistanceTransform {
             }
         }
 
-        /** Where the parabola of q comes under that of an earlier p. */
+        /** The intersection of the parabolas at q and at an earlier p. */
         private double meeting(int q, int p) {
             return ((line[q] + (double) q * q) - (line[p] + (double) p * p)) / (2.0 * (q - p));
         }

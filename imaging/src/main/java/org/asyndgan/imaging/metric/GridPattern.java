@@ -2,22 +2,21 @@ package org.asyndgan.imaging.metric;
 
 import java.util.Arrays;
 import java.util.List;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 
 /**
- * How much of the fine detail of images is a grid that all of them share, as upsampling layers leave it (Odena et al. 2016).
+ * Measures the checkerboard artefacts of upsampling layers (Odena et al. 2016).
  *
- * <p>Detail is the difference of a pixel to the mean of the {@value #PERIOD} x {@value #PERIOD} pixels around it. A grid
- * stands at the same place in every image, so that it is what remains of the detail when all cells of {@value #PERIOD} x
- * {@value #PERIOD} pixels of all images are averaged. With d the detail and p a pixel's place in its cell, the share is
+ * <p>The detail d is a pixel minus its local {@value #PERIOD} x {@value #PERIOD} mean. An artefact has the same phase
+ * in every image, so it survives averaging over all cells of that size. With p the position in a cell, the measure is
  *
  * <pre>√(mean over p of (mean of d at p)² / mean of d²)</pre>
  *
- * <p>1 for images that are nothing but a grid; about 1/√n for n cells of images that have none.
+ * <p>It is 1 for a pure grid and about 1/√n for n cells without one.
  */
 public final class GridPattern {
 
-    /** Pixels after which it repeats: a generator doubles the side of its maps twice. */
+    /** The period in pixels: the generator upsamples twice by 2. */
     private static final int PERIOD = 4;
 
     private GridPattern() {}
@@ -58,7 +57,7 @@ public final class GridPattern {
         return image.at(plane + row * width + column) - sum / (PERIOD * PERIOD);
     }
 
-    /** What lies at one place of all cells. */
+    /** Moments of the detail at one position in the cell. */
     private static final class Details {
 
         private double sum;

@@ -3,10 +3,10 @@ package org.asyndgan.imaging.metric;
 import java.util.List;
 
 /**
- * Squared maximum mean discrepancy of two sets of features under the kernel (x · y / d + 1)³, without bias (Bińkowski
- * et al. 2018): about 0, and at times below, if both come from one distribution.
+ * Unbiased squared maximum mean discrepancy (MMD) with the kernel (x · y / d + 1)³, as in KID (Bińkowski et al. 2018).
+ * It is about 0, possibly negative, for equal distributions.
  *
- * <p>Every feature is first divided by its standard deviation in the first set and centred there.
+ * <p>Features are standardised by the mean and standard deviation of the first set.
  */
 public final class KernelDistance {
 

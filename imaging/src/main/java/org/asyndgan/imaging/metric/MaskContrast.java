@@ -1,24 +1,22 @@
 package org.asyndgan.imaging.metric;
 
 import java.util.OptionalDouble;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
- * How clearly what a mask outlines can be seen in an image: 0 if a class looks like the background.
+ * The contrast between an image's labelled regions and its background.
  *
- * <p>Of each class k above 0 the pixels are compared with those of the background, by Cohen's
+ * <p>For each foreground class k, Cohen's
  *
  * <pre>d_k = |mean_k - mean_0| / √((variance_k + variance_0) / 2)</pre>
  *
- * of each channel and of the roughness, the mean absolute difference to the four neighbours over all channels; the largest
- * of these counts, and the contrast is the mean over the classes. It needs nothing but the image and its mask. A class that
- * differs from the background by shape alone has none, so a small number does not prove that an image is bad; one that
- * stays far below what it was for real images does.
+ * <p>is computed per channel and for roughness (the mean absolute difference to the four neighbours). The contrast is
+ * the mean over classes of the largest d_k. A class that differs only in shape scores 0, so compare with real images.
  */
 public final class MaskContrast {
 
-    /** Fewer pixels of a class than this say nothing. */
+    /** Smaller classes are ignored. */
     private static final int LEAST_PIXELS = 12;
 
     private MaskContrast() {}

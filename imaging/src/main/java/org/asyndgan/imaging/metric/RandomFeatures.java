@@ -2,23 +2,21 @@ package org.asyndgan.imaging.metric;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.random.Seed;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
- * What a fixed network of random filters sees in an image and its mask: 48 numbers, none learnt.
+ * 48 features of an image and its mask from a fixed, untrained convolutional network.
  *
- * <p>Two convolutions with rectifiers, 16 filters of 5 x 5 and, after 2 x 2 averaging, 32 of 3 x 3, drawn from a
- * constant seed with mean 0 and length 1; a feature is the mean of one filter's map. The filters see the classes as
- * further channels, so that an image that does not fit its mask looks different from one that does. Nothing is
- * downloaded, nothing depends on anybody's data, and every site has the same features.
+ * <p>The layers are 16 filters of 5 x 5, ReLU, 2 x 2 average pooling, 32 filters of 3 x 3, ReLU. Filters come from a
+ * constant seed, with mean 0 and norm 1, so all sites compute the same features. A feature is the mean of one feature
+ * map. The mask supplies extra input channels, so the features detect an image that does not match it.
  *
- * <p>Immutable, so any thread may use it.
+ * <p>Immutable and thread-safe.
  */
 public final class RandomFeatures {
 
-    /** Number of features. */
     public static final int COUNT = 48;
 
     private static final int FIRST = 16;
@@ -94,7 +92,7 @@ public final class RandomFeatures {
         return input;
     }
 
-    /** Rectified, without margin: the maps are kernel - 1 shorter along each side. */
+    /** Valid (unpadded) convolution followed by ReLU. */
     private static float[] convolved(
             float[] x, int inputs, int height, int width, float[] filters, int outputs, int kernel) {
         int rows = height - kernel + 1;

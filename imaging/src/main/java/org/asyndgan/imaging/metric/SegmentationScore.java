@@ -8,21 +8,21 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * How well a model segments a set of test images: of one class, or the means over several.
+ * Segmentation metrics on a test set, for one class or averaged over classes.
  *
  * <p>Of a class, each measure is the mean over the images that have it: Dice, HD95 and the object measures leave out those in
  * which neither truth nor prediction shows the class, as nnU-Net does. A class that no image shows is not part of the means over
  * classes.
  *
  * @param images test images; of a class, those that show it
- * @param dice in [0, 1], as all measures but {@code hd95}; NaN, as all may be, where no image shows anything to score
+ * @param dice in [0, 1], like all metrics but {@code hd95}; any metric is NaN if no image defines it
  * @param sensitivity over the images that show the class
  * @param specificity over the images that show something else
- * @param hd95 95th percentile Hausdorff distance, pixels; the image's diagonal where only one of truth and prediction shows the
- *     class
+ * @param hd95 95th percentile Hausdorff distance, pixels; the image's diagonal where only one of truth and prediction
+ *     shows the class
  * @param pooledDice over the pixels of all images as if they were one
- * @param objectDice see {@link ObjectAgreement}
- * @param aggregatedJaccard see {@link ObjectAgreement}
+ * @param objectDice see {@link ObjectMetrics}
+ * @param aggregatedJaccard see {@link ObjectMetrics}
  * @param classes each class above 0 by name, in their order; empty for a class itself
  */
 public record SegmentationScore(
@@ -55,7 +55,7 @@ public record SegmentationScore(
                 classes);
     }
 
-    /** The mean of those that are numbers; NaN if none is. */
+    /** The mean without NaN values; NaN if all are NaN. */
     static <T> double mean(List<T> all, ToDoubleFunction<T> measure) {
         return all.stream()
                 .mapToDouble(measure)

@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * Compares predicted label maps with true ones, image by image and class by class, and gives the score of all.
+ * Scores predicted label maps against the ground truth, per image and class.
  *
- * <p>Each class above 0 is scored against all others, the background among them. Not thread-safe.
+ * <p>Each foreground class is scored one-versus-rest. Not thread-safe.
  */
 public final class SegmentationScorer {
 
@@ -42,9 +42,9 @@ public final class SegmentationScorer {
                     boolean[] actual = mask(truth, k);
                     boolean[] found = mask(prediction, k);
                     return new ClassInImage(
-                            Confusion.of(actual, found),
+                            ConfusionMatrix.of(actual, found),
                             SurfaceDistance.hausdorff95(actual, found, height, width),
-                            ObjectAgreement.of(actual, found, height, width, leastObjectArea));
+                            ObjectMetrics.of(actual, found, height, width, leastObjectArea));
                 })
                 .toList());
     }
@@ -57,7 +57,6 @@ public final class SegmentationScorer {
         return mask;
     }
 
-    /** Adds the images that another has compared. */
     public void addAll(SegmentationScorer other) {
         images.addAll(other.images);
     }
@@ -93,7 +92,7 @@ public final class SegmentationScorer {
                 SegmentationScore.mean(images, image -> image.hd95),
                 images.stream()
                         .map(image -> image.pixels)
-                        .reduce(Confusion::plus)
+                        .reduce(ConfusionMatrix::plus)
                         .orElseThrow()
                         .dice(),
                 SegmentationScore.mean(images, image -> image.objects.objectDice()),
@@ -101,5 +100,5 @@ public final class SegmentationScorer {
                 Map.of());
     }
 
-    private record ClassInImage(Confusion pixels, double hd95, ObjectAgreement objects) {}
+    private record ClassInImage(ConfusionMatrix pixels, double hd95, ObjectMetrics objects) {}
 }

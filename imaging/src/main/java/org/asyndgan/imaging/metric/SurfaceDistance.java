@@ -3,15 +3,13 @@ package org.asyndgan.imaging.metric;
 import java.util.Arrays;
 
 /**
- * How far the outlines of two masks lie apart: the 95th percentile of the Hausdorff distance.
+ * The 95th percentile Hausdorff distance of two masks.
  *
- * <p>HD95(A, B) = max(P₉₅{d(a, ∂B) : a ∈ ∂A}, P₉₅{d(b, ∂A) : b ∈ ∂B}) in pixels, 0 or more. The outline
- * ∂A is the set of foreground pixels with a pixel above, below, left or right that is background or
- * lies outside the image; d is the Euclidean distance between pixel centres; a percentile lies
- * linearly between its two neighbours in order.
+ * <p>HD95(A, B) = max(P₉₅{d(a, ∂B) : a ∈ ∂A}, P₉₅{d(b, ∂A) : b ∈ ∂B}) in pixels. The boundary ∂A is the foreground
+ * pixels with a 4-neighbour in the background or outside the image; d is the Euclidean distance between pixel centres.
+ * Percentiles are interpolated linearly.
  *
- * <p>Two empty masks have no distance, NaN. Where only one is empty the length of the image's diagonal stands for it, the
- * worst there could be, so that finding nothing is never rewarded.
+ * <p>Two empty masks give NaN. One empty mask gives the image diagonal, so an empty prediction is never rewarded.
  */
 final class SurfaceDistance {
 

@@ -4,23 +4,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * How much images differ from each other, as a share of how much real ones do.
+ * The diversity of synthetic images relative to real ones; it detects mode collapse.
  *
- * <p>A generator that has collapsed draws nearly the same image again and again. Of every image the distance to the one most
- * like it counts, and of these distances the median. Features are those of {@link RandomFeatures}, each divided by its
- * standard deviation over the real images. More images lie closer together: compare as many on either side.
+ * <p>Diversity is the median nearest-neighbour distance of {@link RandomFeatures}, each divided by its standard
+ * deviation over the real images. It falls with sample size, so compare sets of equal size.
  */
 public final class Variety {
 
     private Variety() {}
 
     /**
-     * The variety of synthetic images.
+     * The ratio of synthetic to real diversity.
      *
      * @param real features of two images or more
      * @param synthetic likewise
-     * @return 0 if each synthetic image has a double, about 1 if they differ as real ones do; 1 where real ones have doubles too,
-     *     which leaves nothing to compare with
+     * @return 0 if synthetic images are duplicates, about 1 if they vary like real ones; 1 if the real diversity is 0
      */
     public static double of(List<double[]> real, List<double[]> synthetic) {
         double[] deviations = deviations(real);
@@ -40,7 +38,7 @@ public final class Variety {
         return deviations;
     }
 
-    /** The median distance of an image to the one most like it. */
+    /** The median nearest-neighbour distance. */
     private static double nearest(List<double[]> all, double[] deviations) {
         double[] nearest = new double[all.size()];
         for (int i = 0; i < nearest.length; i++) {

@@ -1,8 +1,8 @@
 /**
- * How well a segmentation agrees with the truth, in numbers that can be checked by hand.
+ * Metrics of segmentations and of synthetic images. Lengths are in pixels.
  *
- * <p>{@link org.asyndgan.imaging.metric.SegmentationScorer} takes label maps and gives a {@link
- * org.asyndgan.imaging.metric.SegmentationScore}; the other types are the measures it is made of, each
- * with its rule for empty masks. All lengths are pixels at the size of the maps.
+ * <p>{@code SegmentationScorer} computes Dice, sensitivity, specificity, HD95 and object-level metrics.
+ * {@code KernelDistance} and {@code Variety} compare synthetic with real images by {@code RandomFeatures}.
+ * {@code MaskContrast} and {@code GridPattern} detect images that ignore their mask or have checkerboard artefacts.
  */
 package org.asyndgan.imaging.metric;

@@ -9,21 +9,22 @@ class DatasetSettingsTest {
     @Test
     void refusesATinyImage() {
         assertThatThrownBy(() -> DatasetSettings.resized(4))
-                .hasMessage("An image size of 4 pixels is too small for the networks; set it to 8 or more");
+                .hasMessage("An image size of 4 pixels is too small for the networks; set --image-size to 8 or more");
     }
 
     @Test
     void refusesAWindowLargerThanTheScaledImage() {
-        assertThatThrownBy(() -> DatasetSettings.cropped(64, 32))
-                .hasMessage("Images scaled to a load size of 32 pixels hold no window of the image size, 64; set the"
-                        + " load size to 64 or more, or to 0 for the files' own resolution");
+        assertThatThrownBy(() -> new DatasetSettings(64, Fit.CROP, 32, 1, IntensityScaling.NONE, Augmentation.NONE))
+                .hasMessage("Images scaled to a load size of 32 pixels are smaller than the image size, 64; set"
+                        + " --image-load-size to 64 or more, or to 0 for the files' own resolution");
     }
 
     @Test
     void refusesALoadSizeThatWouldBeIgnored() {
         assertThatThrownBy(() -> new DatasetSettings(64, Fit.RESIZE, 96, 1, IntensityScaling.NONE, Augmentation.NONE))
-                .hasMessage("A load size of 96 has no meaning with fit resize, which scales to the image size; set fit"
-                        + " to crop");
+                .hasMessage(
+                        "A load size of 96 has no effect with --image-fit resize, which scales to the image size; use"
+                                + " --image-fit crop");
     }
 
     @Test

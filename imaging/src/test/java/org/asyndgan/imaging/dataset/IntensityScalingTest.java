@@ -3,8 +3,8 @@ package org.asyndgan.imaging.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.RawImage;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.Test;
 
 class IntensityScalingTest {

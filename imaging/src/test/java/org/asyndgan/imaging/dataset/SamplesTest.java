@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.asyndgan.imaging.folder.DatasetFolder;
-import org.asyndgan.imaging.folder.SiteFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.imaging.label.ClassTable;
 import org.junit.jupiter.api.Test;
 
 /** Reads the images that ship with the repository. */
@@ -31,7 +28,16 @@ public class SamplesTest {
     @Test
     void loadThroughTheSharedManifestFromASitesOwnFolder() {
         SiteFolder folder = SiteFolder.open(SAMPLES.resolve("fluorescence-b"));
-        SiteDataset site = SiteDataset.load(folder, new ClassTable(List.of(0, 255)), DatasetSettings.cropped(64, 128));
+        SiteDataset site = SiteDataset.load(
+                folder,
+                new ClassTable(List.of(0, 255)),
+                new DatasetSettings(
+                        64,
+                        Fit.CROP,
+                        128,
+                        DatasetSettings.AUTO_CHANNELS,
+                        IntensityScaling.PERCENTILE,
+                        Augmentation.DIHEDRAL));
 
         assertThat(site.trainSize()).isEqualTo(28);
         assertThat(site.testSize()).isEqualTo(10);

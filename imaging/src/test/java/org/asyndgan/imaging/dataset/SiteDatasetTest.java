@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -12,13 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.PairFile;
-import org.asyndgan.imaging.folder.SiteFolder;
-import org.asyndgan.imaging.folder.Split;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.label.ClassTable;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -43,7 +39,7 @@ class SiteDatasetTest {
                 .isInstanceOf(DatasetException.class)
                 .hasMessage(
                         "Image " + root.resolve("0.png") + " is 30000 x 30000 pixels, more in 3 channels than can be"
-                                + " held at once. Cut it into smaller images, or set fit to resize. (ADG-206)");
+                                + " held at once. Cut it into smaller images, or use --image-fit resize. (ADG-206)");
     }
 
     @Nested
@@ -179,8 +175,8 @@ class SiteDatasetTest {
             refused(
                     () -> load(PLAIN),
                     "Label " + root.resolve("labels/a.png") + " holds the value 128, which is not among the run's label"
-                            + " values 0, 255. Every value is a class: use the same values at every site, or start the"
-                            + " run with a table that has them all. (ADG-207)");
+                            + " values 0, 255. Every value is a class: use the same values at every site, or list them"
+                            + " all in --image-labels. (ADG-207)");
         }
 
         @Test
@@ -192,7 +188,21 @@ class SiteDatasetTest {
                     () -> load(PLAIN),
                     "Image " + root.resolve("images/a.png") + " is 8 x 8 pixels, but its label "
                             + root.resolve("labels/a.png")
-                            + " is 8 x 9. Both show the same pixels; export them again at one size. (ADG-205)");
+                            + " is 8 x 9. Export both at the same size. (ADG-205)");
+        }
+
+        @Test
+        void aHugeLabelBeforeDecodingIt() throws IOException {
+            TestImages.site(root, 1);
+            Path label = root.resolve("labels/00.png");
+            byte[] png = Files.readAllBytes(label);
+            ByteBuffer.wrap(png).putInt(16, 40_000).putInt(20, 40_000); // width and height in IHDR
+            Files.write(label, png);
+
+            refused(
+                    () -> load(PLAIN),
+                    "Image " + root.resolve("images/00.png") + " is 8 x 8 pixels, but its label " + label
+                            + " is 40000 x 40000. Export both at the same size. (ADG-205)");
         }
 
         @Test
@@ -202,8 +212,9 @@ class SiteDatasetTest {
 
             refused(
                     () -> load(wide),
-                    "Image " + root.resolve("images/00.png") + " is 8 x 8 pixels and holds no window of 16 x 16. Lower"
-                            + " the image size, or set fit to resize. (ADG-209)");
+                    "Image " + root.resolve("images/00.png")
+                            + " is 8 x 8 pixels, too small for a crop of 16 x 16. Lower"
+                            + " --image-size, or use --image-fit resize. (ADG-209)");
         }
 
         @Test
@@ -215,8 +226,9 @@ class SiteDatasetTest {
 
             refused(
                     () -> load(PLAIN),
-                    "Image " + root.resolve("images/a.png") + " is in colour, but the run's images have 1 channel. Set"
-                            + " channels to 3 at every site, or convert the image to grey. (ADG-210)");
+                    "Image " + root.resolve("images/a.png")
+                            + " is in colour, but the run's images have 1 channel. Start the run with --image-channels 3"
+                            + ", or convert the image to grey. (ADG-210)");
         }
 
         @Test
@@ -227,7 +239,7 @@ class SiteDatasetTest {
             refused(
                     () -> load(PLAIN),
                     "File " + root.resolve("images/00.png")
-                            + " cannot be read: it is no PNG, TIFF or JPEG. Save it again"
+                            + " cannot be read: it is not a PNG, TIFF or JPEG. Save it again"
                             + " as PNG, TIFF or JPEG with 8 or 16 bits a sample. (ADG-206)");
         }
 

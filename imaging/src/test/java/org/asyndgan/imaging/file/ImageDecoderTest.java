@@ -61,7 +61,7 @@ class ImageDecoderTest {
 
         assertThatThrownBy(() -> ImageDecoder.read(file))
                 .isInstanceOf(UnreadableException.class)
-                .hasMessage("its samples are whole numbers of 12 bits, and those of 8 or 16 are read");
+                .hasMessage("its samples are whole numbers of 12 bits, but only 8 or 16 are supported");
     }
 
     /** Its last tag, the length of the samples, would be two numbers beyond the end: the decoder fails by a cast. */
@@ -197,20 +197,20 @@ class ImageDecoderTest {
         refused(
                 TiffBytes.of(1, 1, 8, 1).tag(339, 2),
                 "its samples are signed numbers",
-                "Add what makes the smallest of them 0 or more, and save it with unsigned samples of 8 or 16 bits.");
+                "Add an offset so that none is negative, and save it with unsigned samples of 8 or 16 bits.");
     }
 
     @Test
     void refusesWholeNumbersOf32Bits() {
         refused(
                 TiffBytes.of(1, 1, 32, 1, 0, 0, 0),
-                "its samples are whole numbers of 32 bits, and those of 8 or 16 are read",
+                "its samples are whole numbers of 32 bits, but only 8 or 16 are supported",
                 "Save it again as PNG, TIFF or JPEG with 8 or 16 bits a sample.");
     }
 
     @Test
     void refusesChannelsThatAreNoColours() {
-        String remedy = "Save the channel that counts as grey, or three of them as RGB.";
+        String remedy = "Save the relevant channel as grey, or three of them as RGB.";
         refused(
                 TiffBytes.of(1, 1, 8, 1, 2).tag(277, 2).tag(338, 0),
                 "it has 2 channels that are neither grey nor red, green and blue",
@@ -264,7 +264,7 @@ class ImageDecoderTest {
 
         assertThatThrownBy(() -> ImageDecoder.read(file))
                 .isInstanceOfSatisfying(UnreadableException.class, refusal -> assertThat(refusal.remedy())
-                        .isEqualTo("Copy it anew from where it came from."))
+                        .isEqualTo("Copy it again from its source."))
                 .hasMessage("it is truncated: it ends before its image does");
     }
 
@@ -291,7 +291,7 @@ class ImageDecoderTest {
         Path file = folder.resolve("a.png");
         Files.writeString(file, "version https://git-lfs.github.com/spec/v1\noid sha256:00\nsize 12345\n");
 
-        assertThatThrownBy(() -> ImageDecoder.read(file)).hasMessage("it is a pointer of Git LFS to an image");
+        assertThatThrownBy(() -> ImageDecoder.read(file)).hasMessage("it is a Git LFS pointer, not an image");
     }
 
     private void refused(TiffBytes content, String why, String remedy) {

@@ -2,7 +2,7 @@ package org.asyndgan.imaging.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 import org.junit.jupiter.api.Test;
 
 class EightBitTest {

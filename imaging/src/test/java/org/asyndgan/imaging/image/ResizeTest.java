@@ -3,7 +3,7 @@ package org.asyndgan.imaging.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

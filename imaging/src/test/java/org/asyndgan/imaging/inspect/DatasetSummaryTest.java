@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.TestImages;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.DatasetFolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,8 +49,8 @@ class DatasetSummaryTest {
 
         assertThatThrownBy(this::summary)
                 .isInstanceOf(DatasetException.class)
-                .hasMessageStartingWith("The labels under " + root + " hold 128 different values beside 0, but a value"
-                        + " is a class and there can be 128.");
+                .hasMessageStartingWith("The labels under " + root + " hold 128 different values beside 0, but each"
+                        + " value is a class and the limit is 128.");
     }
 
     @Test
@@ -114,7 +114,7 @@ class DatasetSummaryTest {
         assertThatThrownBy(this::summary)
                 .isInstanceOf(DatasetException.class)
                 .hasMessage("With label " + root.resolve("mercy/labels/a.png") + " the labels of its site hold 256"
-                        + " different values, but a value is a class and there can be 128. If values number single objects"
+                        + " different values, but each value is a class and the limit is 128. If values number single objects"
                         + " (instance masks), make them one class with --label-map 1-65535=1; if they are parts of an"
                         + " anatomy, join or leave out some, such as with --label-map 1-90=1,91-65535=0; if the labels went"
                         + " through a JPEG or were scaled, export them again with one value a class. (ADG-214)");

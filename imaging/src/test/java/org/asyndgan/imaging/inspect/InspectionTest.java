@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.Doubt;
+import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SamplesTest;
 import org.asyndgan.imaging.dataset.TestImages;
-import org.asyndgan.imaging.folder.DatasetException;
-import org.asyndgan.imaging.folder.Doubt;
-import org.asyndgan.imaging.folder.LabelMapping;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,9 +57,9 @@ class InspectionTest {
 
         assertThat(Inspection.of(root, LabelMapping.NONE).all())
                 .contains(
-                        "Site mercy: 1 patients have test pairs and others; a test would reward remembering them.",
-                        "Site mercy has 2 training pairs, few for a discriminator; use windows (fit crop, several views"
-                                + " a pair).");
+                        "Site mercy: 1 patients are both in and outside the test set; this leakage inflates test scores.",
+                        "Site mercy has 2 training pairs, few for a discriminator; use --image-fit crop with"
+                                + " --image-views above 1.");
     }
 
     @Test
@@ -82,8 +82,8 @@ class InspectionTest {
 
             assertThat(serious())
                     .containsExactly(
-                            "Site mercy: 1 patients have test pairs and others; a test would reward remembering"
-                                    + " them.");
+                            "Site mercy: 1 patients are both in and outside the test set; this leakage inflates test"
+                                    + " scores.");
         }
 
         @Test
@@ -94,8 +94,8 @@ class InspectionTest {
             manifest("00.png,mercy,p1,train", "00.png,st-mary,p1,test");
 
             assertThat(serious())
-                    .containsExactly("1 patients have test pairs at one site and others at another; a test would reward"
-                            + " remembering them. If they are other people, give them names of their own.");
+                    .containsExactly("1 patients have test pairs at one site and others at another; this leakage"
+                            + " inflates test scores. If they are different people, give them different ids.");
         }
 
         @Test
@@ -106,8 +106,8 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/labels/04.png"), 8, marked(255));
 
             assertThat(serious())
-                    .containsExactly("1 images are pixel for pixel the same in training and test; a test would reward"
-                            + " remembering them. Remove one of each two.");
+                    .containsExactly("1 images are pixel for pixel the same in training and test; this leakage"
+                            + " inflates test scores. Remove the duplicates.");
         }
 
         @Test
@@ -126,8 +126,8 @@ class InspectionTest {
 
             assertThat(serious())
                     .containsExactly(
-                            "1 test images have, pixel for pixel, the mask of another image that trains, as other scans"
-                                    + " of one patient have; a test would reward remembering it. Give scans of one patient the same"
+                            "1 test images have, pixel for pixel, the mask of a training image, which suggests the same"
+                                    + " patient; this leakage inflates test scores. Give scans of one patient the same"
                                     + " name in the column patient of a manifest.csv, or keep one scan of each.");
         }
 
@@ -158,8 +158,9 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/labels/01.png"), 8, marked(1));
 
             assertThat(serious())
-                    .containsExactly("Site mercy writes its marks as 1 in some labels and as 255 in others; if they are"
-                            + " one class, say so with --label-map 255=1.");
+                    .containsExactly(
+                            "Site mercy stores the foreground as 1 in some labels and as 255 in others; if they are"
+                                    + " one class, say so with --label-map 255=1.");
         }
 
         @Test
@@ -182,8 +183,8 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/labels/a.png"), 8, label);
 
             assertThat(serious())
-                    .containsExactly("Site mercy: no label holds 0, which is the background; say with --label-map which"
-                            + " value is, such as 1=0.");
+                    .containsExactly("Site mercy: no label holds 0, which is the background; map the background to 0"
+                            + " with --label-map, such as 1=0.");
         }
 
         @Test
@@ -224,8 +225,8 @@ class InspectionTest {
 
             assertThat(serious())
                     .containsExactly(
-                            "Site mercy: label values lie close to 0 and to 255, as a JPEG leaves them. Export the"
-                                    + " labels again without one, or map them with --label-map 1-127=0,128-255=255.");
+                            "Site mercy: label values lie close to 0 and to 255, which suggests JPEG artefacts."
+                                    + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255.");
             assertThat(Inspection.of(root, LabelMapping.parse(List.of("1-127=0", "128-255=255")))
                             .seriousDoubts())
                     .isEmpty();
@@ -237,7 +238,7 @@ class InspectionTest {
             objects("b", 12);
 
             assertThat(serious())
-                    .containsExactly("Site mercy: the 13 label values look like numbers of single objects, not like"
+                    .containsExactly("Site mercy: the 13 label values look like instance ids, not"
                             + " classes; make them one class with --label-map 1-65535=1. If they are parts of an anatomy, join"
                             + " those that belong together, such as with --label-map 1-36=1,37-90=2.");
         }
@@ -273,9 +274,8 @@ class InspectionTest {
         }
 
         assertThat(inspection().all())
-                .contains(
-                        "Site mercy: 1 of 4 labels are marked all along their edge, the others are not; if 0 and the mark"
-                                + " are swapped in them, export them again.");
+                .contains("Site mercy: 1 of 4 labels are marked all along their edge, the others are not; if they are"
+                        + " inverted, export them again.");
     }
 
     @Test
@@ -287,8 +287,9 @@ class InspectionTest {
         }
 
         assertThat(inspection().all())
-                .contains("Site mercy: if names that begin with P1 are one patient's, that patient has test pairs and"
-                        + " others, and so have 1 more; a column patient in a manifest.csv keeps patients together.");
+                .contains(
+                        "Site mercy: if names that begin with P1 are one patient's, that patient is both in and"
+                                + " outside the test set, and so are 1 more; a column patient in a manifest.csv keeps patients together.");
     }
 
     @Test
@@ -317,15 +318,15 @@ class InspectionTest {
 
         assertThat(inspection().all())
                 .contains(
-                        "    left aside: 2 hidden, 1 links to nowhere, 1 folders inside images and labels, 1 of other"
+                        "    left aside: 2 hidden, 1 broken links, 1 folders inside images and labels, 1 of other"
                                 + " types (.bmp 1), 1 beside images and labels",
-                        "  No sites of this data set: results",
-                        "Site mercy: 1 images and labels are links to nowhere and are left aside; fetch their content"
+                        "  Folders that are not sites: results",
+                        "Site mercy: 1 images and labels are broken links and are left aside; fetch their content"
                                 + " first, such as with git annex get or dvc pull.",
                         "Site mercy: 1 files are of types that are not read (.bmp 1) and are left aside; convert images"
                                 + " to PNG or TIFF.",
-                        "Site mercy: 1 folders inside images and labels are not looked into; move their files up, with"
-                                + " names of their own.");
+                        "Site mercy: 1 folders inside images and labels are not looked into; move their files up and"
+                                + " give them unique names.");
     }
 
     @Test
@@ -334,7 +335,7 @@ class InspectionTest {
         Files.writeString(root.resolve("manifest.csv"), "file,site,x,patient_id\n00.png,mercy,,p1\n01.png,mercy,,p1\n");
 
         assertThat(inspection().all())
-                .contains("  Columns of the manifest without meaning here: x")
+                .contains("  Unused manifest columns: x")
                 .anyMatch(line -> line.contains("(1 and 0 patients)"));
     }
 
@@ -345,9 +346,9 @@ class InspectionTest {
 
         assertThatThrownBy(() -> inspection().requireAccepted(false, "--accept-doubts"))
                 .isInstanceOf(DatasetException.class)
-                .hasMessage("The data set can be used, but a score would mean little: Sites mercy and st-mary have no"
+                .hasMessage("The data set can be used, but scores would be unreliable: Sites mercy and st-mary have no"
                         + " label value above 0 in common ([0, 255] and [0, 1]). If they mean the same classes, say so"
-                        + " with --label-map, such as st-mary:1=255. Mend that, or go on all the same with"
+                        + " with --label-map, such as st-mary:1=255. Fix that, or continue with"
                         + " --accept-doubts. (ADG-220)");
         assertThatCode(() -> inspection().requireAccepted(true, "--accept-doubts"))
                 .doesNotThrowAnyException();

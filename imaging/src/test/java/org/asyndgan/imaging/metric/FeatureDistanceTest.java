@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.Test;
 
 class FeatureDistanceTest {

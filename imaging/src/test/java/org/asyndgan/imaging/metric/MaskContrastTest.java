@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.OptionalDouble;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.Test;
 
 class MaskContrastTest {

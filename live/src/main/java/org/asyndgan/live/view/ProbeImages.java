@@ -1,45 +1,39 @@
 package org.asyndgan.live.view;
 
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.asyndgan.core.protocol.Preview;
 
 /**
- * Probe images by step, within a bound of memory.
- *
- * <p>Over the bound every other step is let go, except the first and the last, so that what remains covers the whole run.
+ * Previews by step, within a limit of memory. Above the limit every second step is dropped, except the first and the last.
  * Not thread-safe.
  */
-public final class ProbeImages {
+final class ProbeImages {
 
-    private final long mostBytes;
-    private final TreeMap<Long, TreeMap<Integer, ProbeImage>> bySteps = new TreeMap<>();
-    private long bytes;
+    private final long maxBytes;
+    private final TreeMap<Long, TreeMap<Integer, Preview>> bySteps = new TreeMap<>();
 
-    ProbeImages(long mostBytes) {
-        this.mostBytes = mostBytes;
+    ProbeImages(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
-    void put(ProbeImage preview) {
-        ProbeImage before = bySteps.computeIfAbsent(preview.step(), unused -> new TreeMap<>())
+    void put(Preview preview) {
+        bySteps.computeIfAbsent(preview.drawnBy().step(), step -> new TreeMap<>())
                 .put(preview.probe(), preview);
-        bytes += preview.bytes() - (before == null ? 0 : before.bytes());
-        if (bytes > mostBytes && bySteps.size() > 2) {
-            thin();
+        long bytesEach =
+                (long) Float.BYTES * preview.image().size() + preview.labels().size();
+        if (bytesEach * bySteps.values().stream().mapToInt(Map::size).sum() > maxBytes) {
+            List<Long> steps = steps();
+            for (int i = 1; i < steps.size() - 1; i += 2) {
+                bySteps.remove(steps.get(i));
+            }
         }
     }
 
-    private void thin() {
-        List<Long> steps = new ArrayList<>(bySteps.keySet());
-        for (int i = 1; i < steps.size() - 1; i += 2) {
-            bytes -= bySteps.remove(steps.get(i)).values().stream()
-                    .mapToLong(ProbeImage::bytes)
-                    .sum();
-        }
-    }
-
-    Optional<ProbeImage> at(long step, int probe) {
+    Optional<Preview> at(long step, int probe) {
         return Optional.ofNullable(bySteps.get(step)).map(probes -> probes.get(probe));
     }
 
@@ -47,24 +41,16 @@ public final class ProbeImages {
         return List.copyOf(bySteps.keySet());
     }
 
-    /** Probes of the newest step that has any: their number and site. */
-    List<Probe> probes() {
-        return bySteps.isEmpty()
-                ? List.of()
-                : bySteps.lastEntry().getValue().values().stream()
-                        .map(preview -> new Probe(
-                                preview.probe(),
-                                preview.site(),
-                                preview.labels().height(),
-                                preview.labels().width(),
-                                preview.labels().classes()))
-                        .toList();
+    /** The probes of the newest step. */
+    List<RunSummary.ProbeMask> probes() {
+        Collection<Preview> newest =
+                bySteps.isEmpty() ? List.of() : bySteps.lastEntry().getValue().values();
+        return newest.stream()
+                .map(one -> new RunSummary.ProbeMask(
+                        one.probe(),
+                        one.site().slug(),
+                        one.labels().height(),
+                        one.labels().width()))
+                .toList();
     }
-
-    long bytes() {
-        return bytes;
-    }
-
-    /** @param site whose mask it is */
-    public record Probe(int probe, String site, int height, int width, int classes) {}
 }

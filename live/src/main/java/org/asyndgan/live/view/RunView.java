@@ -2,299 +2,179 @@ package org.asyndgan.live.view;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.asyndgan.core.convergence.Convergence;
-import org.asyndgan.core.convergence.Look;
-import org.asyndgan.core.convergence.Looks;
+import org.asyndgan.core.convergence.PreviewScores;
 import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.worker.page.Series;
 
-/**
- * A run as the live page shows it: state, sites, series, probe images and activity.
- *
- * <p>One thread fills it, any number read it. A record that was seen already is left out, so a reader may begin again at
- * any earlier position. Memory is bounded: {@value #BUCKETS} points a series, {@value #MOST_SERIES} series,
- * {@value #MOST_ACTIVITIES} activities and {@value #MOST_PREVIEW_BYTES} bytes of probe images.
- */
+/** A run as the live page shows it. One thread fills it with each record once, and any thread may read it. */
 public final class RunView {
 
-    static final int BUCKETS = 1024;
-    static final int MOST_SERIES = 4096;
-    static final int MOST_ACTIVITIES = 2000;
-    static final long MOST_PREVIEW_BYTES = 96L << 20;
+    /** The page warns of a run without a step, or a site without an answer, after this time. */
+    static final Duration OVERDUE = Duration.ofMinutes(2);
 
-    /** After this long without a step a run that is not over is said to stand still. */
-    static final Duration STALLED = Duration.ofMinutes(2);
+    static final int MAX_SERIES = 4096;
 
-    /** Too frequent for the feed; they make the series. */
-    private static final Set<String> NOT_SHOWN =
-            Set.of("stepped", "answered", "trained", "releasing", "snapshotted", "validated", "configured");
+    private static final int POINTS = 1024;
+    private static final int MAX_SCORES = 16;
+    private static final long MAX_PREVIEW_BYTES = 96L << 20;
+    private static final String SITE = "site/";
 
-    private static final int MOST_SITES = 1000;
-    private static final int MOST_PROVENANCE = 10_000;
-
-    private final String run;
-    private final String began;
-    private final Series series = new Series(BUCKETS, MOST_SERIES);
-    private final Series segmentation = new Series(BUCKETS, MOST_SERIES);
-    private final ProbeImages previews = new ProbeImages(MOST_PREVIEW_BYTES);
-    private final Looks looks = new Looks();
-    private final Feed feed = new Feed(MOST_ACTIVITIES);
-    private final TreeMap<String, SiteView> sites = new TreeMap<>();
-    private final TreeMap<String, Double> scores = new TreeMap<>();
-    private final TreeMap<String, String> provenance = new TreeMap<>();
-    private final Map<String, Long> next = new HashMap<>();
-    private long activities;
-    private long revision;
-    private long step;
-    private long steps;
-    private int incarnation;
-    private boolean isFinished;
+    private final RunSettings run;
+    private final Series series = new Series(POINTS, MAX_SERIES);
+    private final Series segmentation = new Series(POINTS, MAX_SERIES);
+    private final ProbeImages previews = new ProbeImages(MAX_PREVIEW_BYTES);
+    private final PreviewScores previewScores = new PreviewScores();
+    private final WorkerMessages messages = new WorkerMessages();
+    private final Map<String, SiteStatistics> sites = new TreeMap<>();
+    private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
+    private GeneratorVersion version = GeneratorVersion.INITIAL;
     private boolean isReleased;
-    private Optional<Integer> batchSize = Optional.empty();
     private Optional<Double> stepsPerSecond = Optional.empty();
     private Optional<Instant> lastStep = Optional.empty();
-    private Optional<Instant> lastEvent = Optional.empty();
-    private Optional<Instant> previewed = Optional.empty();
-    private String connection = "connecting";
+    private Optional<Instant> lastRecord = Optional.empty();
 
-    /**
-     * @param sites that take part
-     * @param began something that tells this view from one of an earlier process
-     */
-    public RunView(String run, Collection<String> sites, String began) {
+    /** @param sites listed before they have joined */
+    public RunView(RunSettings run, Collection<SiteId> sites) {
         this.run = run;
-        this.began = began;
-        sites.forEach(site -> this.sites.put(site, new SiteView(site)));
+        sites.forEach(this::site);
     }
 
-    /** Takes an event of a worker. */
-    public synchronized void event(Position position, RunEvent event) {
-        if (!isNew(position)) {
-            return;
+    /** Adds an event whose source the transport has verified. A site's events reach neither series nor scores. */
+    public synchronized void event(RunEvent event) {
+        boolean isOfSite = event.source().startsWith(SITE);
+        messages.add(event, isOfSite);
+        if (!isOfSite) {
+            ofCentre(event);
+        } else if (event.texts().containsKey("privacy")) {
+            site(new SiteId(event.source().substring(SITE.length())))
+                    .statesPrivacy(event.texts().get("privacy"));
         }
+    }
+
+    private void ofCentre(RunEvent event) {
         seen(event.at());
-        Optional<SiteView> site = siteOf(event);
-        site.ifPresent(known -> known.heard(event.at()));
-        Optional.ofNullable(event.texts().get("privacy"))
-                .ifPresent(words -> site.ifPresent(known -> known.states(words)));
-        switch (isAuthor(event) ? event.type() : "") {
-            case "started" -> started(event, site);
-            case "configured" -> event.texts().forEach((name, text) -> provide(event.source() + " " + name, text));
-            case "stepped" -> stepped(event);
+        switch (event.type()) {
+            case "stepped" -> {
+                plot(series, event.step(), event);
+                stepsPerSecond = Optional.ofNullable(event.values().get("stepsPerSecond"))
+                        .filter(Double::isFinite);
+            }
             case "trained", "validated" ->
-                event.values().forEach((name, value) -> {
-                    if (!name.equals("segmentationStep") && !name.equals("steps")) {
-                        segmentation.put(name, stepOf(event), event.at().toEpochMilli(), value);
-                    }
-                });
-            case "scored" -> scores.putAll(finite(event.values()));
+                plot(
+                        segmentation,
+                        event.values().getOrDefault("segmentationStep", 0.0).longValue(),
+                        event);
+            case "scored" -> scored(new TreeMap<>(event.values()));
             case "released" -> isReleased = true;
             default -> {}
         }
-        if (!NOT_SHOWN.contains(event.type())) {
-            feed.add(new Activity(
-                    activities++,
-                    position.id(),
-                    event.at().toEpochMilli(),
-                    event.source(),
-                    event.type(),
-                    event.step(),
-                    finite(event.values()),
-                    event.texts()));
-        }
     }
 
-    /** A site writes what it likes to its topic: what generator and trainer tell counts from them alone. */
-    private static boolean isAuthor(RunEvent event) {
-        return event.type().equals("started") || !event.source().startsWith("site/");
-    }
-
-    private void provide(String name, String value) {
-        if (provenance.containsKey(name) || provenance.size() < MOST_PROVENANCE) {
-            provenance.put(name, value);
-        }
-    }
-
-    private static Map<String, Double> finite(Map<String, Double> values) {
-        TreeMap<String, Double> finite = new TreeMap<>(values);
-        finite.values().removeIf(value -> !Double.isFinite(value));
-        return finite;
-    }
-
-    private static long stepOf(RunEvent event) {
-        return Math.max(0, number(event, "segmentationStep"));
-    }
-
-    private static int number(RunEvent event, String name) {
-        return event.values().getOrDefault(name, 0.0).intValue();
-    }
-
-    private Optional<SiteView> siteOf(RunEvent event) {
-        return event.source().startsWith("site/") ? site(event.source().substring("site/".length())) : Optional.empty();
-    }
-
-    private Optional<SiteView> site(String name) {
-        if (!sites.containsKey(name) && sites.size() < MOST_SITES) {
-            sites.put(name, new SiteView(name));
-        }
-        return Optional.ofNullable(sites.get(name));
-    }
-
-    private void started(RunEvent event, Optional<SiteView> site) {
-        event.texts().forEach((name, text) -> provide(event.source() + " " + name, text));
-        event.values().forEach((name, value) -> provide(event.source() + " " + name, plain(value)));
-        if (event.source().equals("generator")) {
-            steps = event.values().getOrDefault("steps", 0.0).longValue();
-            Optional.ofNullable(event.values().get("batchSize")).ifPresent(b -> batchSize = Optional.of(b.intValue()));
-        }
-        Optional.ofNullable(event.texts().get("loss"))
-                .ifPresent(loss -> site.ifPresent(known -> known.balance().loss(loss)));
-    }
-
-    private static String plain(double value) {
-        return value == Math.rint(value) ? Long.toString((long) value) : Double.toString(value);
-    }
-
-    private void stepped(RunEvent event) {
-        long at = event.at().toEpochMilli();
+    private static void plot(Series target, long step, RunEvent event) {
         event.values().forEach((name, value) -> {
-            int dot = name.indexOf('.');
-            if (name.equals("steps")) {
-                steps = value.longValue();
-            } else if (name.equals("stepsPerSecond")) {
-                stepsPerSecond = Optional.of(value).filter(Double::isFinite);
-            }
-            if (dot > 0 && name.substring(0, dot).endsWith("Loss")) {
-                site(name.substring(dot + 1)).ifPresent(site -> site.loss(name.substring(0, dot), value));
-            }
             if (!name.equals("steps") && !name.startsWith("folds.") && !name.startsWith("pending.")) {
-                series.put(name, event.step(), at, value);
+                target.put(name, Math.max(0, step), event.at().toEpochMilli(), value);
             }
         });
     }
 
-    /**
-     * Takes a record of the journal.
-     *
-     * @param at when it was written
-     */
-    public synchronized void record(Position position, FoldRecord record, Instant at) {
-        if (!isNew(position)) {
-            return;
+    /** A run may have several trainers. One that is restarted repeats its score. */
+    private void scored(Map<String, Double> score) {
+        score.values().removeIf(value -> !Double.isFinite(value));
+        scores.remove(score);
+        scores.addLast(score);
+        if (scores.size() > MAX_SCORES) {
+            scores.removeFirst();
         }
+    }
+
+    /** Adds a record of the journal that was written at the given time. */
+    public synchronized void record(FoldRecord record, Instant at) {
         seen(at);
-        step = record.made().step();
-        incarnation = record.made().incarnation();
-        isFinished = record.finished();
-        record.members().forEach(change -> site(change.site().slug()).ifPresent(site -> site.joined(change)));
-        record.folds().forEach(fold -> site(fold.batch().site().slug()).ifPresent(site -> site.folded(fold, at)));
-        record.drops().forEach(drop -> site(drop.batch().site().slug()).ifPresent(site -> site.dropped(drop, at)));
-        record.batches().forEach(batch -> site(batch.site().slug()).ifPresent(site -> site.drawn(batch, at)));
+        version = record.made();
+        record.members().forEach(change -> site(change.site()).changed(change, at));
+        record.folds().forEach(fold -> site(fold.batch().site()).folded(fold, at));
+        record.drops().forEach(drop -> site(drop.batch().site()).dropped(drop, at));
+        record.batches().forEach(batch -> site(batch.site()).drawn(batch, at));
         if (!record.folds().isEmpty()) {
             lastStep = Optional.of(at);
         }
     }
 
-    /** Takes a probe image. */
-    public synchronized void preview(Position position, ProbeImage preview, Instant at) {
-        if (!isNew(position)) {
-            return;
-        }
-        seen(at);
-        Instant before = previewed.orElse(at);
-        looks.add(preview.step(), preview.probe(), preview.site(), preview.image(), preview.labels())
-                .ifPresent(look -> show(look, before.toEpochMilli()));
-        previewed = Optional.of(at);
+    /** Adds a preview that was drawn at the given time. */
+    public synchronized void preview(Preview preview, Instant at) {
         previews.put(preview);
+        previewScores.add(preview).ifPresent(score -> {
+            long millis = at.toEpochMilli();
+            score.change().ifPresent(change -> series.put("previewChange", score.step(), millis, change));
+            score.contrast().forEach((site, value) -> series.put("maskContrast." + site, score.step(), millis, value));
+        });
     }
 
-    /** @param at when the look's own previews were drawn, not those of the next step that end it */
-    private void show(Look look, long at) {
-        look.change().ifPresent(change -> series.put("previewChange", look.step(), at, change));
-        look.contrast().forEach((site, contrast) -> series.put("maskContrast." + site, look.step(), at, contrast));
-    }
-
-    /** Whether the log can be read; the text says why not. */
-    public synchronized void connection(String state) {
-        connection = state;
-        revision++;
-    }
-
-    private boolean isNew(Position position) {
-        Long expected = next.get(position.topic());
-        if (expected != null && position.offset() < expected) {
-            return false;
-        }
-        next.put(position.topic(), position.offset() + 1);
-        return true;
+    private SiteStatistics site(SiteId site) {
+        return sites.computeIfAbsent(site.slug(), name -> new SiteStatistics());
     }
 
     private void seen(Instant at) {
-        revision++;
-        lastEvent = lastEvent.filter(before -> before.isAfter(at)).or(() -> Optional.of(at));
+        lastRecord = Optional.of(lastRecord.filter(at::isBefore).orElse(at));
     }
 
-    /** Next offset to be read of each topic that was read. */
-    public synchronized Map<String, Long> positions() {
-        return Map.copyOf(next);
-    }
-
-    /** Grows with every change. */
-    public synchronized long revision() {
-        return revision;
-    }
-
-    /** Tells this view from one of another process. */
-    public String began() {
-        return began;
-    }
-
-    /** All but series, images and feed. */
-    public synchronized Summary summary(Instant now) {
-        List<SiteView.Row> rows = new ArrayList<>();
-        sites.values().forEach(site -> rows.add(site.row(now, batchSize, isFinished)));
-        Convergence convergence = Convergence.of(looks.newest(), Map.of(), isFinished, steps);
-        return new Summary(
-                run,
-                began,
-                revision,
-                now.toEpochMilli(),
-                connection,
+    public synchronized RunSummary summary(Instant now) {
+        List<RunSummary.SiteRow> rows = new ArrayList<>();
+        sites.forEach((name, site) -> rows.add(site.row(name, now, isFinished() ? lastStep : Optional.empty())));
+        Convergence convergence = Convergence.of(previewScores.all(), Map.of(), isFinished(), run.steps());
+        Map<String, String> provenance = messages.provenance();
+        run.values().forEach((name, value) -> provenance.put("run " + name, value.toString()));
+        return new RunSummary(
+                run.name(),
                 state(now),
-                step,
-                steps,
-                incarnation,
+                version.step(),
+                run.steps(),
+                version.incarnation(),
                 stepsPerSecond.orElse(null),
-                lastEvent.map(Instant::toEpochMilli).orElse(null),
-                lastStep.map(Instant::toEpochMilli).orElse(null),
-                Map.copyOf(scores),
-                (int) sites.values().stream()
-                        .filter(site -> site.isAnswering(now))
-                        .count(),
+                lastRecord
+                        .map(at -> Math.max(0, Duration.between(at, now).toMillis()))
+                        .orElse(null),
+                List.copyOf(scores),
                 rows,
                 previews.steps(),
                 previews.probes(),
-                alerts(now, convergence),
+                alerts(now, rows, convergence),
                 convergence,
-                Map.copyOf(provenance),
+                messages.newest(),
+                provenance,
                 series.names(),
                 segmentation.names());
     }
 
+    private boolean isFinished() {
+        return version.step() >= run.steps();
+    }
+
+    private boolean isStalled(Instant now) {
+        return !isFinished()
+                && lastStep.filter(at -> at.plus(OVERDUE).isBefore(now)).isPresent();
+    }
+
     private String state(Instant now) {
-        if (!scores.isEmpty() && isFinished) {
+        if (isFinished() && !scores.isEmpty()) {
             return "scored";
         }
-        if (isFinished) {
+        if (isFinished()) {
             return isReleased ? "released" : "finished";
         }
         if (lastStep.isEmpty()) {
@@ -303,123 +183,43 @@ public final class RunView {
         return isStalled(now) ? "no step" : "training";
     }
 
-    private boolean isStalled(Instant now) {
-        return !isFinished
-                && lastStep.filter(at -> at.plus(STALLED).isBefore(now)).isPresent();
-    }
-
-    private List<String> alerts(Instant now, Convergence convergence) {
+    private List<String> alerts(Instant now, List<RunSummary.SiteRow> rows, Convergence convergence) {
         List<String> alerts = new ArrayList<>();
+        String overdue = " for more than " + OVERDUE.toMinutes() + " minutes.";
         if (isStalled(now)) {
-            alerts.add("No step for more than " + STALLED.toMinutes()
-                    + " minutes. /health of the generator says what it waits for.");
+            alerts.add("No step" + overdue + " /health of the generator says what it waits for.");
         }
-        sites.forEach((name, site) -> {
-            SiteView.Row row = site.row(now, batchSize, isFinished);
-            if (!isFinished) {
-                standing(name, site, now).ifPresent(alerts::add);
+        for (RunSummary.SiteRow row : rows) {
+            if (row.state().equals("suspended")) {
+                alerts.add("Site " + row.site()
+                        + " is suspended for faulty records. \"asyndgan dead-letters\" lists them.");
+            } else if (row.state().equals("no answer") && state(now).equals("training")) {
+                // Without steps the journal does not show who has answered.
+                alerts.add("Site " + row.site() + " has not answered" + overdue);
             }
-            if (row.isNotFinite()) {
-                alerts.add("A loss of site " + name + " is not finite. Lower the learning rate.");
-            }
-            if (!isFinished && !row.advice().isEmpty()) {
-                alerts.add("Site " + name + ": " + row.balance() + ". " + row.advice());
-            }
-        });
-        if (isFinished && convergence.isUnfinished()) {
+        }
+        if (isFinished() && convergence.isUnfinished()) {
             alerts.add(convergence.sentence() + " " + convergence.advice());
         }
         return alerts;
     }
 
-    /** What a person should see to; nothing where a site answers, has left by itself or has not come yet. */
-    private static Optional<String> standing(String name, SiteView site, Instant now) {
-        return switch (site.journalled()) {
-            case "active" ->
-                site.isAnswering(now)
-                        ? Optional.empty()
-                        : Optional.of("Site " + name + " has sent nothing for more than " + SiteView.SILENT.toMinutes()
-                                + " minutes.");
-            case "silent" ->
-                Optional.of(
-                        "Site " + name + " is silent: it was not heard of for too long, and the run goes on without it"
-                                + " until it is.");
-            case "suspended" ->
-                Optional.of("Site " + name + " is suspended: too many of its answers in a row were faulty. \""
-                        + "asyndgan dead-letters\" says why.");
-            default -> Optional.empty();
-        };
-    }
-
-    /** @param names wanted, all where there are none */
+    /** @param names empty for all */
     public synchronized Series.Table series(List<String> names) {
         return series.table(names);
     }
 
-    /** All sites' series of one kind as one: smallest, largest and mean. */
+    /** Minimum, maximum and mean of one kind of series over all sites. */
     public synchronized Series.Table across(String kind) {
         return series.across(kind);
     }
 
-    /** Series over the segmentation trainer's own steps. */
-    public synchronized Series.Table segmentation(List<String> names) {
-        return segmentation.table(names);
+    /** The series over the segmentation trainer's own steps. */
+    public synchronized Series.Table segmentation() {
+        return segmentation.table(List.of());
     }
 
-    public synchronized Optional<ProbeImage> preview(long at, int probe) {
-        return previews.at(at, probe);
+    public synchronized Optional<Preview> previewAt(long step, int probe) {
+        return previews.at(step, probe);
     }
-
-    /** The newest activities, the oldest of them first. */
-    public synchronized List<Activity> newest(int count) {
-        return feed.newest(count);
-    }
-
-    /** Activities with this number and later ones. */
-    public synchronized List<Activity> from(long number) {
-        return feed.from(number);
-    }
-
-    /** The number of the activity after the one of this record; nothing if the record is not in the feed. */
-    public synchronized Optional<Long> after(String id) {
-        return feed.find(id).map(entry -> entry.number() + 1);
-    }
-
-    /**
-     * What the page shows besides series, images and feed. What is not known is null, never 0.
-     *
-     * @param began tells this view from one of another process
-     * @param now by the server's clock, milliseconds since 1970
-     * @param connection whether the log is read, or why it cannot be
-     * @param state waiting for sites, training, no step, finished, released or scored
-     * @param steps of the whole run; 0 where not known
-     * @param scores of the last segmentation network, such as {@code dice}, {@code dice.mercy} and {@code dice.class 255}
-     * @param answering sites that take part and were heard of lately
-     * @param previewSteps steps with probe images
-     * @param alerts sentences, the most urgent first
-     * @param convergence whether the images are still getting better
-     */
-    public record Summary(
-            String run,
-            String began,
-            long revision,
-            long now,
-            String connection,
-            String state,
-            long step,
-            long steps,
-            int incarnation,
-            Double stepsPerSecond,
-            Long lastEvent,
-            Long lastStep,
-            Map<String, Double> scores,
-            int answering,
-            List<SiteView.Row> sites,
-            List<Long> previewSteps,
-            List<ProbeImages.Probe> probes,
-            List<String> alerts,
-            Convergence convergence,
-            Map<String, String> provenance,
-            List<String> seriesNames,
-            List<String> segmentationNames) {}
 }

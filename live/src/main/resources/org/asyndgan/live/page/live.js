@@ -1,14 +1,12 @@
-// The live page of a run. The server pushes that something has changed; the page asks for what it shows.
+// The live page of a run. It polls once a second. All addresses are relative, so it works under any path of a proxy.
 import { Chart, csv, timeOf } from './charts.js';
-import { Feed } from './feed.js';
-import { duration, element, number, save } from './format.js';
+import { clock, duration, element, number, save } from './format.js';
 import { Sites } from './sites.js';
 import { Strip } from './strip.js';
 import * as address from './view.js';
 
 const find = (id) => document.getElementById(id);
 const view = address.read();
-const feed = new Feed(find('feed'), find('no-feed'));
 const sites = new Sites(find('sites'));
 const chart = new Chart(find('chart'), { height: 300, label: 'Losses over steps' });
 const diceChart = new Chart(find('dice-chart'), { height: 220, label: 'Segmentation over the trainer\'s steps' });
@@ -21,11 +19,8 @@ const strip = new Strip({
 let run;
 let table;
 let segmentation;
-let stream;
 let isAsking = false;
 let isStale = false;
-let isFresh = false;
-let clockSkew = 0;
 
 /** More lines than this are one: the mean of all sites in the band of the smallest and the largest. */
 const mostSeries = 8;
@@ -37,11 +32,11 @@ function namesOfKind() {
 /** What the chart shows: names of series, and where to ask for them. */
 function wanted() {
   const names = namesOfKind();
-  if (names.length <= mostSeries) return { names, from: `/api/series?names=${encodeURIComponent(names.join(','))}` };
+  if (names.length <= mostSeries) return { names, from: `api/series?names=${encodeURIComponent(names.join(','))}` };
   const one = `${view.series}.${view.site}`;
   return view.site && names.includes(one)
-    ? { names: [one], from: `/api/series?names=${encodeURIComponent(one)}` }
-    : { names: [`${view.series} of all sites`], from: `/api/across/${encodeURIComponent(view.series)}` };
+    ? { names: [one], from: `api/series?names=${encodeURIComponent(one)}` }
+    : { names: [`${view.series} of all sites`], from: `api/across/${encodeURIComponent(view.series)}` };
 }
 
 /** The step that the segmentation trainer had made when the generator made this one: the charts have only time in common. */
@@ -53,7 +48,7 @@ function trainersStep(step) {
 
 async function json(path) {
   const answer = await fetch(path);
-  if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
+  if (!answer.ok) throw new Error(`${path}: ${answer.status}`, { cause: answer.status });
   return answer.json();
 }
 
@@ -64,8 +59,9 @@ async function refresh() {
   try {
     do {
       isStale = false;
-      run = await json('/api/run');
-      clockSkew = Date.now() - run.now;
+      const newest = await json('api/run');
+      if (run && run.run !== newest.run) location.reload();
+      run = newest;
       showRun();
       const { names, from } = wanted();
       table = names.length ? await json(from) : undefined;
@@ -73,7 +69,7 @@ async function refresh() {
       await showSegmentation();
     } while (isStale);
   } catch (failure) {
-    showBadge('disconnected', 'bad');
+    showBadge(failure.cause === 404 ? 'waiting for the brokers or for a run' : 'disconnected', 'bad');
   } finally {
     isAsking = false;
   }
@@ -89,16 +85,20 @@ function showRun() {
   find('run-name').textContent = run.run;
   document.title = `${run.run}: step ${run.step} – AsynDGAN live`;
   const tone = { training: 'good', scored: 'good', released: 'good', finished: 'good', 'no step': 'bad' }[run.state] ?? 'warn';
-  showBadge(run.connection === 'connected' ? run.state : run.connection, run.connection === 'connected' ? tone : 'bad');
+  showBadge(run.state, tone);
+  find('age').textContent = run.idleMillis === null ? 'no event yet' : `last event ${duration(run.idleMillis)} ago`;
   find('big-step').textContent = number(run.step) + (run.steps ? ` / ${number(run.steps)}` : '');
   find('big-step-label').textContent = run.stepsPerSecond ? `steps, ${number(run.stepsPerSecond, 2)} a second` : 'steps';
-  find('big-dice').textContent = number(run.scores.dice ?? null);
-  const toTheEnd = run.sites.filter((site) => site.state === 'finished').length;
-  const isOver = toTheEnd > 0;
-  find('big-sites').textContent = `${isOver ? toTheEnd : run.answering} of ${run.sites.length}`;
+  const score = run.scores.at(-1);
+  find('big-dice').textContent = number(score?.dice ?? null);
+  find('big-dice-label').textContent = (score ? `Dice on ${number(score.images ?? null)} test images` : 'Dice')
+    + (run.scores.length > 1 ? `, newest of ${run.scores.length} networks` : '');
+  const isOver = run.step >= run.steps;
+  const present = run.sites.filter((site) => site.state === (isOver ? 'finished' : 'active'));
+  find('big-sites').textContent = `${present.length} of ${run.sites.length}`;
   find('big-sites-label').textContent = isOver ? 'sites took part to the end' : 'sites answering';
   sites.show(run.sites);
-  strip.show(run.previewSteps, run.probes, run.began);
+  strip.show(run.previewSteps, run.probes, `${run.run}.${run.incarnation}`);
   const alerts = find('alerts');
   alerts.hidden = run.alerts.length === 0;
   alerts.firstElementChild.replaceChildren(...run.alerts.slice(0, 20).map((text) => element('li', text)));
@@ -107,26 +107,36 @@ function showRun() {
   find('convergence-brief').className = `badge ${tones[run.convergence.state] ?? ''}`;
   find('convergence-text').textContent = [run.convergence.sentence, run.convergence.advice,
     run.convergence.basis && `This rests on ${run.convergence.basis}.`].filter((text) => text).join(' ');
-  find('provenance').replaceChildren(
-    ...Object.entries(run.provenance).sort().flatMap(([name, text]) => [element('dt', name), element('dd', text)]));
-  showScores();
+  fill(find('provenance'), Object.entries(run.provenance), ([name, text]) => [element('dt', name), element('dd', text)]);
+  find('no-feed').hidden = run.activities.length > 0;
+  fill(find('feed'), run.activities, activityItem);
+  find('scores-place').hidden = run.scores.length === 0;
+  fill(find('scores').tBodies[0], run.scores, scoreRows);
   fillKinds();
 }
 
-function showScores() {
-  const tableOfScores = find('scores');
-  const sitesOf = [...new Set(Object.keys(run.scores).map((name) => name.split('.').slice(1).join('.')))].sort();
-  find('scores-place').hidden = sitesOf.length === 0;
-  const head = element('tr');
-  head.append(...['Of', 'Dice', 'Sensitivity', 'Specificity', 'HD95, px'].map((text) => element('th', text)));
-  tableOfScores.tHead.replaceChildren(head);
-  tableOfScores.tBodies[0].replaceChildren(...sitesOf.map((site) => {
+/** Replaces an element's children only if the entries have changed, so that selected text stays selected. */
+function fill(parent, entries, draw) {
+  const key = JSON.stringify(entries);
+  if (parent.shownKey !== key) parent.replaceChildren(...entries.flatMap(draw));
+  parent.shownKey = key;
+}
+
+function activityItem({ at, source, text }) {
+  const item = element('li');
+  item.append(element('span', clock(at), 'when'), element('span', source, 'who'), element('span', text, 'what'));
+  return item;
+}
+
+function scoreRows(score, index) {
+  const suffixes = Object.keys(score).filter((name) => /^dice($|\.)/.test(name)).map((name) => name.slice('dice'.length));
+  return suffixes.map((suffix) => {
     const row = element('tr');
-    const suffix = site ? `.${site}` : '';
-    row.append(element('th', site || 'all'), ...['dice', 'sensitivity', 'specificity', 'hd95'].map(
-      (measure) => element('td', number(run.scores[measure + suffix] ?? null))));
+    const network = run.scores.length > 1 ? `network ${index + 1}: ` : '';
+    row.append(element('th', network + (suffix.slice(1) || 'all')), ...['images', 'dice', 'sensitivity', 'specificity', 'hd95'].map(
+      (measure) => element('td', number(score[measure + suffix] ?? null))));
     return row;
-  }));
+  });
 }
 
 function fillKinds() {
@@ -169,8 +179,8 @@ function showSeries() {
 }
 
 async function showSegmentation() {
-  find('no-segmentation').hidden = run.segmentationNames.length > 0 || Object.keys(run.scores).length > 0;
-  segmentation = run.segmentationNames.length ? await json('/api/segmentation') : undefined;
+  find('no-segmentation').hidden = run.segmentationNames.length > 0 || run.scores.length > 0;
+  segmentation = run.segmentationNames.length ? await json('api/segmentation') : undefined;
   drawSegmentation();
 }
 
@@ -182,27 +192,6 @@ function drawSegmentation() {
   find('dice-tools').hidden = !segmentation;
   if (!segmentation) { diceChart.clear(); return; }
   diceChart.show(segmentation, segmentationNames(), { axis: view.axis, marker: trainersStep(strip.current()) });
-}
-
-function showAge() {
-  if (run) {
-    const age = run.lastEvent === null ? 'no event yet' : `last event ${duration(Math.max(0, Date.now() - clockSkew - run.lastEvent))} ago`;
-    const state = stream?.readyState === EventSource.OPEN ? '' : ', not connected to the page\'s server';
-    find('age').textContent = age + state;
-  }
-}
-
-function listen() {
-  stream = new EventSource(`/api/events?began=${encodeURIComponent(run.began)}`);
-  stream.addEventListener('activity', (event) => feed.add(JSON.parse(event.data)));
-  // The server begins every connection with a tick.
-  stream.addEventListener('tick', () => { if (isFresh) isFresh = false; else refresh(); });
-  stream.addEventListener('error', () => {
-    isFresh = false;
-    showBadge('disconnected', 'bad');
-    // A browser gives up on some answers; the page does not.
-    if (stream.readyState === EventSource.CLOSED) setTimeout(listen, 2000);
-  });
 }
 
 function control(id, key, read, refreshes) {
@@ -243,13 +232,5 @@ find('copy').addEventListener('click', async () => {
   setTimeout(() => { find('copy').textContent = 'Copy'; }, 1500);
 });
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { showSeries(); drawSegmentation(); });
-setInterval(showAge, 1000);
-
-async function begin() {
-  await refresh();
-  showAge();
-  isFresh = Boolean(run);
-  if (run) listen(); else setTimeout(begin, 1000);
-}
-
-begin();
+setInterval(() => document.hidden || isAsking || refresh(), 1000);
+refresh();

@@ -3,21 +3,16 @@ import { duration, element, number } from './format.js';
 
 const columns = [
   ['Site', (r) => r.site],
-  ['State', (r) => r.state, (r) => ({ active: 'good', 'no answer': 'bad', silent: 'bad', suspended: 'bad', left: 'warn' })[r.state]],
-  ['Last heard', (r) => (r.silenceMillis === null ? '–' : `${duration(r.silenceMillis)} ago`)],
-  ['Step answered', (r) => number(r.answeredStep)],
+  ['State', (r) => r.state, (r) => ({ active: 'good', 'no answer': 'bad', suspended: 'bad', left: 'warn' })[r.state]],
+  ['Last answer', (r) => (r.idleMillis === null ? '–' : `${duration(r.idleMillis)} ago`)],
   ['Lag, steps', (r) => number(r.lag)],
   ['Round trip p50', (r) => duration(r.tripP50)],
   ['p95', (r) => duration(r.tripP95)],
   ['Folded', (r) => number(r.folded)],
-  ['Dropped', (r) => dropped(r.dropped)],
-  ['Images/s', (r) => number(r.imagesPerSecond ?? null, 2)],
+  ['Dropped', (r) => dropped(r.dropped), () => 'wraps'],
   ['Images', (r) => number(r.images)],
   ['Weight', (r) => number(r.weight)],
-  ['Adversarial loss', (r) => number(r.losses.adversarialLoss ?? null)],
-  ['Discriminator\'s loss', (r) => number(r.losses.discriminatorLoss ?? null)],
-  ['Privacy', (r) => r.privacy ?? 'no budget'],
-  ['Discriminator', (r) => r.balance, (r) => (r.advice ? 'warn' : ''), (r) => `From ${r.balanceBasis}. ${r.advice}`],
+  ['Privacy', (r) => r.privacy ?? 'no budget', () => 'wraps'],
 ];
 
 function dropped(reasons) {
@@ -60,11 +55,10 @@ export class Sites {
         this.rows.set(site.site, row);
         this.body.append(row);
       }
-      columns.forEach(([, text, tone, title], i) => {
+      columns.forEach(([, text, tone], i) => {
         const cell = row.cells[i];
         change(cell, 'textContent', text(site));
         if (tone) change(cell, 'className', tone(site) || '');
-        if (title) change(cell, 'title', title(site));
       });
     }
   }

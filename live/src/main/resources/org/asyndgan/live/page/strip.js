@@ -72,12 +72,12 @@ export class Strip {
     this.draw();
   }
 
-  show(steps, probes, began) {
-    const same = this.began === began && this.steps.length === steps.length && this.steps.at(-1) === steps.at(-1)
+  show(steps, probes, cacheKey) {
+    const same = this.cacheKey === cacheKey && this.steps.length === steps.length && this.steps.at(-1) === steps.at(-1)
       && this.probes.length === probes.length;
     this.steps = steps;
     this.probes = probes;
-    this.began = began;
+    this.cacheKey = cacheKey;
     if (!same) this.draw();
   }
 
@@ -139,7 +139,7 @@ export class Strip {
   }
 
   source(step, probe, kind) {
-    return `/api/previews/${step}/${probe.probe}/${kind}.png?view=${encodeURIComponent(this.began)}`;
+    return `api/previews/${step}/${probe.probe}/${kind}.png?view=${encodeURIComponent(this.cacheKey)}`;
   }
 
   image(step, probe, kind, title, isBrightened) {

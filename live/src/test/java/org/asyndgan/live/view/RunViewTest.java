@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.convergence.Convergence;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.worker.page.Json;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -21,75 +27,74 @@ class RunViewTest {
     private static final Instant START = Instant.parse("2026-11-01T10:00:00Z");
     private static final SiteId MERCY = new SiteId("mercy");
 
-    private final RunView view = new RunView("nuclei", List.of("mercy", "st-mary"), "a");
+    private final RunView view =
+            new RunView(RunSettings.DEFAULT.with("steps", 100), List.of(MERCY, new SiteId("st-mary")));
 
     @Test
     void saysNothingOfWhatItDoesNotKnow() {
         var summary = view.summary(START);
 
         assertThat(summary.state()).isEqualTo("waiting for sites");
-        assertThat(summary.lastEvent()).isNull();
+        assertThat(summary.idleMillis()).isNull();
         assertThat(summary.sites())
-                .extracting(SiteView.Row::state, SiteView.Row::lag, SiteView.Row::tripP50, SiteView.Row::weight)
+                .extracting(
+                        RunSummary.SiteRow::state,
+                        RunSummary.SiteRow::lag,
+                        RunSummary.SiteRow::tripP50,
+                        RunSummary.SiteRow::weight)
                 .containsExactly(
-                        org.assertj.core.groups.Tuple.tuple("unknown", null, null, null),
-                        org.assertj.core.groups.Tuple.tuple("unknown", null, null, null));
+                        org.assertj.core.groups.Tuple.tuple("not joined", null, null, null),
+                        org.assertj.core.groups.Tuple.tuple("not joined", null, null, null));
     }
 
     @Test
     void measuresARoundTripFromTheDrawingOfABatchToItsFolding() {
-        view.record(at(0), record(0, List.of(), List.of(new BatchId(MERCY, 0))), START);
-        view.record(at(1), record(1, List.of(fold(0, 0.25)), List.of(new BatchId(MERCY, 1))), START.plusMillis(300));
-        view.record(at(2), record(2, List.of(fold(1, 0.25)), List.of()), START.plusMillis(800));
+        view.record(record(0, List.of(), List.of(new BatchId(MERCY, 0))), START);
+        view.record(record(1, List.of(fold(0, 0.25)), List.of(new BatchId(MERCY, 1))), START.plusMillis(300));
+        view.record(record(2, List.of(fold(1, 0.25)), List.of()), START.plusMillis(800));
 
-        SiteView.Row mercy = view.summary(START.plusSeconds(1)).sites().get(0);
+        RunSummary.SiteRow mercy = view.summary(START.plusSeconds(1)).sites().get(0);
         assertThat(mercy.tripP50()).isEqualTo(300);
         assertThat(mercy.tripP95()).isEqualTo(500);
         assertThat(mercy.folded()).isEqualTo(2);
         assertThat(mercy.weight()).isEqualTo(0.25);
-        assertThat(mercy.silenceMillis()).isEqualTo(200);
+        assertThat(mercy.idleMillis()).isEqualTo(200);
         assertThat(mercy.state()).isEqualTo("active");
     }
 
     @Test
-    void countsARecordOnceHoweverOftenItIsRead() {
-        view.record(at(0), record(0, List.of(), List.of(new BatchId(MERCY, 0))), START);
-        view.record(at(1), record(1, List.of(fold(0, 1)), List.of()), START);
-        view.record(at(1), record(1, List.of(fold(0, 1)), List.of()), START);
-        view.event(new Position("nuclei.events", 4), event("released", Map.of("release", 1.0)));
-        view.event(new Position("nuclei.events", 4), event("released", Map.of("release", 1.0)));
+    void keepsTheScoresOfTwoTrainersApart() {
+        Map<String, Double> first = Map.of("dice", 0.775, "images", 5.0);
+        Map<String, Double> second = Map.of("dice", 0.612, "images", 33.0);
 
-        assertThat(view.summary(START).sites().get(0).folded()).isEqualTo(1);
-        assertThat(view.newest(10)).hasSize(1);
-        assertThat(view.positions()).containsEntry("nuclei.events", 5L).containsEntry("nuclei.journal", 2L);
+        List.of(first, second, second).forEach(score -> view.event(event("scored", score)));
+
+        assertThat(view.summary(START).scores()).containsExactly(first, second);
     }
 
     @Test
     void believesNoSiteWhatGeneratorAndTrainerTell() {
         for (String type : List.of("stepped", "released", "scored", "trained", "configured")) {
-            view.event(
-                    new Position("nuclei.events.mercy", type.length()),
-                    new RunEvent(
-                            "site/mercy",
-                            START,
-                            type,
-                            1L << 60,
-                            Map.of("steps", 7.0, "release", 3.0, "dice", 0.99, "adversarialLoss.st-mary", 9.0),
-                            Map.of("asyndgan.generator.seed", "7")));
+            view.event(new RunEvent(
+                    "site/mercy",
+                    START,
+                    type,
+                    1L << 60,
+                    Map.of("steps", 7.0, "release", 3.0, "dice", 0.99, "adversarialLoss.st-mary", 9.0),
+                    Map.of("asyndgan.generator.seed", "7")));
         }
 
         var summary = view.summary(START);
-        assertThat(summary.steps()).isZero();
+        assertThat(summary.steps()).isEqualTo(100);
         assertThat(summary.scores()).isEmpty();
-        assertThat(summary.provenance()).isEmpty();
+        assertThat(summary.provenance()).containsEntry("run seed", "1").doesNotContainValue("7");
         assertThat(summary.seriesNames()).isEmpty();
         assertThat(summary.segmentationNames()).isEmpty();
-        assertThat(summary.sites().get(1).losses()).isEmpty();
     }
 
     @Test
     void takesANumberThatIsTooLargeToBeDrawnForOneThatIsNotFinite() {
-        view.event(new Position("nuclei.events", 0), event("stepped", Map.of("gradientNorm.mercy", 1e300)));
+        view.event(event("stepped", Map.of("gradientNorm.mercy", 1e300)));
 
         var column = view.series(List.of("gradientNorm.mercy")).series().get("gradientNorm.mercy");
         assertThat(column.notFinite()).containsExactly(1L);
@@ -98,21 +103,20 @@ class RunViewTest {
 
     @Test
     void countsDropsByKindNotByTheirSentence() {
-        view.record(at(0), refused(7), START);
+        view.record(refused(7), START);
 
         assertThat(view.summary(START).sites().get(0).dropped()).containsExactly(Map.entry("stale", 1L));
     }
 
     @Test
     void tellsARunWithoutStepsForTwoMinutes() {
-        view.record(at(0), record(0, List.of(), List.of(new BatchId(MERCY, 0))), START);
-        view.record(at(1), record(1, List.of(fold(0, 1)), List.of()), START);
+        view.record(record(0, List.of(), List.of(new BatchId(MERCY, 0))), START);
+        view.record(record(1, List.of(fold(0, 1)), List.of()), START);
 
         assertThat(view.summary(START.plusSeconds(119)).state()).isEqualTo("training");
         var stalled = view.summary(START.plusSeconds(121));
         assertThat(stalled.state()).isEqualTo("no step");
         assertThat(stalled.alerts()).anyMatch(alert -> alert.startsWith("No step for more than 2 minutes"));
-        assertThat(stalled.answering()).isZero();
     }
 
     @Nested
@@ -122,26 +126,20 @@ class RunViewTest {
             return view.summary(now).sites().get(0).state();
         }
 
-        private void tell(long offset, FoldRecord.Status status, Instant at) {
-            view.record(at(offset), changed(offset, status), at);
+        private void tell(long step, FoldRecord.Status status, Instant at) {
+            view.record(changed(step, status), at);
         }
 
         @Test
         void byTheJournalEvenIfItsOwnEventsStillCome() {
             tell(0, FoldRecord.Status.JOINED, START);
-            tell(1, FoldRecord.Status.SILENT, START.plusSeconds(60));
-            view.event(
-                    new Position("nuclei.events.mercy", 0),
-                    new RunEvent("site/mercy", START.plusSeconds(61), "started", 0, Map.of(), Map.of()));
+            tell(1, FoldRecord.Status.LEFT, START.plusSeconds(60));
+            view.event(new RunEvent("site/mercy", START.plusSeconds(61), "started", 0, Map.of(), Map.of()));
 
-            assertThat(state(START.plusSeconds(61))).isEqualTo("silent");
-            assertThat(view.summary(START.plusSeconds(61)).answering()).isZero();
-            assertThat(view.summary(START.plusSeconds(61)).alerts())
-                    .contains("Site mercy is silent: it was not heard of for too long, and the run goes on without it"
-                            + " until it is.");
+            assertThat(state(START.plusSeconds(61))).isEqualTo("left");
 
-            tell(2, FoldRecord.Status.RETURNED, START.plusSeconds(62));
-            view.record(at(3), record(1, List.of(fold(0, 1)), List.of()), START.plusSeconds(63));
+            tell(2, FoldRecord.Status.JOINED, START.plusSeconds(62));
+            view.record(record(1, List.of(fold(0, 1)), List.of()), START.plusSeconds(63));
             assertThat(state(START.plusSeconds(63))).isEqualTo("active");
         }
 
@@ -152,14 +150,13 @@ class RunViewTest {
 
             assertThat(state(START)).isEqualTo("suspended");
             assertThat(view.summary(START).alerts())
-                    .contains("Site mercy is suspended: too many of its answers in a row were faulty. \"asyndgan"
-                            + " dead-letters\" says why.");
+                    .contains("Site mercy is suspended for faulty records. \"asyndgan dead-letters\" lists them.");
         }
 
         @Test
-        void asWithoutAnswerBeforeTheGeneratorHasGivenItUp() {
+        void asWithoutAnswerAfterTwoMinutes() {
             tell(0, FoldRecord.Status.JOINED, START);
-            view.record(at(1), record(1, List.of(fold(0, 1)), List.of()), START);
+            view.record(record(1, List.of(fold(0, 1)), List.of()), START);
 
             assertThat(state(START.plusSeconds(119))).isEqualTo("active");
             assertThat(state(START.plusSeconds(121))).isEqualTo("no answer");
@@ -168,7 +165,7 @@ class RunViewTest {
         @Test
         void asHeardOfWhereItsAnswersAreRefused() {
             tell(0, FoldRecord.Status.JOINED, START);
-            view.record(at(1), refused(7), START.plusSeconds(100));
+            view.record(refused(7), START.plusSeconds(100));
 
             assertThat(state(START.plusSeconds(200))).isEqualTo("active");
         }
@@ -176,7 +173,7 @@ class RunViewTest {
         @Test
         void asWithoutAnswerWhereABatchIsGivenUp() {
             tell(0, FoldRecord.Status.JOINED, START);
-            view.record(at(1), refused(-1), START.plusSeconds(100));
+            view.record(refused(-1), START.plusSeconds(100));
 
             assertThat(state(START.plusSeconds(200))).isEqualTo("no answer");
         }
@@ -184,14 +181,24 @@ class RunViewTest {
         @Test
         void asFinishedOnceTheRunIs() {
             tell(0, FoldRecord.Status.JOINED, START);
-            view.record(at(1), finished(6), START);
+            view.record(finished(MERCY), START);
 
             assertThat(state(START.plusSeconds(500))).isEqualTo("finished");
         }
 
         @Test
+        void asNotFinishedIfItStoppedAnsweringLongBeforeTheEnd() {
+            tell(0, FoldRecord.Status.JOINED, START);
+            view.record(finished(new SiteId("st-mary")), START.plusSeconds(28 * 60));
+
+            assertThat(view.summary(START.plusSeconds(9000)).sites())
+                    .extracting(RunSummary.SiteRow::state)
+                    .containsExactly("no answer", "finished");
+        }
+
+        @Test
         void asActiveWhereTheRecordThatItJoinedWithIsDeleted() {
-            view.record(at(40), record(20, List.of(fold(0, 1)), List.of()), START);
+            view.record(record(20, List.of(fold(0, 1)), List.of()), START);
 
             assertThat(state(START)).isEqualTo("active");
         }
@@ -199,20 +206,16 @@ class RunViewTest {
 
     @Test
     void marksALossThatIsNotFinite() {
-        view.event(new Position("nuclei.events", 0), stepped(7, Map.of("adversarialLoss.mercy", Double.NaN)));
+        view.event(stepped(7, Map.of("adversarialLoss.mercy", Double.NaN)));
 
         var table = view.series(List.of("adversarialLoss.mercy"));
         assertThat(table.series().get("adversarialLoss.mercy").notFinite()).containsExactly(7L);
         assertThat(table.series().get("adversarialLoss.mercy").last()).containsOnlyNulls();
-        assertThat(view.summary(START).alerts())
-                .contains("A loss of site mercy is not finite. Lower the learning rate.");
     }
 
     @Test
     void makesOneLineOfManySites() {
-        view.event(
-                new Position("nuclei.events", 0),
-                stepped(3, Map.of("adversarialLoss.a", 1.0, "adversarialLoss.b", 4.0, "adversarialLossy.c", 100.0)));
+        view.event(stepped(3, Map.of("adversarialLoss.a", 1.0, "adversarialLoss.b", 4.0, "adversarialLossy.c", 100.0)));
 
         var all = view.across("adversarialLoss").series().get("adversarialLoss of all sites");
         assertThat(all.min()).containsExactly(null, null, null, 1f);
@@ -226,9 +229,7 @@ class RunViewTest {
         @Test
         void theSeriesOfALongRunWithoutHidingAnOutlier() {
             for (int step = 1; step <= 20_000; step++) {
-                view.event(
-                        new Position("nuclei.events", step),
-                        stepped(step, Map.of("adversarialLoss.mercy", step == 12_345 ? 99.0 : 1.0)));
+                view.event(stepped(step, Map.of("adversarialLoss.mercy", step == 12_345 ? 99.0 : 1.0)));
             }
 
             var table = view.series(List.of());
@@ -241,64 +242,60 @@ class RunViewTest {
         }
 
         @Test
-        void theSeriesThatAHostileSiteInvents() {
+        void theNumberOfSeries() {
             for (int i = 0; i < 6000; i++) {
-                view.event(new Position("nuclei.events", i), stepped(1, Map.of("x" + i, 1.0)));
+                view.event(stepped(1, Map.of("x" + i, 1.0)));
             }
 
-            assertThat(view.summary(START).seriesNames()).hasSize(RunView.MOST_SERIES);
+            assertThat(view.summary(START).seriesNames()).hasSize(RunView.MAX_SERIES);
         }
 
         @Test
-        void theFeed() {
+        void whatAHostileSiteSendsWithoutDisplacingOthers() {
+            Map<String, String> texts = new TreeMap<>();
+            for (int i = 0; i < 10_000; i++) {
+                texts.put("name" + i, "x".repeat(1000));
+            }
+            RunEvent flood = new RunEvent("site/mercy", START.plusSeconds(9999), "started", 0, Map.of(), texts);
+
+            view.event(flood);
+            view.event(event("started", Map.of("parameters", 7.0)));
             for (int i = 0; i < 3000; i++) {
-                view.event(new Position("nuclei.events", i), event("member", Map.of()));
+                view.event(flood);
             }
 
-            assertThat(view.newest(5000)).hasSize(RunView.MOST_ACTIVITIES);
-            assertThat(view.after("nuclei.events@10")).isEmpty();
-            assertThat(view.after("nuclei.events@2999")).contains(3000L);
+            RunSummary summary = view.summary(START);
+            assertThat(summary.provenance()).containsEntry("generator parameters", "7");
+            assertThat(summary.activities())
+                    .hasSize(WorkerMessages.MAX_OF_SITE + 1)
+                    .anyMatch(line -> line.source().equals("generator"));
+            assertThat(Json.of(summary)).hasSizeLessThan(20_000);
         }
 
         @Test
         void theProbeImagesWithFirstAndLastStepKept() {
-            var images = new ProbeImages(40 * 2 * 16);
+            var images = new ProbeImages(40 * 5 * 256);
             for (int step = 0; step < 100; step++) {
-                images.put(probe(step));
+                images.put(blank(step));
             }
 
-            assertThat(images.bytes()).isLessThanOrEqualTo(40 * 2 * 16);
-            assertThat(images.steps()).hasSizeGreaterThan(15).startsWith(0L).endsWith(99L);
+            assertThat(images.steps()).hasSizeBetween(16, 40).startsWith(0L).endsWith(99L);
         }
-    }
-
-    @Test
-    void saysThatADiscriminatorIsTooStrongAfterEnoughGradients() {
-        view.event(
-                new Position("nuclei.events.mercy", 0),
-                new RunEvent("site/mercy", START, "started", 0, Map.of(), Map.of("loss", "CROSS_ENTROPY")));
-        for (int step = 1; step <= 19; step++) {
-            view.event(new Position("nuclei.events", step), stepped(step, Map.of("adversarialLoss.mercy", 4.0)));
-        }
-        assertThat(view.summary(START).sites().get(0).balance()).isEqualTo("not enough gradients yet");
-
-        view.event(new Position("nuclei.events", 20), stepped(20, Map.of("adversarialLoss.mercy", 4.0)));
-        assertThat(view.summary(START).sites().get(0).balance()).isEqualTo("discriminator too strong");
     }
 
     @Test
     void saysThatARunEndedBeforeItsImagesShowedWhatTheMasksOutline() {
         for (int step = 0; step < 6; step++) {
-            view.preview(new Position("nuclei.previews", step), blank(step), START);
+            view.preview(blank(step), START);
         }
-        view.record(at(0), finished(6), START);
+        view.record(finished(MERCY), START);
 
         var summary = view.summary(START);
         assertThat(summary.convergence().state()).isEqualTo(Convergence.State.NOT_DRAWN);
         assertThat(summary.alerts())
-                .containsExactly("The training stopped far too early: what the masks outline cannot be seen in the"
-                        + " images of site mercy (contrast 0.00; real images mostly have 1.5 and more). Train longer:"
-                        + " --steps=0 instead of 0, or more.");
+                .containsExactly(
+                        "The images of site mercy do not show their masks yet: the contrast is 0.00 and should be above"
+                                + " 1.00. Start a new run with --steps=300 or more.");
         assertThat(view.series(List.of("maskContrast.mercy"))
                         .series()
                         .get("maskContrast.mercy")
@@ -311,12 +308,10 @@ class RunViewTest {
                 new GeneratorVersion(1, step),
                 List.of(),
                 List.of(),
-                List.of(new FoldRecord.MemberChange(MERCY, status, 40)),
+                List.of(new FoldRecord.MemberChange(MERCY, status, 40, false, Optional.empty(), 40)),
                 List.of(),
                 Map.of(),
-                0,
-                0,
-                false);
+                0);
     }
 
     /** @param offset of the refused answer; -1 where none came */
@@ -329,34 +324,26 @@ class RunViewTest {
                 List.of(),
                 List.of(),
                 Map.of(),
-                0,
-                0,
-                false);
+                0);
     }
 
     @Test
-    void datesALookAtItsOwnPreviewsNotAtThoseThatEndIt() {
-        view.preview(new Position("nuclei.previews", 0), blank(1), START);
-        view.preview(new Position("nuclei.previews", 1), blank(2), START.plusSeconds(60));
+    void datesAScoreAtItsPreviews() {
+        view.preview(blank(1), START);
+        view.preview(blank(2), START.plusSeconds(60));
 
-        assertThat(view.series(List.of("maskContrast.mercy")).times()).containsExactly(0L, START.toEpochMilli());
-    }
-
-    private static ProbeImage probe(long step) {
-        return new ProbeImage(step, 0, "mercy", LabelMap.of(4, 4, 2, new byte[16]), 1, new byte[16]);
+        assertThat(view.series(List.of("maskContrast.mercy")).times())
+                .containsExactly(0L, START.toEpochMilli(), START.toEpochMilli() + 60_000);
     }
 
     /** Its left half is outlined by the mask, and black all over. */
-    private static ProbeImage blank(long step) {
+    private static Preview blank(long step) {
         byte[] left = new byte[256];
         for (int p = 0; p < left.length; p++) {
             left[p] = (byte) (p % 16 < 8 ? 1 : 0);
         }
-        return new ProbeImage(step, 0, "mercy", LabelMap.of(16, 16, 2, left), 1, new byte[256]);
-    }
-
-    private static Position at(long offset) {
-        return new Position("nuclei.journal", offset);
+        return new Preview(
+                new GeneratorVersion(1, step), 0, MERCY, LabelMap.of(16, 16, 2, left), FloatTensor.zeros(1, 16, 16));
     }
 
     private static FoldRecord.Fold fold(long sequence, double weight) {
@@ -368,17 +355,17 @@ class RunViewTest {
                 new GeneratorVersion(1, step),
                 folds,
                 List.of(),
-                step == 0 ? List.of(new FoldRecord.MemberChange(MERCY, FoldRecord.Status.JOINED, 40)) : List.of(),
+                step == 0
+                        ? List.of(new FoldRecord.MemberChange(
+                                MERCY, FoldRecord.Status.JOINED, 40, false, Optional.empty(), 40))
+                        : List.of(),
                 batches,
                 Map.of(),
-                0.001,
-                0,
-                false);
+                0);
     }
 
-    private static FoldRecord finished(long step) {
-        return new FoldRecord(
-                new GeneratorVersion(1, step), List.of(), List.of(), List.of(), List.of(), Map.of(), 0, 0, true);
+    private static FoldRecord finished(SiteId last) {
+        return record(100, List.of(new FoldRecord.Fold(new BatchId(last, 0), 99, 0, 1, 0, 1)), List.of());
     }
 
     private static RunEvent stepped(long step, Map<String, Double> values) {

@@ -12,7 +12,7 @@ import org.bytedeco.pytorch.global.torch;
 import org.bytedeco.pytorch.global.torch.ScalarType;
 
 /**
- * Whether libtorch's convolutions are right on this CPU: in float32, which oneDNN computes, against float64, which it does not.
+ * Checks oneDNN's convolution gradients on this CPU against float64, which libtorch computes without oneDNN.
  *
  * <p>oneDNN 3.7.1 gives wrong input gradients on some processors. On an AMD EPYC of family 26 (AVX-512) in a virtual machine a
  * quarter of 2,400 shapes lacked a tap of the kernel, with one thread and with two, and with its AVX2 code too; outputs and weight
@@ -29,33 +29,30 @@ final class ConvolutionCheck {
     private static final long[] ONE = {1, 1};
     private static final long[] NONE = {0, 0};
 
-    private static boolean isSettled;
+    private static boolean isConfigured;
 
     private ConvolutionCheck() {}
 
-    /** Once a process: leaves oneDNN and NNPACK out where they are wrong. */
-    static synchronized void settle(Context context) {
-        if (!isSettled) {
-            // NNPACK knows fewer processors than oneDNN, and tells so with every convolution.
+    /** Turns oneDNN and NNPACK off if the check fails; runs once in a process. */
+    static synchronized void configure(Context context) {
+        if (!isConfigured) {
+            // On an unsupported processor NNPACK prints a warning at every convolution.
             context.setUserEnabledNNPACK(false);
             boolean isRight = passes();
             context.setUserEnabledMkldnn(isRight);
             context.setUserEnabledNNPACK(isRight);
-            isSettled = true;
+            isConfigured = true;
         }
     }
 
-    /** Some 70 small convolutions of the kinds that the networks have, a few milliseconds. */
-    @SuppressWarnings("try") // the scope frees what is made in it
+    /** Tries 72 small convolutions of the kinds that the networks use. */
     private static boolean passes() {
-        try (var scope = new PointerScope()) {
-            for (int kernel : KERNELS) {
-                for (int stride : STRIDES) {
-                    for (int channels : CHANNELS) {
-                        for (int side : SIDES) {
-                            if (!isRight(kernel, stride, channels, side)) {
-                                return false;
-                            }
+        for (int kernel : KERNELS) {
+            for (int stride : STRIDES) {
+                for (int channels : CHANNELS) {
+                    for (int side : SIDES) {
+                        if (!isRight(kernel, stride, channels, side)) {
+                            return false;
                         }
                     }
                 }
@@ -64,7 +61,7 @@ final class ConvolutionCheck {
         return true;
     }
 
-    @SuppressWarnings("try") // likewise
+    @SuppressWarnings("try") // the scope frees what is made in it
     private static boolean isRight(int kernel, int stride, int channels, int side) {
         try (var scope = new PointerScope()) {
             Tensor x = wave(BATCH, channels, side, side);
@@ -74,8 +71,8 @@ final class ConvolutionCheck {
             Tensor dy = wave(y.size(0), y.size(1), y.size(2), y.size(3));
             var single = gradients(dy, x, w, strides);
             ScalarType exact = ScalarType.Double;
-            var twice = gradients(dy.to(exact), x.to(exact), w.to(exact), strides);
-            return isClose(single.get0(), twice.get0()) && isClose(single.get1(), twice.get1());
+            var reference = gradients(dy.to(exact), x.to(exact), w.to(exact), strides);
+            return isClose(single.get0(), reference.get0()) && isClose(single.get1(), reference.get1());
         }
     }
 
@@ -86,7 +83,7 @@ final class ConvolutionCheck {
         return torch.convolution_backward(dy, x, w, biases, strides, ONE, ONE, false, NONE, 1, wanted);
     }
 
-    /** Numbers in [-1, 1] that look unrelated, without libtorch's generator. */
+    /** Pseudo-random numbers in [-1, 1], without libtorch's generator. */
     private static Tensor wave(long... shape) {
         long size = 1;
         for (long length : shape) {
@@ -98,7 +95,7 @@ final class ConvolutionCheck {
                 .view(shape);
     }
 
-    /** Not a number is not close. */
+    /** False for NaN. */
     private static boolean isClose(Tensor actual, Tensor expected) {
         double error = actual.to(ScalarType.Double).sub(expected).norm().item_double();
         return error <= MOST_ERROR * expected.norm().item_double();

@@ -2,27 +2,22 @@ package org.asyndgan.nn.torch;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.bytedeco.javacpp.Pointer;
 import org.bytedeco.pytorch.Tensor;
 
-/** Native objects that outlast the scope they were made in, until they are released together. */
+/** Tensors that outlive the scope in which they were made, until they are released together. */
 final class Retained {
 
-    private final List<Pointer> held = new ArrayList<>();
+    private final List<Tensor> held = new ArrayList<>();
 
-    /** @return a handle of the same tensor that lasts; the one given may belong to a tuple that does not */
+    /** Returns a new handle of the same tensor, because the given one may belong to a short-lived tuple. */
     Tensor keep(Tensor tensor) {
-        return hold(new Tensor(tensor));
-    }
-
-    <P extends Pointer> P hold(P pointer) {
-        pointer.retainReference();
-        held.add(pointer);
-        return pointer;
+        Tensor handle = new Tensor(tensor).retainReference();
+        held.add(handle);
+        return handle;
     }
 
     void release() {
-        held.forEach(Pointer::releaseReference);
+        held.forEach(Tensor::releaseReference);
         held.clear();
     }
 }

@@ -1,8 +1,8 @@
 package org.asyndgan.nn.torch;
 
 import org.asyndgan.nn.backend.Backend;
-import org.asyndgan.nn.backend.Declaration;
 import org.asyndgan.nn.backend.Execution;
+import org.asyndgan.nn.backend.NetworkDefinition;
 import org.asyndgan.nn.kernel.Threads;
 
 /** libtorch on one device. */
@@ -13,13 +13,13 @@ final class TorchBackend implements Backend {
     /** Values, gradient and two moments. */
     private static final int COPIES = 4;
 
-    /** Vectors that are handed over at the border: one of the host's and one of the device's. */
-    private static final int COPIES_AT_THE_BORDER = 2;
+    /** Temporary vectors of an upload or download: one on the host, one on the device. */
+    private static final int TRANSFER_COPIES = 2;
 
-    private final Library library;
+    private final Libtorch libtorch;
 
-    TorchBackend(Library library) {
-        this.library = library;
+    TorchBackend(Libtorch libtorch) {
+        this.libtorch = libtorch;
     }
 
     @Override
@@ -34,23 +34,23 @@ final class TorchBackend implements Backend {
 
     @Override
     public String fingerprint() {
-        return library.describe() + ", " + Threads.describe();
+        return libtorch.describe() + ", " + Threads.describe();
     }
 
     @Override
     public boolean isOnHost() {
-        return !library.isOnGpu();
+        return !libtorch.isOnGpu();
     }
 
     @Override
-    public Execution open(Declaration network, long seed) {
-        return new TorchExecution(library, network, seed);
+    public Execution open(NetworkDefinition network, long seed) {
+        return new TorchExecution(libtorch, network, seed);
     }
 
     @Override
     public Memory memory(long parameters, long largest, long mapBytes, long operandBytes) {
         return new Memory(
                 Float.BYTES * parameters,
-                Float.BYTES * (COPIES + COPIES_AT_THE_BORDER) * parameters + mapBytes + operandBytes);
+                Float.BYTES * (COPIES + TRANSFER_COPIES) * parameters + mapBytes + operandBytes);
     }
 }

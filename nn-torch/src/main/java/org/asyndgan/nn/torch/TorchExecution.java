@@ -1,97 +1,79 @@
 package org.asyndgan.nn.torch;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
-import org.asyndgan.nn.backend.Declaration;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.Execution;
-import org.asyndgan.nn.backend.RowUse;
+import org.asyndgan.nn.backend.NetworkDefinition;
+import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.backend.Weights;
-import org.asyndgan.nn.layer.Stage.Wanted;
-import org.asyndgan.nn.tensor.FloatTensor;
-import org.bytedeco.javacpp.PointerScope;
-import org.bytedeco.pytorch.Tensor;
 
-/** One network on the device; images and gradients of images cross the border, nothing else. */
+/** One network on the device: its weights, the last forward pass and the kept ones. */
 final class TorchExecution implements Execution {
 
-    private final Library library;
-    private final Declaration network;
+    private final Libtorch libtorch;
+    private final NetworkDefinition network;
     private final TorchWeights weights;
-    private final Set<String> fitting = new HashSet<>();
-    private final List<Evaluation> evaluations = new ArrayList<>();
+    private final Set<String> checkedShapes = new HashSet<>();
+    private final Set<RecordedPass> kept = new HashSet<>();
 
-    /** Those that are not kept, the one for the next forward pass first. */
-    private final Deque<Evaluation> free = new ArrayDeque<>();
+    /** Null before the first forward pass and after {@link #keep}. */
+    private RecordedPass last;
 
-    private Evaluation last;
-
-    TorchExecution(Library library, Declaration network, long seed) {
-        this.library = library;
+    TorchExecution(Libtorch libtorch, NetworkDefinition network, long seed) {
+        this.libtorch = libtorch;
         this.network = network;
         this.weights = new TorchWeights(
-                library, network.parameters().tensors(), network.parameters().draw(seed));
+                libtorch, network.parameters().tensors(), network.parameters().draw(seed));
     }
 
     @Override
     public FloatTensor forward(FloatTensor input, long[] sampleSeeds) {
-        if (fitting.add(Arrays.toString(input.shape()))) {
-            requireFit(input);
-        }
-        last = next();
-        last.input = input;
-        last.sampleSeeds = sampleSeeds;
-        return scoped(() -> {
-            last.activations.release();
-            return library.downloadShaped(last.pass.forward(library.upload(input), sampleSeeds));
+        requireFit(input);
+        releaseLast();
+        return libtorch.call(() -> {
+            last = new RecordedPass(input, sampleSeeds);
+            return libtorch.downloadShaped(last.graph.output());
         });
     }
 
-    private Evaluation next() {
-        if (free.isEmpty()) {
-            Evaluation more = new Evaluation();
-            evaluations.add(more);
-            free.push(more);
+    /** Refuses a wrong shape with the layer's own message instead of libtorch's. */
+    private void requireFit(FloatTensor input) {
+        String shape = Arrays.toString(input.shape());
+        if (!checkedShapes.contains(shape)) {
+            network.outputShape(input.dim(0), input.dim(2), input.dim(3));
+            checkedShapes.add(shape);
         }
-        return free.peek();
     }
 
-    /** A shape that a layer cannot take is refused in that layer's words, not libtorch's. */
-    private void requireFit(FloatTensor input) {
-        try {
-            network.outputShape(input.dim(0), input.dim(2), input.dim(3));
-        } catch (IllegalArgumentException misfit) {
-            fitting.remove(Arrays.toString(input.shape()));
-            throw misfit;
+    private void releaseLast() {
+        if (last != null) {
+            last.graph.release();
+            last = null;
         }
     }
 
     @Override
     public Kept keep() {
-        return new KeptEvaluation(last);
+        RecordedPass pass = last;
+        kept.add(pass);
+        last = null;
+        return pass;
     }
 
     @Override
     public FloatTensor inputGradient(FloatTensor outputGradient) {
-        return scoped(() -> library.downloadShaped(backward(outputGradient, Wanted.INPUT)));
+        return libtorch.call(() -> libtorch.downloadShaped(last.graph.inputGradient(libtorch.upload(outputGradient))));
     }
 
     @Override
     public void accumulateGradients(FloatTensor outputGradient) {
-        scoped(() -> backward(outputGradient, Wanted.PARAMETERS));
-    }
-
-    private Tensor backward(FloatTensor outputGradient, Wanted wanted) {
-        return last.pass.backward(library.upload(outputGradient), wanted);
+        libtorch.run(() -> last.graph.accumulateGradients(libtorch.upload(outputGradient), weights));
     }
 
     @Override
-    public void gradientsOfRows(FloatTensor outputGradient, RowUse use) {
+    public void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use) {
         FloatTensor input = last.input;
         long[] seeds = last.sampleSeeds;
         for (int row = 0; row < input.dim(0); row++) {
@@ -102,23 +84,6 @@ final class TorchExecution implements Execution {
         }
     }
 
-    /** Frees what was made on the way, and knows when libtorch has no memory. */
-    @SuppressWarnings("try") // the scope frees what is made in it
-    private <T> T scoped(Supplier<T> work) {
-        library.enter();
-        try (var scope = new PointerScope()) {
-            return work.get();
-        } catch (RuntimeException failed) {
-            String message = String.valueOf(failed.getMessage());
-            if (message.contains("can't allocate memory") || message.contains("out of memory")) {
-                var exhausted = new OutOfMemoryError(message.lines().findFirst().orElse(""));
-                exhausted.initCause(failed);
-                throw exhausted;
-            }
-            throw failed;
-        }
-    }
-
     @Override
     public Weights weights() {
         return weights;
@@ -126,38 +91,36 @@ final class TorchExecution implements Execution {
 
     @Override
     public void close() {
-        evaluations.forEach(evaluation -> evaluation.activations.release());
+        releaseLast();
+        kept.forEach(pass -> pass.graph.release());
         weights.close();
     }
 
-    /** The layers with what they keep of one forward pass. */
-    private final class Evaluation {
+    /** A forward pass with its arguments, from which single rows are evaluated again. */
+    private final class RecordedPass implements Kept {
 
-        private final Retained activations = new Retained();
-        private final Pass pass = new Passes(library, weights, activations).of(network.layer());
-        private FloatTensor input;
-        private long[] sampleSeeds;
-    }
+        private final FloatTensor input;
+        private final long[] sampleSeeds;
+        private final AutogradGraph graph;
 
-    private final class KeptEvaluation implements Kept {
-
-        private final Evaluation evaluation;
-
-        KeptEvaluation(Evaluation evaluation) {
-            this.evaluation = evaluation;
-            free.remove(evaluation);
+        RecordedPass(FloatTensor input, long[] sampleSeeds) {
+            this.input = input;
+            this.sampleSeeds = sampleSeeds;
+            var pass = new ForwardPass(libtorch, weights, sampleSeeds);
+            this.graph = new AutogradGraph(pass, network.layer(), libtorch.upload(input));
         }
 
         @Override
         public void resume() {
-            free.push(evaluation);
-            last = evaluation;
+            kept.remove(this);
+            releaseLast();
+            last = this;
         }
 
         @Override
         public void release() {
-            evaluation.activations.release();
-            free.push(evaluation);
+            kept.remove(this);
+            graph.release();
         }
     }
 }

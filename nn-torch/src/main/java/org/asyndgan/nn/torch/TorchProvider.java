@@ -3,7 +3,7 @@ package org.asyndgan.nn.torch;
 import org.asyndgan.nn.backend.Backend;
 import org.bytedeco.pytorch.global.torch.ScalarType;
 
-/** Finds the backend {@code torch} where this module is on the class path. */
+/** Provides the backend {@code torch} when this module is on the class path. */
 public final class TorchProvider implements Backend.Provider {
 
     @Override
@@ -13,6 +13,6 @@ public final class TorchProvider implements Backend.Provider {
 
     @Override
     public Backend start(String device) {
-        return new TorchBackend(Library.load(device, ScalarType.Float));
+        return new TorchBackend(Libtorch.load(device, ScalarType.Float));
     }
 }

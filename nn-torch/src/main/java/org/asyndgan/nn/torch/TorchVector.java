@@ -1,34 +1,32 @@
 package org.asyndgan.nn.torch;
 
 import java.util.Set;
-import java.util.function.Supplier;
 import org.asyndgan.nn.backend.StoredVector;
-import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.pytorch.Scalar;
 import org.bytedeco.pytorch.T_TensorTensor_T;
 import org.bytedeco.pytorch.Tensor;
 import org.bytedeco.pytorch.global.torch.ScalarType;
 
-/** Numbers of one network on the device; nothing but sums of them leaves it, unless all are asked for. */
+/** A copy of one network's weights on the device. */
 final class TorchVector implements StoredVector {
 
-    private final Library library;
+    private final Libtorch libtorch;
     private final VectorLayout layout;
     private final Set<TorchVector> open;
     private final Retained retained = new Retained();
     private final Tensor numbers;
 
-    /** Is another object after every change, and the same one in copies. */
+    /** Identifies the values: replaced at every change, shared by copies. */
     private Object content;
 
     private boolean isClosed;
 
     /**
-     * @param numbers of this vector alone
-     * @param open vectors of the network, which this one is of until it is closed
+     * @param numbers owned by this vector
+     * @param open the network's open vectors; this one is among them until it is closed
      */
-    TorchVector(Library library, VectorLayout layout, Set<TorchVector> open, Tensor numbers, Object content) {
-        this.library = library;
+    TorchVector(Libtorch libtorch, VectorLayout layout, Set<TorchVector> open, Tensor numbers, Object content) {
+        this.libtorch = libtorch;
         this.layout = layout;
         this.open = open;
         this.numbers = retained.keep(numbers);
@@ -47,14 +45,6 @@ final class TorchVector implements StoredVector {
         return numbers;
     }
 
-    @SuppressWarnings("try") // the scope frees what is made in it
-    private <T> T scoped(Supplier<T> work) {
-        library.enter();
-        try (var scope = new PointerScope()) {
-            return work.get();
-        }
-    }
-
     @Override
     public float[] asArray() {
         return layout.download(numbers());
@@ -62,19 +52,20 @@ final class TorchVector implements StoredVector {
 
     @Override
     public StoredVector copy() {
-        return scoped(() -> new TorchVector(library, layout, open, numbers().clone(), content));
+        return libtorch.call(
+                () -> new TorchVector(libtorch, layout, open, numbers().clone(), content));
     }
 
     @Override
-    public void follow(StoredVector newest, double keep) {
-        scoped(() -> numbers().lerp_(((TorchVector) newest).numbers(), new Scalar(1 - keep)));
+    public void updateAverage(StoredVector newest, double keep) {
+        libtorch.run(() -> numbers().lerp_(((TorchVector) newest).numbers(), new Scalar(1 - keep)));
         content = new Object();
     }
 
-    /** The least and the greatest are NaN where any number is. */
+    /** Minimum and maximum are NaN if any element is. */
     @Override
     public boolean isFinite() {
-        return scoped(() -> {
+        return libtorch.call(() -> {
             T_TensorTensor_T ends = numbers().aminmax();
             return Double.isFinite(ends.get0().item_double())
                     && Double.isFinite(ends.get1().item_double());
@@ -83,14 +74,14 @@ final class TorchVector implements StoredVector {
 
     @Override
     public long checksum() {
-        return scoped(() -> {
+        return libtorch.call(() -> {
             Tensor bits = numbers().view(ScalarType.Int);
             Tensor factors = layout.factors();
             long sum = 0;
-            for (long from = 0; from < layout.count(); from += layout.piece()) {
-                sum += piece(bits, from)
+            for (long from = 0; from < layout.count(); from += layout.chunk()) {
+                sum += chunk(bits, from)
                         .to(ScalarType.Long)
-                        .mul_(piece(factors, from))
+                        .mul_(chunk(factors, from))
                         .sum()
                         .item_long();
             }
@@ -98,8 +89,8 @@ final class TorchVector implements StoredVector {
         });
     }
 
-    private Tensor piece(Tensor vector, long from) {
-        return vector.narrow(0, from, Math.min(layout.piece(), layout.count() - from));
+    private Tensor chunk(Tensor vector, long from) {
+        return vector.narrow(0, from, Math.min(layout.chunk(), layout.count() - from));
     }
 
     @Override

@@ -2,63 +2,63 @@ package org.asyndgan.nn.torch;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.nn.backend.StoredVector;
 import org.asyndgan.nn.backend.Weights;
 import org.asyndgan.nn.kernel.Parameter;
-import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.pytorch.Scalar;
 import org.bytedeco.pytorch.Tensor;
+import org.bytedeco.pytorch.TensorVector;
 
-/** One network's weights on the device: a flat vector, its gradient, the moments, and what was stored of them. */
+/** One network's weights on the device: a flat vector, its gradient, Adam's moments and stored copies. */
 final class TorchWeights implements Weights, AutoCloseable {
 
-    private final Library library;
+    private final Libtorch libtorch;
     private final VectorLayout layout;
     private final Retained retained = new Retained();
     private final Tensor values;
     private final Tensor gradients;
-    private final Map<Parameter, Tensor> valueOf = new HashMap<>();
-    private final Map<Parameter, Tensor> gradientOf = new HashMap<>();
+    private final Map<Parameter, Tensor> leaves = new LinkedHashMap<>();
 
     /** Vectors that were stored and not closed yet. */
     private final Set<TorchVector> stored = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private Object content = new Object();
 
-    @SuppressWarnings("try") // the scope frees what is made in it
-    TorchWeights(Library library, List<Parameter> tensors, float[] initial) {
-        this.library = library;
-        this.layout = new VectorLayout(library, tensors);
-        library.enter();
-        try (var scope = new PointerScope()) {
-            this.values = retained.keep(library.zeros(initial.length));
-            this.gradients = retained.keep(library.zeros(initial.length));
-            for (Parameter parameter : tensors) {
-                valueOf.put(parameter, retained.keep(VectorLayout.view(values, parameter)));
-                gradientOf.put(parameter, retained.keep(VectorLayout.view(gradients, parameter)));
-            }
-        }
+    TorchWeights(Libtorch libtorch, List<Parameter> tensors, float[] initial) {
+        this.libtorch = libtorch;
+        this.layout = new VectorLayout(libtorch, tensors);
+        this.values = zeros();
+        this.gradients = zeros();
+        libtorch.run(() -> tensors.forEach(parameter -> leaves.put(parameter, newLeaf(parameter))));
         assign(initial);
     }
 
-    /** The values of one tensor; a view. */
-    Tensor value(Parameter parameter) {
-        return valueOf.get(parameter);
+    private Tensor zeros() {
+        return libtorch.call(() -> retained.keep(libtorch.zeros(layout.count())));
     }
 
-    /** The gradient of one tensor; a view. */
-    Tensor gradient(Parameter parameter) {
-        return gradientOf.get(parameter);
+    /**
+     * {@code variable_data} shares the memory but not autograd's version counter. A kept pass therefore stays valid when the
+     * weights change and are restored; the network checks that they were.
+     */
+    private Tensor newLeaf(Parameter parameter) {
+        Tensor leaf = VectorLayout.view(values, parameter).variable_data().set_requires_grad(true);
+        leaf.mutable_grad().put(VectorLayout.view(gradients, parameter));
+        return retained.keep(leaf);
     }
 
-    /** Adds to the gradient of one tensor. */
-    void addGradient(Parameter parameter, Tensor term) {
-        gradient(parameter).add_(term);
+    /** A parameter as an autograd leaf; its value and its gradient are views of the flat vectors. */
+    Tensor leaf(Parameter parameter) {
+        return leaves.get(parameter);
+    }
+
+    TensorVector leaves() {
+        return new TensorVector(leaves.values().toArray(Tensor[]::new));
     }
 
     @Override
@@ -74,7 +74,7 @@ final class TorchWeights implements Weights, AutoCloseable {
     @Override
     public void assign(float[] from) {
         layout.upload(from, values);
-        changed(new Object());
+        content = new Object();
     }
 
     @Override
@@ -88,30 +88,22 @@ final class TorchWeights implements Weights, AutoCloseable {
     }
 
     @Override
-    @SuppressWarnings("try") // the scope frees what is made in it
     public void zeroGradients() {
-        library.enter();
-        try (var scope = new PointerScope()) {
-            gradients.zero_();
-        }
+        libtorch.run(gradients::zero_);
     }
 
     @Override
     public StoredVector stored() {
-        return copyOf(values, content);
+        return copy(content);
     }
 
-    @SuppressWarnings("try") // the scope frees what is made in it
-    private TorchVector copyOf(Tensor vector, Object numbers) {
-        library.enter();
-        try (var scope = new PointerScope()) {
-            return new TorchVector(library, layout, stored, vector.clone(), numbers);
-        }
+    private TorchVector copy(Object identity) {
+        return libtorch.call(() -> new TorchVector(libtorch, layout, stored, values.clone(), identity));
     }
 
     @Override
     public StoredVector store(float[] from) {
-        TorchVector vector = copyOf(values, new Object());
+        TorchVector vector = copy(new Object());
         layout.upload(from, vector.numbers());
         return vector;
     }
@@ -121,21 +113,9 @@ final class TorchWeights implements Weights, AutoCloseable {
         if (!(from instanceof TorchVector given)) {
             assign(from.asArray());
         } else if (given.content() != content) {
-            copy(given, values);
-            changed(given.content());
+            libtorch.run(() -> values.copy_(given.numbers()));
+            content = given.content();
         }
-    }
-
-    @SuppressWarnings("try") // the scope frees what is made in it
-    private void copy(TorchVector from, Tensor vector) {
-        library.enter();
-        try (var scope = new PointerScope()) {
-            vector.copy_(from.numbers());
-        }
-    }
-
-    private void changed(Object now) {
-        content = now;
     }
 
     @Override
@@ -153,26 +133,22 @@ final class TorchWeights implements Weights, AutoCloseable {
     /** Moments on the device; freed with the weights. */
     private final class TorchMoments implements Moments {
 
-        private final Tensor first;
-        private final Tensor second;
-        private final List<Piece> pieces = new ArrayList<>();
+        private final Tensor first = zeros();
+        private final Tensor second = zeros();
+        private final List<Chunk> chunks = new ArrayList<>();
 
-        @SuppressWarnings("try") // the scope frees what is made in it
         TorchMoments() {
-            library.enter();
-            try (var scope = new PointerScope()) {
-                long count = values.numel();
-                first = retained.keep(library.zeros(count));
-                second = retained.keep(library.zeros(count));
-                long length = layout.piece();
+            libtorch.run(() -> {
+                long count = layout.count();
+                long length = layout.chunk();
                 for (long from = 0; from < count; from += length) {
-                    pieces.add(piece(from, Math.min(length, count - from)));
+                    chunks.add(chunk(from, Math.min(length, count - from)));
                 }
-            }
+            });
         }
 
-        private Piece piece(long from, long length) {
-            return new Piece(
+        private Chunk chunk(long from, long length) {
+            return new Chunk(
                     retained.keep(values.narrow(0, from, length)),
                     retained.keep(gradients.narrow(0, from, length)),
                     retained.keep(first.narrow(0, from, length)),
@@ -180,10 +156,8 @@ final class TorchWeights implements Weights, AutoCloseable {
         }
 
         @Override
-        @SuppressWarnings("try") // the scope frees what is made in it
-        public void descend(Descent step) {
-            library.enter();
-            try (var scope = new PointerScope()) {
+        public void descend(AdamStep step) {
+            libtorch.run(() -> {
                 var keep1 = new Scalar(step.beta1());
                 var keep2 = new Scalar(step.beta2());
                 var take1 = new Scalar(1 - step.beta1());
@@ -191,15 +165,15 @@ final class TorchWeights implements Weights, AutoCloseable {
                 var epsilon = new Scalar(step.epsilon());
                 var rootFactor = new Scalar(step.rootFactor());
                 var minusRate = new Scalar(-step.rate());
-                for (Piece piece : pieces) {
-                    Tensor g = piece.gradient();
-                    piece.first().mul_(keep1).add_(g, take1);
-                    piece.second().mul_(keep2).addcmul_(g, g, take2);
-                    Tensor root = piece.second().sqrt().mul_(rootFactor).add_(epsilon);
-                    piece.value().addcdiv_(piece.first(), root, minusRate);
+                for (Chunk chunk : chunks) {
+                    Tensor g = chunk.gradient();
+                    chunk.first().mul_(keep1).add_(g, take1);
+                    chunk.second().mul_(keep2).addcmul_(g, g, take2);
+                    Tensor root = chunk.second().sqrt().mul_(rootFactor).add_(epsilon);
+                    chunk.value().addcdiv_(chunk.first(), root, minusRate);
                 }
-            }
-            changed(new Object());
+            });
+            content = new Object();
         }
 
         @Override
@@ -219,6 +193,6 @@ final class TorchWeights implements Weights, AutoCloseable {
         }
     }
 
-    /** The same stretch of all four vectors. */
-    private record Piece(Tensor value, Tensor gradient, Tensor first, Tensor second) {}
+    /** The same range of all four vectors. */
+    private record Chunk(Tensor value, Tensor gradient, Tensor first, Tensor second) {}
 }

@@ -1,9 +1,8 @@
 /**
- * Networks on libtorch, on CPUs and NVIDIA's GPUs: forward and backward by explicit operations, without
- * autograd.
+ * The torch backend: networks on libtorch, with the same code for CPUs and NVIDIA GPUs.
  *
- * <p>The only package that knows libtorch. Weights, gradient, moments and activations stay on the
- * device; the same code runs on either kind. Tensors that a call makes are freed with its scope, those
- * that a later call needs are {@link org.asyndgan.nn.torch.Retained}.
+ * <p>{@code ForwardPass} evaluates the layers, and libtorch's autograd computes the gradients. Weights, gradients, Adam's
+ * moments and activations stay on the device. A tensor is freed at the end of the call that made it, unless it is
+ * {@code Retained}.
  */
 package org.asyndgan.nn.torch;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
@@ -19,13 +20,12 @@ import org.asyndgan.nn.architecture.SegmentingSettings;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.nn.export.StateDictionary;
 import org.asyndgan.nn.kernel.CounterRandom;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
-import org.asyndgan.nn.optimizer.Adam;
-import org.asyndgan.nn.optimizer.AdamSettings;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.nn.network.StateDictionary;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,25 +50,22 @@ class BackendsAgreeTest {
         Engine.use("torch", "cpu");
     }
 
-    static Stream<Kind> kinds() {
+    static Stream<NetworkCase> kinds() {
         return Stream.of(
-                new Kind("generator", 2, () -> new ResnetGenerator(generator(ResnetSettings.Decoder.TRANSPOSED), 1)),
-                new Kind(
+                new NetworkCase(
+                        "generator", 2, () -> new ResnetGenerator(generator(ResnetSettings.Decoder.TRANSPOSED), 1)),
+                new NetworkCase(
                         "generator with the mask joined again",
                         2,
                         () -> new ResnetGenerator(generator(ResnetSettings.Decoder.NEAREST_MASK), 1)),
-                new Kind("patch discriminator", 3, () -> new PatchDiscriminator(new PatchSettings(3, 8, 2), 2)),
-                new Kind(
+                new NetworkCase("patch discriminator", 3, () -> new PatchDiscriminator(new PatchSettings(3, 8, 2), 2)),
+                new NetworkCase(
                         "segmenting discriminator",
                         1,
                         () -> new SegmentingDiscriminator(
                                 new SegmentingSettings(1, 3, 8, DiscriminatorKind.CLASSWISE_PATCH), 3)),
-                new Kind("U-Net", 1, () -> new UNet(new UNetSettings(1, 3, 8, 2), 4)),
-                new Kind(
-                        "U-Net of residual blocks",
-                        1,
-                        () -> new UNet(new UNetSettings(1, 3, 8, 2, UNetSettings.Blocks.RESIDUAL), 4)),
-                new Kind("perceptron", 2, () -> new Perceptron(new PerceptronSettings(2, 3, 8, 2, 2, true), 5)));
+                new NetworkCase("U-Net", 1, () -> new UNet(new UNetSettings(1, 3, 8, 2), 4)),
+                new NetworkCase("perceptron", 2, () -> new Perceptron(new PerceptronSettings(2, 3, 8, 2, 2, true), 5)));
     }
 
     private static ResnetSettings generator(ResnetSettings.Decoder decoder) {
@@ -77,7 +74,7 @@ class BackendsAgreeTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("kinds")
-    void takesTheSteps(Kind kind) {
+    void takesTheSteps(NetworkCase kind) {
         List<Map<String, FloatTensor>> ofNd4j = train("nd4j", kind);
         List<Map<String, FloatTensor>> ofTorch = train("torch", kind);
 
@@ -89,7 +86,7 @@ class BackendsAgreeTest {
     }
 
     /** Weights before all steps, gradient of the first with the output and ∂L/∂x, weights after 1 and 10. */
-    private static List<Map<String, FloatTensor>> train(String backend, Kind kind) {
+    private static List<Map<String, FloatTensor>> train(String backend, NetworkCase kind) {
         Engine.use(backend, "cpu");
         var states = new ArrayList<Map<String, FloatTensor>>();
         try (Network network = kind.opens().get()) {
@@ -196,7 +193,7 @@ class BackendsAgreeTest {
      * @param channels of its input
      * @param opens one on the engine's backend
      */
-    record Kind(String name, int channels, Supplier<Network> opens) {
+    record NetworkCase(String name, int channels, Supplier<Network> opens) {
 
         @Override
         public String toString() {

@@ -24,9 +24,9 @@ class DeviceDropoutTest {
         float[] expected = new float[SEEDS.length * CHANNELS * PLANE];
         layer.draw(SEEDS, CHANNELS, PLANE, expected);
 
-        Library library = Library.load("cpu", ScalarType.Float);
+        Libtorch libtorch = Libtorch.load("cpu", ScalarType.Float);
         try (var scope = new PointerScope()) {
-            assertThat(library.download(DeviceDropout.factors(library, layer, SEEDS, CHANNELS * PLANE)))
+            assertThat(libtorch.download(DeviceDropout.factors(libtorch, layer, SEEDS, CHANNELS * PLANE)))
                     .containsExactly(expected);
         }
     }

@@ -1,31 +1,26 @@
 package org.asyndgan.nn.architecture;
 
 import java.util.Optional;
-import org.asyndgan.nn.loss.AdversarialLoss;
-import org.asyndgan.nn.loss.DiscriminatorLoss;
-import org.asyndgan.nn.loss.PatchLoss;
-import org.asyndgan.nn.loss.SegmentingLoss;
 
-/** What a site's discriminator is asked. */
+/** The discriminator architectures, each with its loss. */
 public enum DiscriminatorKind {
-    /** Of mask and image together, whether each patch is real: {@link PatchDiscriminator}. */
+    /** Conditional PatchGAN on mask and image: {@link PatchDiscriminator}. */
     PATCH,
-    /** Of the image alone, which class of the mask each pixel has, or none because it is synthetic: {@link SegmentingDiscriminator}. */
+    /** Classifies each pixel as one of K mask classes or as synthetic: {@link SegmentingDiscriminator}. */
     SEGMENTING,
-    /** As {@link #SEGMENTING}, and whether each patch is real. */
+    /** {@link #SEGMENTING} with an additional PatchGAN head. */
     SEGMENTING_PATCH,
-    /** Of the image alone, which class of the mask each pixel has and whether it is real: {@link SegmentingDiscriminator}. */
+    /** Classifies each pixel as one of K real or K synthetic classes: {@link SegmentingDiscriminator}. */
     CLASSWISE,
-    /** As {@link #CLASSWISE}, and whether each patch is real. */
+    /** {@link #CLASSWISE} with an additional PatchGAN head. */
     CLASSWISE_PATCH;
 
-    /** Says whether it must find the mask in the image instead of being given it. */
+    /** Whether the mask is the discriminator's target instead of part of its input. */
     public boolean segments() {
         return this != PATCH;
     }
 
-    /** Says whether one that segments has one map more, of patches. */
-    boolean judgesPatches() {
+    boolean hasPatchHead() {
         return this == SEGMENTING_PATCH || this == CLASSWISE_PATCH;
     }
 
@@ -36,34 +31,34 @@ public enum DiscriminatorKind {
     }
 
     /**
-     * Maps of a discriminator that segments, without that of patches.
+     * Output channels of a segmenting discriminator, excluding the patch head.
      *
-     * @param classes K of the masks
+     * @param classes mask classes K
      */
     int classMaps(int classes) {
         return synthetic().maps(classes);
     }
 
     /**
-     * What discriminators of this kind descend.
+     * The training loss for this kind.
      *
-     * @param ofPatches the loss of the map of patches
-     * @param pixels of each of the K classes in all masks of the site, for the weights of the classes; see {@link SegmentingLoss}
+     * @param ofPatches the loss on patch logits
+     * @param pixels pixel count per class over the site's masks, for the class weights of {@link SegmentingLoss}
      */
     public DiscriminatorLoss loss(AdversarialLoss ofPatches, long[] pixels) {
         return segments()
-                ? new SegmentingLoss(synthetic(), pixels, Optional.of(ofPatches).filter(loss -> judgesPatches()))
+                ? new SegmentingLoss(synthetic(), pixels, Optional.of(ofPatches).filter(loss -> hasPatchHead()))
                 : new PatchLoss(ofPatches);
     }
 
     /**
-     * A discriminator of this kind.
+     * The architecture for this kind.
      *
-     * @param classes K of the masks
-     * @param channels C of the images
+     * @param classes mask classes K
+     * @param channels image channels C
      * @param width feature maps of the first convolution
-     * @param layers strided convolutions, where it is of {@link #PATCH}
-     * @throws IllegalArgumentException if there can be no such network
+     * @param layers strided convolutions; used only by {@link #PATCH}
+     * @throws IllegalArgumentException if a size is out of range
      */
     public DiscriminatorNetwork network(int classes, int channels, int width, int layers) {
         return segments()

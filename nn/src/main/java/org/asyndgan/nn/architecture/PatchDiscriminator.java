@@ -5,35 +5,35 @@ import java.util.List;
 import org.asyndgan.nn.architecture.ResnetGenerator.Init;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
-import org.asyndgan.nn.layer.Chain;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
+import org.asyndgan.nn.layer.InstanceNorm;
 import org.asyndgan.nn.layer.Layer;
-import org.asyndgan.nn.layer.Norm;
 import org.asyndgan.nn.layer.Pointwise;
+import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.network.LayeredNetwork;
 import org.asyndgan.nn.network.MemoryNeed;
 
 /**
- * A site's discriminator (PatchGAN): mask and image [B, K + C, H, W] to a map of logits [B, 1, H', W'],
- * one for each overlapping patch; positive means real.
+ * A site's discriminator (PatchGAN): mask and image [B, K + C, H, W] to a map of logits [B, 1, H', W'], one for each
+ * overlapping patch; positive means real.
  *
- * <p>4 × 4 convolutions with margin 1, the first n of stride 2, then two of stride 1; leaky ReLU
- * after all but the last (Isola et al. 2017). At n = 3, 256 × 256 pixels give 30 × 30 logits, 64 × 64
- * give 6 × 6 and 32 × 32 give 2 × 2. Tensor names are those of the reference's PyTorch module.
+ * <p>4 × 4 convolutions with padding 1, the first n of stride 2, then two of stride 1; leaky ReLU after all but the
+ * last (Isola et al. 2017). At n = 3, 256 × 256 pixels give 30 × 30 logits, 64 × 64 give 6 × 6 and 32 × 32 give 2 × 2.
+ * Tensor names are those of the reference's PyTorch module.
  */
 public final class PatchDiscriminator extends LayeredNetwork {
 
     private static final int KERNEL = 4;
     private static final int MARGIN = 1;
-    private static final int MOST_DOUBLINGS = 3;
+    private static final int MAX_DOUBLINGS = 3;
 
-    /** Weights drawn from the seed: convolutions N(0, 0.02²), norm scales N(1, 0.02²), biases 0. */
+    /** Initialises weights from the seed: convolutions N(0, 0.02²), norm scales N(1, 0.02²), biases 0. */
     public PatchDiscriminator(PatchSettings settings, long seed) {
         super("discriminator", settings.inputChannels(), vector -> layers(settings, vector), seed);
     }
 
-    /** Memory to train it on batches of one shape. */
+    /** Estimates the training memory for one input shape. */
     public static MemoryNeed memory(PatchSettings settings, int batch, int height, int width) {
         return need(vector -> layers(settings, vector), batch, settings.inputChannels(), height, width);
     }
@@ -46,17 +46,17 @@ public final class PatchDiscriminator extends LayeredNetwork {
         layers.add(new Pointwise(Activation.LEAKY_RELU));
         int module = 2;
         for (int layer = 1; layer <= settings.layers(); layer++) {
-            int wider = settings.width() << Math.min(layer, MOST_DOUBLINGS);
+            int wider = settings.width() << Math.min(layer, MAX_DOUBLINGS);
             int stride = layer < settings.layers() ? 2 : 1;
             var geometry = Geometry.strided(width, wider, KERNEL, stride, MARGIN);
             layers.add(conv(vector, module, geometry));
-            layers.add(new Norm(vector, "model." + (module + 1), wider, Activation.LEAKY_RELU, Init.SCALE));
+            layers.add(new InstanceNorm(vector, "model." + (module + 1), wider, Activation.LEAKY_RELU, Init.SCALE));
             module += 3; // convolution, norm, activation
             width = wider;
         }
         var last = Geometry.strided(width, 1, KERNEL, 1, MARGIN);
         layers.add(conv(vector, module, last));
-        return new Chain(layers);
+        return new Sequential(layers);
     }
 
     private static Layer conv(ParameterVector vector, int module, Geometry geometry) {

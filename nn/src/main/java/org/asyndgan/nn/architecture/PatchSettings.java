@@ -4,7 +4,7 @@ import org.asyndgan.nn.network.MemoryNeed;
 import org.asyndgan.nn.network.Network;
 
 /**
- * What a discriminator looks like.
+ * Hyperparameters of a {@link PatchDiscriminator}.
  *
  * @param inputChannels channels of mask and image together
  * @param width feature maps of the first convolution (ndf), doubled up to eightfold
@@ -30,7 +30,7 @@ public record PatchSettings(int inputChannels, int width, int layers) implements
     }
 
     @Override
-    public MemoryNeed memory(int batch, int height, int breadth) {
-        return PatchDiscriminator.memory(this, batch, height, breadth);
+    public MemoryNeed memory(int batch, int height, int imageWidth) {
+        return PatchDiscriminator.memory(this, batch, height, imageWidth);
     }
 }

@@ -5,22 +5,22 @@ import java.util.List;
 import org.asyndgan.nn.kernel.Initializer;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
-import org.asyndgan.nn.layer.Chain;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.Noise;
 import org.asyndgan.nn.layer.Pointwise;
+import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.network.LayeredNetwork;
 
 /**
- * A multilayer perceptron, applied to every position of [B, I, H, W] by itself: [B, O, H, W].
+ * A multilayer perceptron, applied to every position of [B, I, H, W] independently: [B, O, H, W].
  *
- * <p>So one row holds H · W cases. Linear layers are 1 × 1 convolutions, each but the last followed by leaky ReLU.
+ * <p>Linear layers are 1 × 1 convolutions, each but the last followed by leaky ReLU.
  */
 public final class Perceptron extends LayeredNetwork {
 
-    /** Weights drawn from the seed: N(0, 2 / fan-in) (He et al. 2015), biases 0. */
+    /** Initialises weights from the seed: N(0, 2 / fan-in) (He et al. 2015), biases 0. */
     public Perceptron(PerceptronSettings settings, long seed) {
         super("perceptron", settings.inputs(), vector -> layers(settings, vector), seed);
     }
@@ -40,7 +40,7 @@ public final class Perceptron extends LayeredNetwork {
         if (settings.bounded()) {
             layers.add(new Pointwise(Activation.TANH));
         }
-        return new Chain(layers);
+        return new Sequential(layers);
     }
 
     private static Layer linear(ParameterVector vector, int number, int inputs, int outputs) {

@@ -1,14 +1,14 @@
 package org.asyndgan.nn.architecture;
 
 /**
- * What a perceptron looks like.
+ * Hyperparameters of a {@link Perceptron}.
  *
- * @param inputs numbers in, at least 1
- * @param noise standard normal numbers joined to them, drawn anew for every seed; 0 for none
+ * @param inputs input features, at least 1
+ * @param noise standard normal features appended to the input; 0 for none
  * @param width of each hidden layer
- * @param layers hidden, at least 1
- * @param outputs numbers out, at least 1
- * @param bounded whether the output goes through tanh
+ * @param layers hidden layers, at least 1
+ * @param outputs output features, at least 1
+ * @param bounded whether tanh is applied to the output
  */
 public record PerceptronSettings(int inputs, int noise, int width, int layers, int outputs, boolean bounded) {
 

@@ -5,16 +5,16 @@ import java.util.List;
 import org.asyndgan.nn.kernel.Initializer.Normal;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
-import org.asyndgan.nn.layer.Chain;
+import org.asyndgan.nn.layer.ConcatInput;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.layer.ConvTranspose2d;
 import org.asyndgan.nn.layer.Dropout;
-import org.asyndgan.nn.layer.JoinInput;
+import org.asyndgan.nn.layer.InstanceNorm;
 import org.asyndgan.nn.layer.Layer;
-import org.asyndgan.nn.layer.Norm;
 import org.asyndgan.nn.layer.Pointwise;
 import org.asyndgan.nn.layer.Residual;
+import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.layer.Upsample;
 import org.asyndgan.nn.network.LayeredNetwork;
 import org.asyndgan.nn.network.MemoryNeed;
@@ -22,9 +22,9 @@ import org.asyndgan.nn.network.MemoryNeed;
 /**
  * The generator: masks [B, K, H, W] to images [B, C, H, W] in [−1, 1]; H and W divisible by 4.
  *
- * <p>A 7 × 7 convolution, two that halve the map, residual blocks, two transposed convolutions that
- * double it, a 7 × 7 convolution and tanh (Johnson et al. 2016 in pix2pix's form, as AsynDGAN uses
- * it). Tensor names are those of the reference's PyTorch module. {@link ResnetSettings.Decoder} has other ways to an image.
+ * <p>A 7 × 7 convolution, two that halve the map, residual blocks, two transposed convolutions that double it, a 7 × 7
+ * convolution and tanh (Johnson et al. 2016 in pix2pix's form, as AsynDGAN uses it). Tensor names are those of the
+ * reference's PyTorch module. {@link ResnetSettings.Decoder} lists alternative decoders.
  */
 public final class ResnetGenerator extends LayeredNetwork {
 
@@ -32,17 +32,17 @@ public final class ResnetGenerator extends LayeredNetwork {
     private static final int BORDER_KERNEL = 7;
     private static final int KERNEL = 3;
 
-    /** Weights drawn from the seed: convolutions N(0, 0.02²), norm scales N(1, 0.02²), biases 0. */
+    /** Initialises weights from the seed: convolutions N(0, 0.02²), norm scales N(1, 0.02²), biases 0. */
     public ResnetGenerator(ResnetSettings settings, long seed) {
         super("generator", settings.inputChannels(), vector -> new Builder(settings, vector).build(), seed);
     }
 
-    /** Memory to train it on batches of one shape. */
+    /** Estimates the training memory for one input shape. */
     public static MemoryNeed memory(ResnetSettings settings, int batch, int height, int width) {
         return need(vector -> new Builder(settings, vector).build(), batch, settings.inputChannels(), height, width);
     }
 
-    /** Counts the modules as PyTorch's Sequential does, paddings and activations included. */
+    /** Numbers the modules as PyTorch's Sequential does, paddings and activations included. */
     private static final class Builder {
 
         private final ResnetSettings settings;
@@ -64,7 +64,7 @@ public final class ResnetGenerator extends LayeredNetwork {
             };
         }
 
-        /** Everything but the decoder; returns the number of maps that come out of the last block. */
+        /** Adds the encoder and the residual blocks; returns their number of output channels. */
         private int encode() {
             int width = settings.width();
             module = 1; // 0 is the padding
@@ -108,27 +108,25 @@ public final class ResnetGenerator extends LayeredNetwork {
             module++; // padding
             add(conv(Geometry.reflected(width, settings.outputChannels(), BORDER_KERNEL)));
             layers.add(new Pointwise(Activation.TANH));
-            return new Chain(layers);
+            return new Sequential(layers);
         }
 
-        /**
-         * The mask is the input of every {@link JoinInput}, so what comes before is inside it.
-         */
+        /** Each {@link ConcatInput} wraps all earlier layers, so that its input is the mask. */
         private Layer nearestWithMask(int widest) {
             int width = widest;
             int joined = settings.inputChannels();
-            Layer before = new Chain(layers);
+            Layer before = new Sequential(layers);
             for (int i = 0; i < HALVINGS; i++) {
                 String name = "decoder." + i;
                 var geometry = Geometry.reflected(width + joined, width / 2, KERNEL);
                 width /= 2;
-                before = Chain.of(
-                        new JoinInput(Chain.of(before, new Upsample())),
+                before = Sequential.of(
+                        new ConcatInput(Sequential.of(before, new Upsample())),
                         new Conv2d(vector, name + ".0", geometry, true, Init.CONVOLUTION),
                         norm(name + ".1", width, Activation.RELU));
             }
-            return Chain.of(
-                    new JoinInput(before),
+            return Sequential.of(
+                    new ConcatInput(before),
                     new Conv2d(
                             vector,
                             "head.0",
@@ -159,7 +157,7 @@ public final class ResnetGenerator extends LayeredNetwork {
             index++; // padding
             inner.add(convolution(block + index++, width));
             inner.add(norm(block + index, width, Activation.NONE));
-            return new Residual(new Chain(inner));
+            return new Residual(new Sequential(inner));
         }
 
         private Layer convolution(String name, int width) {
@@ -176,7 +174,7 @@ public final class ResnetGenerator extends LayeredNetwork {
         }
 
         private Layer norm(String name, int width, Activation activation) {
-            return new Norm(vector, name, width, activation, Init.SCALE);
+            return new InstanceNorm(vector, name, width, activation, Init.SCALE);
         }
 
         private void add(Layer layer) {

@@ -1,14 +1,14 @@
 package org.asyndgan.nn.architecture;
 
 /**
- * What a generator looks like.
+ * Hyperparameters of a {@link ResnetGenerator}.
  *
- * @param inputChannels channels of the mask, K, and of what else tells it what to draw
+ * @param inputChannels channels of the mask, K, plus any other conditioning channels
  * @param outputChannels channels of the image, C
  * @param width feature maps of the first convolution (ngf); four times as many in the blocks
  * @param blocks residual blocks, at least 1
- * @param dropout rate inside the blocks, in [0, 1); a declared source of noise
- * @param decoder how small maps become an image
+ * @param dropout rate inside the blocks, in [0, 1); the generator's source of noise
+ * @param decoder the upsampling path
  */
 public record ResnetSettings(
         int inputChannels, int outputChannels, int width, int blocks, double dropout, Decoder decoder) {
@@ -24,18 +24,18 @@ public record ResnetSettings(
         }
     }
 
-    /** With the paper's decoder. */
+    /** Uses the paper's decoder. */
     public ResnetSettings(int inputChannels, int outputChannels, int width, int blocks, double dropout) {
         this(inputChannels, outputChannels, width, blocks, dropout, Decoder.TRANSPOSED);
     }
 
-    /** How maps a quarter of the image's side become the image. */
+    /** How feature maps at a quarter of the resolution are upsampled to the image. */
     public enum Decoder {
-        /** Transposed convolutions, then 7 × 7: the paper's. They draw a checkerboard where kernels overlap (Odena et al. 2016). */
+        /** Transposed convolutions, then 7 × 7, as in the paper. Causes checkerboard artefacts (Odena et al. 2016). */
         TRANSPOSED,
         /** Nearest upsampling before 3 × 3 convolutions, then 7 × 7. */
         NEAREST,
-        /** As {@link #NEAREST}, the mask joined again before each convolution; two 3 × 3 convolutions at the end. */
+        /** {@link #NEAREST} with the mask concatenated at each resolution; ends in two 3 × 3 convolutions. */
         NEAREST_MASK
     }
 }

@@ -4,12 +4,12 @@ import org.asyndgan.nn.network.MemoryNeed;
 import org.asyndgan.nn.network.Network;
 
 /**
- * What a discriminator that segments looks like.
+ * Hyperparameters of a {@link SegmentingDiscriminator}.
  *
  * @param inputChannels channels of the image alone, C
  * @param classes of the masks, K
- * @param width feature maps of the first convolution, doubled twice below
- * @param kind what it is asked; not {@link DiscriminatorKind#PATCH}
+ * @param width feature maps of the first convolution, doubled at each of the two lower levels
+ * @param kind any but {@link DiscriminatorKind#PATCH}
  */
 public record SegmentingSettings(int inputChannels, int classes, int width, DiscriminatorKind kind)
         implements DiscriminatorNetwork {
@@ -31,7 +31,7 @@ public record SegmentingSettings(int inputChannels, int classes, int width, Disc
     }
 
     @Override
-    public MemoryNeed memory(int batch, int height, int breadth) {
-        return SegmentingDiscriminator.memory(this, batch, height, breadth);
+    public MemoryNeed memory(int batch, int height, int imageWidth) {
+        return SegmentingDiscriminator.memory(this, batch, height, imageWidth);
     }
 }

@@ -1,2 +1,7 @@
-/** The networks of the product by their settings: generator, discriminators, U-Net, perceptron. */
+/**
+ * The network architectures, their hyperparameters and their losses.
+ *
+ * <p>{@code ResnetGenerator} is the generator. {@code DiscriminatorKind} selects a discriminator and its loss.
+ * {@code UNet} with {@code SegmentationLoss} is the downstream segmentation model. {@code Perceptron} is a small MLP.
+ */
 package org.asyndgan.nn.architecture;

@@ -5,52 +5,52 @@ import org.asyndgan.nn.kernel.EngineException;
 /** A library that evaluates networks on one device. Thread-safe. */
 public interface Backend {
 
-    /** As settings name it, such as {@code nd4j}. */
+    /** The name used in settings, such as {@code nd4j}. */
     String name();
 
     /** One line for a start-up log. */
     String describe();
 
     /**
-     * What results depend on, to the bit, beside what is computed: backend, versions, kind of device
-     * and number of threads. Snapshots hold it, and a run goes on with the same one only.
+     * Identifies what bitwise reproducibility depends on: backend, versions, device type and thread count. Snapshots
+     * record it.
      */
     String fingerprint();
 
-    /** Whether its native memory is the host's, not a device's own. */
+    /** Whether native memory is host memory, as opposed to device memory. */
     default boolean isOnHost() {
         return true;
     }
 
-    /** A network with weights drawn from the seed; the caller closes it. */
-    Execution open(Declaration network, long seed);
+    /** Creates a network with weights initialised from the seed; the caller closes it. */
+    Execution open(NetworkDefinition network, long seed);
 
     /**
-     * Memory to train a network with Adam on one input shape.
+     * Estimates the memory to train a network with Adam on one input shape.
      *
-     * @param parameters number of them
-     * @param largest of them in one tensor
-     * @param mapBytes of all feature maps and their gradients, 4 bytes an element
-     * @param operandBytes of all operands of convolutions, the same
+     * @param parameters parameter count
+     * @param largest element count of the largest parameter tensor
+     * @param mapBytes size of all feature maps and their gradients
+     * @param operandBytes size of all convolution operands
      */
     Memory memory(long parameters, long largest, long mapBytes, long operandBytes);
 
     /**
-     * What a network takes.
+     * A memory estimate.
      *
      * @param heapBytes on the Java heap
      * @param nativeBytes outside it, on the host or on a device
      */
     record Memory(long heapBytes, long nativeBytes) {}
 
-    /** How a backend of another module is found. */
+    /** The service interface for backends in other modules. */
     interface Provider {
 
-        /** As settings name the backend. */
+        /** The backend's name in settings. */
         String name();
 
         /**
-         * Loads it.
+         * Loads the backend.
          *
          * @param device {@code cpu} or {@code cuda}
          * @throws EngineException if this machine has no such device, or its libraries cannot be loaded

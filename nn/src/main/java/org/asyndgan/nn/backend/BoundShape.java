@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.kernel.Workspace;
 import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.Signal;
 import org.asyndgan.nn.layer.Stage;
-import org.asyndgan.nn.tensor.FloatTensor;
 
-/** A layer at one input shape: once for the next pass, and once for each pass that is kept. */
+/** A pool of activation buffers for one input shape: one set for the next pass and one per kept pass. */
 final class BoundShape implements AutoCloseable {
 
     private final Layer layer;
@@ -24,7 +24,7 @@ final class BoundShape implements AutoCloseable {
         this.shape = input.shape();
     }
 
-    /** Whether the next pass takes no new memory. */
+    /** Whether the next pass can run without allocating. */
     boolean hasRoom() {
         return !free.isEmpty();
     }
@@ -34,7 +34,7 @@ final class BoundShape implements AutoCloseable {
         return free.size() == all.size();
     }
 
-    /** Where the next pass is made; the same place until that is kept. */
+    /** The buffers for the next pass; reused until that pass is kept. */
     Bound next() {
         if (free.isEmpty()) {
             Bound more = bind();
@@ -45,7 +45,7 @@ final class BoundShape implements AutoCloseable {
     }
 
     private Bound bind() {
-        Workspace workspace = shared.beside();
+        Workspace workspace = shared.child();
         try {
             Signal signal = Signal.allocate(workspace, shape[0], shape[1], shape[2], shape[3]);
             return new Bound(this, workspace, signal, layer.bind(workspace, signal));
@@ -55,7 +55,7 @@ final class BoundShape implements AutoCloseable {
         }
     }
 
-    /** Leaves a pass alone until it is released. */
+    /** Excludes a pass's buffers from reuse until they are released. */
     void keep(Bound pass) {
         free.remove(pass);
     }
@@ -64,7 +64,7 @@ final class BoundShape implements AutoCloseable {
         free.push(pass);
     }
 
-    /** Gives back what only kept passes needed. */
+    /** Frees all unused buffer sets but one. */
     void trim() {
         while (free.size() > 1) {
             Bound spare = free.removeLast();

@@ -8,9 +8,10 @@ import org.asyndgan.nn.kernel.EngineException;
 import org.asyndgan.nn.kernel.Threads;
 
 /**
- * Who computes all networks of this process from now on, and on how many threads.
+ * The process-wide choice of backend, device and thread count.
  *
- * <p>Until {@link #use} is called: what the system properties {@value #BACKEND} and {@value #DEVICE} name, or nd4j on the CPU.
+ * <p>Until {@link #use} is called, the system properties {@value #BACKEND} and {@value #DEVICE} apply. The default is
+ * nd4j on the CPU.
  */
 public final class Engine {
 
@@ -27,7 +28,6 @@ public final class Engine {
 
     private Engine() {}
 
-    /** The backend that opens networks. */
     public static synchronized Backend backend() {
         if (backend == null) {
             use(System.getProperty(BACKEND, Nd4jBackend.NAME), System.getProperty(DEVICE, CPU));
@@ -36,7 +36,7 @@ public final class Engine {
     }
 
     /**
-     * Chooses who computes the networks that are opened from now on.
+     * Selects the backend for networks that are opened afterwards.
      *
      * @param name of a backend
      * @param device {@code cpu} or {@code cuda}
@@ -55,7 +55,7 @@ public final class Engine {
         Backend.Provider provider = providers().get(name);
         if (provider == null) {
             throw refused("There is no engine " + name + " on the class path; engines are " + names()
-                    + ". Start with ./asyndgan --engine torch, which builds that one in, or set"
+                    + ". Start with ./asyndgan --engine torch, which adds that engine, or set"
                     + " asyndgan.engine.backend to one of them.");
         }
         backend = provider.start(device);
@@ -65,12 +65,11 @@ public final class Engine {
         return new EngineException("ADG-638", why, null);
     }
 
-    /** ND4J takes its CUDA build by itself where Maven's profile put it on the class path. */
+    /** ND4J has no device option: it uses CUDA automatically if its CUDA build is on the class path. */
     private static void requireCpu(String device) {
         if (!device.equals(CPU)) {
-            throw refused(
-                    "The engine nd4j has no device " + device + " to choose: built with -Pcuda it takes an old GPU by"
-                            + " itself. Use --engine torch for a GPU of today, or leave --device out.");
+            throw refused("The engine nd4j has no device " + device + " to choose: a -Pcuda build uses an older GPU"
+                    + " automatically. Use --engine torch for a current GPU, or leave --device out.");
         }
     }
 
@@ -90,7 +89,7 @@ public final class Engine {
         return found;
     }
 
-    /** Threads that share one pass, from OMP_NUM_THREADS or else all processors. */
+    /** Threads per pass; defaults to OMP_NUM_THREADS, or else the processor count. */
     public static int threads() {
         return Threads.count();
     }
@@ -109,7 +108,7 @@ public final class Engine {
         return backend().describe();
     }
 
-    /** What results depend on, to the bit, beside what is computed. */
+    /** See {@link Backend#fingerprint}. */
     public static String fingerprint() {
         return backend().fingerprint();
     }

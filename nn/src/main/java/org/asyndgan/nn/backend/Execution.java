@@ -1,19 +1,19 @@
 package org.asyndgan.nn.backend;
 
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
 
 /**
- * One network in a backend's memory.
+ * A network instantiated on a backend.
  *
- * <p>Belongs to one thread. Its caller has checked that arguments fit and that calls come in order: a
- * gradient is asked for after a forward pass and before the weights change.
+ * <p>Not thread-safe. The caller validates arguments and call order: a backward pass follows a forward pass with
+ * unchanged weights.
  */
 public interface Execution extends AutoCloseable {
 
-    /** Evaluates the network and keeps what its gradients need until the next forward pass. */
+    /** Runs a forward pass and saves its activations until the next one. */
     FloatTensor forward(FloatTensor input, long[] sampleSeeds);
 
-    /** Keeps that of the last forward pass, which is not kept yet, for longer. */
+    /** Retains the activations of the last forward pass beyond the next one; at most once per pass. */
     Kept keep();
 
     /** ∂L/∂input from ∂L/∂output of the last forward pass. */
@@ -22,21 +22,21 @@ public interface Execution extends AutoCloseable {
     /** Adds ∂L/∂weights from ∂L/∂output of the last forward pass. */
     void accumulateGradients(FloatTensor outputGradient);
 
-    /** ∂L/∂weights of each row alone, by its number; overwrites the gradient, and the forward pass is over. */
-    void gradientsOfRows(FloatTensor outputGradient, RowUse use);
+    /** Computes ∂L/∂weights per sample. Overwrites the accumulated gradient and consumes the forward pass. */
+    void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use);
 
     Weights weights();
 
     @Override
     void close();
 
-    /** What the gradients of one forward pass need; ends with either call. */
+    /** The retained activations of one forward pass. Call exactly one of the two methods. */
     interface Kept {
 
-        /** Makes the pass the last one again, until the next one. */
+        /** Makes this the pass that the next backward pass uses. */
         void resume();
 
-        /** Gives the memory to passes to come. */
+        /** Releases the buffers for reuse. */
         void release();
     }
 }

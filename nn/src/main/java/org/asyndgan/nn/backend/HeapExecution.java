@@ -4,14 +4,14 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.BoundShape.Bound;
 import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.Stage.Wanted;
-import org.asyndgan.nn.tensor.FloatTensor;
 
-/** Binds the layers to each input shape once and copies at the border. */
+/** Runs a network on the nd4j backend. Caches buffers per input shape, and copies inputs and outputs. */
 final class HeapExecution implements Execution {
 
     /** Shapes whose buffers are kept; a run alternates between a few batch sizes. */
@@ -23,7 +23,7 @@ final class HeapExecution implements Execution {
     private final Map<String, BoundShape> bound = new LinkedHashMap<>(SHAPES_KEPT, 0.75f, true);
     private Bound last;
 
-    HeapExecution(Declaration network, long seed) {
+    HeapExecution(NetworkDefinition network, long seed) {
         this.layer = network.layer();
         this.vector = network.parameters();
         vector.initialize(seed);
@@ -92,11 +92,11 @@ final class HeapExecution implements Execution {
     }
 
     @Override
-    public void gradientsOfRows(FloatTensor outputGradient, RowUse use) {
+    public void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use) {
         backward(outputGradient, Wanted.ROWS);
         for (int row = 0; row < outputGradient.dim(0); row++) {
             vector.zeroGradients();
-            last.stage().addRowGradients(row);
+            last.stage().addSampleGradients(row);
             use.accept(row, vector.gradients());
         }
     }
@@ -123,7 +123,6 @@ final class HeapExecution implements Execution {
         vector.close();
     }
 
-    /** Takes the memory of the last pass away from those to come. */
     private final class KeptBound implements Kept {
 
         private final Bound pass;

@@ -4,12 +4,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.asyndgan.nn.kernel.ParallelFor;
 
-/** Numbers in an array of the Java heap. */
+/** A parameter vector on the Java heap. */
 final class HeapVector implements StoredVector {
 
     private float[] values;
 
-    /** Is another object after every change, and the same one in copies. */
+    /** Identity token of the values: replaced on every change, shared by copies. */
     private Object content;
 
     HeapVector(float[] values) {
@@ -39,7 +39,7 @@ final class HeapVector implements StoredVector {
     }
 
     @Override
-    public void follow(StoredVector newest, double keep) {
+    public void updateAverage(StoredVector newest, double keep) {
         float[] own = asArray();
         float[] other = newest.asArray();
         share((from, to) -> {
@@ -65,7 +65,7 @@ final class HeapVector implements StoredVector {
         return isFinite.get();
     }
 
-    /** The hash code of a float is its bits; the twin in double precision has one too. */
+    /** Reads the bits with {@code hashCode}, which also compiles in the tests' double-precision copy. */
     @Override
     public long checksum() {
         float[] own = asArray();

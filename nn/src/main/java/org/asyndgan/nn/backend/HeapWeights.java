@@ -73,21 +73,20 @@ final class HeapWeights implements Weights {
         return new HeapMoments();
     }
 
-    /** One pass over the flat vectors. */
     private final class HeapMoments implements Moments {
 
         private final float[] firstMoment = new float[vector.count()];
         private final float[] secondMoment = new float[vector.count()];
 
         @Override
-        public void descend(Descent step) {
+        public void descend(AdamStep step) {
             int count = firstMoment.length;
             ParallelFor.share(count, 4L * count, (from, to) -> descend(step, from, to));
             vector.changed();
             content = new Object();
         }
 
-        private void descend(Descent step, int from, int to) {
+        private void descend(AdamStep step, int from, int to) {
             float[] values = vector.values();
             float[] gradients = vector.gradients();
             float[] m = firstMoment;

@@ -2,12 +2,12 @@ package org.asyndgan.nn.backend;
 
 import org.asyndgan.nn.kernel.NativeLibrary;
 
-/** ND4J's oneDNN convolutions beside loops over arrays of the Java heap: the default. */
+/** The default backend: native oneDNN convolutions, and Java loops over heap arrays for all other layers. */
 final class Nd4jBackend implements Backend {
 
     static final String NAME = "nd4j";
 
-    /** Values, gradient, two moments, and a copy that is rotated or handed over. */
+    /** Values, gradient, two Adam moments and one working copy. */
     private static final int COPIES_ON_HEAP = 5;
 
     @Override
@@ -26,7 +26,7 @@ final class Nd4jBackend implements Backend {
     }
 
     @Override
-    public Execution open(Declaration network, long seed) {
+    public Execution open(NetworkDefinition network, long seed) {
         return new HeapExecution(network, seed);
     }
 

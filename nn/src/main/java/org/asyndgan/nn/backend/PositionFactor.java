@@ -1,20 +1,17 @@
 package org.asyndgan.nn.backend;
 
 /**
- * An odd 64-bit number for each position in a network's vector, as if drawn by lot; the same on every backend.
+ * The multipliers of the weight checksum: a pseudo-random odd 64-bit number per position, the same on every backend.
  *
- * <p>The checksum of a vector is Σ_p bits_p · factor_p mod 2⁶⁴, bits_p being the float's 32 bits as a signed number: exact, and
- * the same in whatever order it is added up. A single changed number always shows, because an odd factor takes nothing from a
- * difference below 2³². Several changes, or numbers that changed places, hide each other only if their differences times these
- * factors add up to 0: for differences like those of rounding by chance in one of 2⁶³ cases, at worst, where all lie in the
- * sign bit, in one of 2³². With small regular factors such as 2p + 1 differences of +1, -2 and +1 side by side would hide each
- * other. It tells runs apart that were to be equal; against a forger it protects as little as a CRC.
+ * <p>The checksum is Σ_p bits_p · factor_p mod 2⁶⁴, where bits_p is the float's 32 bits as a signed integer. It does
+ * not depend on the summation order. A single changed value is always detected, because the factors are odd. Several
+ * changes collide with a probability of about 2⁻⁶³ for rounding differences, and 2⁻³² at worst (sign bits only).
+ * Regular factors such as 2p + 1 would miss adjacent differences of +1, -2, +1. The checksum is not cryptographic.
  */
 public final class PositionFactor {
 
     private PositionFactor() {}
 
-    /** The factor of one position. */
     public static long at(int position) {
         long mixed = position * 0x9E3779B97F4A7C15L;
         return (mixed ^ (mixed >>> 32)) * 0xBF58476D1CE4E5B9L | 1;

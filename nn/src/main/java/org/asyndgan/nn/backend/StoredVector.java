@@ -1,38 +1,35 @@
 package org.asyndgan.nn.backend;
 
 /**
- * One number a parameter of a network, where its backend computes: the weights of a version or their moving average.
+ * A parameter vector in backend memory: a saved version of the weights, or their moving average.
  *
- * <p>Belongs to one owner, who closes it when it is not needed any more; what is left is freed with the network that it was
- * made by. Not thread-safe: it is used on the thread of that network.
+ * <p>Its owner closes it; otherwise it is freed with its network. Use it only on that network's thread.
  */
 public interface StoredVector extends AutoCloseable {
 
-    /** Numbers on the Java heap, for networks that have no memory of their own; the array is not copied. */
+    /** Wraps a heap array without copying it. */
     static StoredVector onHeap(float[] values) {
         return new HeapVector(values);
     }
 
     /**
-     * The numbers in the order of the declarations; crosses from a device.
+     * The values in declaration order, downloaded from the device if necessary.
      *
-     * @return only to be read, and only until the vector changes or is closed
+     * @return read-only; valid until the vector changes or is closed
      */
     float[] asArray();
 
-    /** The same numbers again, with an owner of their own. */
+    /** An independent copy; the caller closes it. */
     StoredVector copy();
 
-    /** this ← keep · this + (1 − keep) · newest: a moving average. */
-    void follow(StoredVector newest, double keep);
+    /** Updates an exponential moving average: this ← keep · this + (1 − keep) · newest. */
+    void updateAverage(StoredVector newest, double keep);
 
-    /** Says whether no number is NaN or infinite. */
     boolean isFinite();
 
-    /** Tells vectors apart: Σ of the numbers' bits, each times its {@link PositionFactor}, modulo 2⁶⁴. The same on every backend. */
+    /** A backend-independent checksum of the values; see {@link PositionFactor}. */
     long checksum();
 
-    /** Frees it; it cannot be used afterwards. */
     @Override
     void close();
 }

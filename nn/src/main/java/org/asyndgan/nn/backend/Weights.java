@@ -1,9 +1,9 @@
 package org.asyndgan.nn.backend;
 
-/** A network's weights and their gradient where the backend keeps them, as one vector each. */
+/** A network's weights and their gradient in backend memory, as one flat vector each. */
 public interface Weights {
 
-    /** Stands for the values: another object after every change, and the same one where stored values come back. */
+    /** Identity token of the values: replaced on every change, restored when a stored vector is assigned. */
     Object content();
 
     /** A copy of the values, in the order of the declarations. */
@@ -20,25 +20,23 @@ public interface Weights {
 
     void zeroGradients();
 
-    /** Keeps the values as they are now. */
+    /** Copies the current values within backend memory. */
     StoredVector stored();
 
     /** @param values as many as there are weights; not to be changed afterwards */
     StoredVector store(float[] values);
 
-    /**
-     * Takes over the numbers of a vector. Costs nothing, and changes nothing, if it was stored here and the network has them already.
-     */
+    /** Replaces the values. Does nothing if the vector is an unchanged copy of the current ones. */
     void assign(StoredVector values);
 
-    /** Moments of 0 beside these weights, for one optimiser. */
+    /** Allocates zeroed Adam moments for one optimiser. */
     Moments moments();
 
-    /** The two moments of Adam (Kingma and Ba 2015), and its step, where the weights are. */
+    /** Adam's moments and update rule (Kingma and Ba 2015), in backend memory. */
     interface Moments {
 
         /** Takes one step and leaves the gradient as it is. */
-        void descend(Descent step);
+        void descend(AdamStep step);
 
         /** A copy of m. */
         float[] first();
@@ -46,15 +44,15 @@ public interface Weights {
         /** A copy of v. */
         float[] second();
 
-        /** Goes on from copies that these methods gave. */
+        /** Restores m and v. */
         void restore(float[] first, float[] second);
     }
 
     /**
      * m ← β₁m + (1 − β₁)g, v ← β₂v + (1 − β₂)g², θ ← θ − rate · m / (√v · rootFactor + ε).
      *
-     * @param rate learning rate with the first moment's correction
-     * @param rootFactor the second moment's correction
+     * @param rate learning rate with the first moment's bias correction
+     * @param rootFactor the second moment's bias correction
      */
-    record Descent(double beta1, double beta2, double epsilon, double rate, double rootFactor) {}
+    record AdamStep(double beta1, double beta2, double epsilon, double rate, double rootFactor) {}
 }

@@ -1,7 +1,7 @@
 /**
- * Who computes: the seam between a network as it is declared and the library that evaluates it.
+ * The interface between network definitions and the libraries that run them.
  *
- * <p>{@link org.asyndgan.nn.backend.Engine} holds the one choice of a process. The nd4j backend is here;
- * others are found by {@link java.util.ServiceLoader} where their module is on the class path.
+ * <p>{@link org.asyndgan.nn.backend.Engine} selects one backend per process. The nd4j backend is in this package;
+ * others are found by {@link java.util.ServiceLoader}.
  */
 package org.asyndgan.nn.backend;

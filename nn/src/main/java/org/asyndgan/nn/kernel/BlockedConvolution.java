@@ -14,21 +14,21 @@ import org.bytedeco.dnnl.primitive_desc_base;
 import org.bytedeco.javacpp.PointerScope;
 
 /**
- * A convolution by oneDNN's own operations, on maps in blocks of 16 channels: those of 3 × 3 and stride 1 by Winograd's minimal
- * filtering, F(4 × 4, 3 × 3) (Lavin and Gray 2016), which multiplies a quarter as often, all others directly.
+ * A convolution by oneDNN primitives in the 16-channel blocked layout (nChw16c).
  *
- * <p>Operands are copied to blocks and back around each call. Its rounding errors are some ten times those of a direct convolution:
- * 10⁻⁵ of a result's usual size at most.
+ * <p>3 × 3 kernels of stride 1 use Winograd's F(4 × 4, 3 × 3) (Lavin and Gray 2016). It needs a quarter of the
+ * multiplications but has about ten times the rounding error: at most 10⁻⁵ of a typical result. Other kernels use
+ * direct convolution. Operands are reordered on each call.
  */
 final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
     private static final int BLOCK = 16;
     /** Rows and columns of y that one tile of Winograd's algorithm gives. */
     private static final int TILE = 4;
-    /** With fewer the direct convolution is as fast. */
-    private static final int LEAST_TILES = 32;
-    /** Inputs times outputs; of thinner convolutions the copies cost more than is gained. */
-    private static final int LEAST_PAIRS = 512;
+    /** With fewer tiles, direct convolution is as fast as Winograd. */
+    private static final int MIN_TILES = 32;
+    /** Input times output channels; below this, reordering costs more than it saves. */
+    private static final int MIN_CHANNEL_PAIRS = 512;
 
     private final PointerScope scope;
     private final Call loadInput;
@@ -42,7 +42,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     private final Call backwardWeight;
     private final Call storeWeightGradient;
 
-    // Unchecked are PointerScope's arguments: oneDNN's objects end with this one, but arrays with the workspace.
+    // PointerScope takes generic varargs. The scope owns oneDNN's objects; the workspace owns the arrays.
     @SuppressWarnings("unchecked")
     BlockedConvolution(Workspace workspace, ConvolutionShape shape, Operands operands) {
         try (var whileBuilding = new PointerScope(
@@ -89,29 +89,28 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
                         workspace.array(description.get_size() / Float.BYTES).array(), description));
     }
 
-    /** Says whether convolutions of this shape are computed so: by a fixed rule, for the same bits in every run. */
+    /** Whether this kernel is used for a shape. The rule is fixed, not auto-tuned, to keep runs reproducible. */
     static boolean fits(ConvolutionShape shape) {
         return NativeLibrary.hasBlockedConvolutions()
                 && shape.inputs() % BLOCK == 0
                 && shape.outputs() % BLOCK == 0
-                && shape.inputs() * shape.outputs() >= LEAST_PAIRS;
+                && shape.inputs() * shape.outputs() >= MIN_CHANNEL_PAIRS;
     }
 
-    /** Counts what this needs at a shape; weights are counted with all others. */
+    /** Adds this kernel's buffers, excluding weights, to a memory estimate. */
     static void measure(Workspace workspace, ConvolutionShape shape) {
         long input = (long) shape.batch() * shape.inputs() * shape.height() * shape.width();
         long output = (long) shape.batch() * shape.outputs() * shape.outputHeight() * shape.outputWidth();
         workspace.staging("blockedInput", input);
         workspace.staging("blockedInputGradient", input);
         workspace.staging("blockedOutput", output);
-        if (isMinimal(shape)) {
+        if (supportsWinograd(shape)) {
             int side = TILE + shape.kernel().down() - 1;
             workspace.borrow((long) side * side * tiles(shape) * (shape.inputs() + shape.outputs()));
         }
     }
 
-    /** Winograd's algorithm is there for one row of zeros at each border, or none. */
-    private static boolean isMinimal(ConvolutionShape shape) {
+    private static boolean supportsWinograd(ConvolutionShape shape) {
         Pair padding = shape.padding();
         return shape.stride().equals(new Pair(1, 1))
                 && shape.kernel().equals(new Pair(3, 3))
@@ -186,10 +185,10 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
             output = OneDnn.describe(format_tag.nChw16c, y);
             bias = OneDnn.describe(format_tag.x, shape.outputs());
             anyWeight = OneDnn.describe(format_tag.any, w);
-            int ofMaps = isMinimal(shape) && tiles(shape) >= LEAST_TILES
+            int ofMaps = supportsWinograd(shape) && tiles(shape) >= MIN_TILES
                     ? dnnl.dnnl_convolution_winograd
                     : dnnl.dnnl_convolution_direct;
-            int ofWeights = isMinimal(shape) && Math.min(shape.inputs(), shape.outputs()) > BLOCK
+            int ofWeights = supportsWinograd(shape) && Math.min(shape.inputs(), shape.outputs()) > BLOCK
                     ? dnnl.dnnl_convolution_winograd
                     : dnnl.dnnl_convolution_direct;
             forward = forward(ofMaps);

@@ -1,10 +1,10 @@
 package org.asyndgan.nn.kernel;
 
 /**
- * Which channels the columns of a kernel are turned into, where there are too few channels to fill a
- * vector register: 7 × 7 from 1 channel becomes 7 × 1 from 7 channels, each shifted by a column.
+ * Folds kernel columns into channels when there are too few channels to fill a SIMD register. For example, 7 × 7 on 1
+ * channel becomes 7 × 1 on 7 channels, each shifted by one column.
  *
- * <p>On 7 × 7 between 32 channels and 1 at 64 × 64, that is 2.7 to 4.5 times faster.
+ * <p>For 7 × 7 between 32 channels and 1 at 64 × 64, this is 2.7 to 4.5 times faster.
  */
 public enum ColumnsAsChannels {
     /** Input channel c and column v become input channel c · k + v. */

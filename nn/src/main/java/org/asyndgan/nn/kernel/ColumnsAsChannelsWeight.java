@@ -37,7 +37,7 @@ final class ColumnsAsChannelsWeight {
         return gradient.array();
     }
 
-    /** Follows the parameters if they have changed. */
+    /** Rebuilds the native copy if the parameters have changed. */
     void refresh() {
         if (version == parameters.version()) {
             return;
@@ -54,7 +54,7 @@ final class ColumnsAsChannelsWeight {
         value.load(0, scratch, 0, scratch.length);
     }
 
-    /** Adds the gradient, as an operation left it, to the network's. */
+    /** Unfolds the native gradient and adds it to the network's gradient. */
     void addGradient() {
         gradient.store(0, scratch, 0, scratch.length);
         float[] sums = parameters.gradients();
@@ -71,12 +71,12 @@ final class ColumnsAsChannelsWeight {
         }
     }
 
-    /** Where the O weights of row u, column v and input channel c begin in [k, k, I, O]. */
+    /** The offset of the O weights of row u, column v and input channel c in [k, k, I, O]. */
     private int position(int u, int v, int c) {
         return ((u * kernel + v) * inputs + c) * outputs;
     }
 
-    /** Where they begin in either folded shape. */
+    /** The same offset in either folded layout. */
     private int folded(int u, int v, int c) {
         return ((u * inputs + c) * kernel + v) * outputs;
     }

@@ -6,9 +6,8 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 /**
  * A convolution bound to one shape: y = x ⋆ w + bias, and from ∂L/∂y both ∂L/∂x and ∂L/∂w.
  *
- * <p>Operands are native: {@code load…} and {@code store…} copy them from and to volumes. The buffer
- * of the output serves for its gradient too. Weights are [kH, kW, in, out] and maps [B, C, H, W],
- * the one combination that oneDNN is fast with here.
+ * <p>Operands are native: {@code load…} and {@code store…} copy them from and to feature maps. The output and its
+ * gradient share one buffer. Weights are [kH, kW, in, out] and maps [B, C, H, W], the layouts for which oneDNN is fast.
  */
 public final class Convolution {
 
@@ -20,10 +19,7 @@ public final class Convolution {
     private final NativeArray output;
     private final ConvolutionKernel kernel;
 
-    /**
-     * @param keepsInput whether the loaded input must outlast other convolutions of the workspace
-     *     (until the backward pass) or may share its buffer with them
-     */
+    /** @param keepsInput whether the input needs a dedicated buffer that lasts until the backward pass */
     public Convolution(
             Workspace workspace,
             ConvolutionShape shape,
@@ -34,7 +30,7 @@ public final class Convolution {
         this(workspace, shape, parameters, weight, Optional.empty(), bias, keepsInput);
     }
 
-    /** A convolution whose kernel columns became channels: kH × 1 with {@code fold} saying which. */
+    /** A kH × 1 convolution whose kernel columns are folded into input or output channels. */
     public static Convolution folded(
             Workspace workspace,
             ConvolutionShape shape,
@@ -149,7 +145,7 @@ public final class Convolution {
         inputGradient.store(position, target, from, length);
     }
 
-    /** Adds ∂L/∂w, as the last backward call left it, to the network's gradient. */
+    /** Adds ∂L/∂w of the last backward call to the network's gradient. */
     public void addWeightGradient() {
         folded.ifPresentOrElse(ColumnsAsChannelsWeight::addGradient, () -> parameters.collectGradient(weight));
     }

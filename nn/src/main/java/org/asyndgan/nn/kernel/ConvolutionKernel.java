@@ -3,7 +3,7 @@ package org.asyndgan.nn.kernel;
 import java.util.Optional;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
-/** Who computes a convolution on its native operands. */
+/** An implementation of convolution on native operands. */
 interface ConvolutionKernel {
 
     /** Computes y from x. */

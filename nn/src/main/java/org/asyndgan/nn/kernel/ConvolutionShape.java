@@ -17,7 +17,7 @@ public record ConvolutionShape(
         }
     }
 
-    /** The same down and across. */
+    /** Uses the same kernel size, stride and padding on both axes. */
     public ConvolutionShape(
             int batch, int inputs, int outputs, int height, int width, int kernel, int stride, int padding) {
         this(
@@ -40,10 +40,5 @@ public record ConvolutionShape(
 
     public int outputWidth() {
         return (width + 2 * padding.across() - kernel.across()) / stride.across() + 1;
-    }
-
-    /** Floating-point operations of one forward pass, a multiplication and an addition counted as two. */
-    public long flops() {
-        return 2L * batch * outputs * outputHeight() * outputWidth() * inputs * kernel.down() * kernel.across();
     }
 }

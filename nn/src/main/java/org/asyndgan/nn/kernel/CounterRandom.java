@@ -1,8 +1,8 @@
 package org.asyndgan.nn.kernel;
 
 /**
- * Random numbers as a pure function of a seed, a stream and a position: whoever asks for position 7
- * gets the same number, in any order, on any thread, on any machine.
+ * A counter-based random generator: each number is a pure function of seed, stream and position, so it does not depend
+ * on call order, thread or machine.
  *
  * <p>SplitMix64 (Steele, Lea and Flood 2014) started at a hash of seed and stream.
  */
@@ -13,7 +13,7 @@ public final class CounterRandom {
 
     private final long start;
 
-    /** @param stream tells apart sequences of one seed, such as the number of a layer */
+    /** @param stream selects an independent sequence of the seed, such as a layer's index */
     public CounterRandom(long seed, long stream) {
         this.start = mix(seed ^ mix(stream + GOLDEN));
     }
@@ -33,7 +33,7 @@ public final class CounterRandom {
         return (bits(position) >>> (Long.SIZE - FRACTION_BITS)) * 0x1p-53;
     }
 
-    /** Standard normal (Box and Muller 1958), by strict arithmetic so that every JDK agrees. */
+    /** Standard normal (Box and Muller 1958); StrictMath gives the same bits on every JDK. */
     public double gaussian(long position) {
         double radius = StrictMath.sqrt(-2 * StrictMath.log(1 - uniform(2 * position)));
         return radius * StrictMath.cos(2 * Math.PI * uniform(2 * position + 1));

@@ -1,9 +1,9 @@
 package org.asyndgan.nn.kernel;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
-/** This machine cannot compute what was asked for; the message says what is missing and what to do. */
+/** A backend, a device or enough memory is not available. */
 public final class EngineException extends CodedException {
 
     @Serial

@@ -16,17 +16,17 @@ public final class FeatureMaps {
     private final int height;
     private final int width;
 
-    /** @param isMeasured whether the maps are only measured, not used, and need no memory */
+    /** @param isMeasured true for a memory estimate, which allocates nothing */
     FeatureMaps(int batch, int channels, int height, int width, boolean isMeasured) {
         this.batch = batch;
         this.channels = channels;
         this.height = height;
         this.width = width;
-        int size = Math.multiplyExact(Math.multiplyExact(batch, channels), height * width);
+        int size = Workspace.arrayLength((double) batch * channels * height * width);
         this.values = new float[isMeasured ? 0 : size];
     }
 
-    /** The elements themselves, not a copy. */
+    /** The backing array, not a copy. */
     public float[] values() {
         return values;
     }

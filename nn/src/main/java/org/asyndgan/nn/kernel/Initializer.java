@@ -1,6 +1,6 @@
 package org.asyndgan.nn.kernel;
 
-/** What a parameter is before training. */
+/** The initial values of a parameter tensor. */
 public sealed interface Initializer {
 
     /** The value at a position of the tensor. */
@@ -15,7 +15,6 @@ public sealed interface Initializer {
         }
     }
 
-    /** The same number everywhere. */
     record Constant(double value) implements Initializer {
 
         @Override

@@ -9,13 +9,13 @@ import org.nd4j.linalg.factory.Nd4j;
 import org.nd4j.linalg.indexing.NDArrayIndex;
 
 /**
- * An array in native memory that convolutions read and write, with its copies from and to the heap.
+ * An array in native memory that convolutions read and write, with methods that copy from and to the heap.
  *
- * <p>Copies move 20 to 40 GB/s within the cache, so they cost little beside a convolution.
+ * <p>Copies move 20 to 40 GB/s within the cache, so they cost little compared with a convolution.
  */
 final class NativeArray implements AutoCloseable {
 
-    /** Stands for an array that is only measured. */
+    /** The placeholder used in memory estimates. */
     static final NativeArray NONE = new NativeArray(null, FloatBuffer.allocate(0));
 
     private final INDArray array;
@@ -26,7 +26,7 @@ final class NativeArray implements AutoCloseable {
         this.buffer = buffer;
     }
 
-    /** Zeros of this shape. */
+    /** Allocates a zero-filled array. */
     static NativeArray allocate(long... shape) {
         NativeLibrary.ops();
         INDArray array = Nd4j.create(DataType.FLOAT, shape);
@@ -38,12 +38,11 @@ final class NativeArray implements AutoCloseable {
         return new NativeArray(array, buffer);
     }
 
-    /** The operand to hand to an operation. */
     INDArray array() {
         return array;
     }
 
-    /** Elements from {@code offset} on, seen under another shape; shares the memory. */
+    /** A reshaped view that starts at {@code offset} and shares the memory. */
     INDArray view(long offset, long... shape) {
         long length = 1;
         for (long size : shape) {

@@ -11,25 +11,24 @@ import org.nd4j.nativeblas.NativeOps;
 import org.nd4j.nativeblas.NativeOpsHolder;
 
 /**
- * The native library behind the nd4j backend: which build of it runs.
+ * Selects ND4J's native build and loads it on first use.
  *
- * <p>Loaded on first use. Results are the same bits from run to run as long as the number of threads
- * is the same: oneDNN splits its sums by thread.
+ * <p>Results are bitwise reproducible only for the same thread count, because oneDNN splits its sums by thread.
  */
 public final class NativeLibrary {
 
     private static final String EXTENSION = "org.bytedeco.javacpp.platform.extension";
 
     /**
-     * Property that names a folder of machine code as files: one folder for each build, such as {@code onednn-avx512}, and
-     * {@code common}. What is not there is unpacked from the jars.
+     * System property that names a folder of unpacked native libraries, with the subfolder {@code common} and one per
+     * build, such as {@code onednn-avx512}. Missing libraries are unpacked from the jars.
      */
     private static final String MACHINE_CODE = "org.asyndgan.machine-code";
 
-    /** The number of threads oneDNN was told on this thread; OpenMP keeps it for every caller apart. */
-    private static final ThreadLocal<Integer> TOLD = ThreadLocal.withInitial(() -> 0);
+    /** The thread count last set from this thread; OpenMP stores it per calling thread. */
+    private static final ThreadLocal<Integer> OMP_THREADS = ThreadLocal.withInitial(() -> 0);
 
-    /** Read once: a file of the system says it, and every convolution asks. */
+    /** Cached, because it reads /proc/cpuinfo and every convolution needs it. */
     private static final String BEST_BUILD = bestBuild();
 
     private NativeLibrary() {}
@@ -40,39 +39,36 @@ public final class NativeLibrary {
         return engine + (Native.OPS.isOptimalRequirementsMet() ? "" : " (not the best build)");
     }
 
-    /** What results depend on, to the bit, beside what is computed: library, build and number of threads. */
+    /** Identifies what bitwise reproducibility depends on: library, build and thread count. */
     public static String fingerprint() {
         String device = Native.ON_GPU ? "CUDA" : "CPU " + build();
         String kernels = !Native.ON_GPU && hasBlockedConvolutions() ? " and oneDNN " + OneDnn.VERSION : "";
         return "ND4J " + version() + " " + device + kernels + ", " + Threads.describe();
     }
 
-    /** Says whether convolutions that {@link BlockedConvolution} is made for run there; loads nothing. */
+    /** Whether {@link BlockedConvolution} is available; loads no library. */
     static boolean hasBlockedConvolutions() {
-        // The tests' twin of these classes computes in double precision, and oneDNN does not.
+        // False in the tests' double-precision copy of this class, which oneDNN does not support.
         boolean isSingle = Float.BYTES == Integer.BYTES;
         return isSingle && build().equals("onednn-avx512");
     }
 
-    /** Says whether convolutions run on a GPU, so that their operands are copied there and back. */
+    /** Whether convolutions run on a GPU, so that their operands are copied there and back. */
     static boolean isOnGpu() {
         return Native.ON_GPU;
     }
 
-    /**
-     * The native build this process runs or will run, such as {@code onednn-avx512}; {@code plain} where a platform has one
-     * alone.
-     */
+    /** The selected native build, such as {@code onednn-avx512}; {@code plain} on platforms with only one. */
     public static String build() {
         String extension = System.getProperty(EXTENSION, BEST_BUILD);
         return extension.isEmpty() ? "plain" : extension.replaceFirst("^-", "");
     }
 
     /**
-     * Why the CUDA build cannot compute on a device; nothing if it can.
+     * An error message if the CUDA build does not support a device.
      *
-     * <p>nd4j-cuda-11.6 holds machine code for compute capabilities 3.7 to 8.6 and nothing that a driver
-     * could translate for later ones; code for 8.6 runs on 8.9 too.
+     * <p>nd4j-cuda-11.6 has binaries for compute capabilities 3.7 to 8.6 and no PTX for later ones; code for 8.6 also
+     * runs on 8.9.
      */
     static Optional<String> faultOfDevice(String name, int major, int minor) {
         boolean tooOld = major < 3 || (major == 3 && minor < 7);
@@ -111,14 +107,14 @@ public final class NativeLibrary {
         return version == null ? "1.0.0-M2.1" : version;
     }
 
-    /** The native operations, told how many threads the calling thread may use. */
+    /** Applies the thread count to the calling thread and returns the native operations. */
     static NativeOps ops() {
         NativeOps ops = Native.OPS;
         int threads = Threads.count();
-        if (TOLD.get() != threads) {
+        if (OMP_THREADS.get() != threads) {
             ops.setOmpNumThreads(threads);
             Nd4j.getEnvironment().setMaxMasterThreads(threads);
-            TOLD.set(threads);
+            OMP_THREADS.set(threads);
         }
         return ops;
     }
@@ -131,7 +127,7 @@ public final class NativeLibrary {
 
         private static NativeOps load() {
             setUnlessGiven("org.nd4j.log.initialization", "false");
-            // Arrays are closed by their owner; JavaCPP's own limits would cut at the heap's size.
+            // Arrays are closed explicitly; by default JavaCPP would limit native memory by the heap size.
             setUnlessGiven("org.bytedeco.javacpp.maxBytes", "0");
             setUnlessGiven("org.bytedeco.javacpp.maxPhysicalBytes", "0");
             setUnlessGiven(EXTENSION, BEST_BUILD);

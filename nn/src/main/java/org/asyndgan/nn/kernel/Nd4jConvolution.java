@@ -3,7 +3,7 @@ package org.asyndgan.nn.kernel;
 import org.asyndgan.nn.kernel.ConvolutionShape.Pair;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
-/** A convolution by ND4J's operations, which compute both gradients or none. */
+/** A convolution by ND4J's {@code conv2d} and {@code conv2d_bp}. */
 final class Nd4jConvolution implements ConvolutionKernel {
 
     private final Workspace workspace;
@@ -18,7 +18,7 @@ final class Nd4jConvolution implements ConvolutionKernel {
     private Operation backwardInput;
     private PhaseGradient phases;
 
-    /** @param isFolded whether the operand is another weight than the parameter, kH × 1 */
+    /** @param isFolded whether the weight operand is the folded kH × 1 copy of the parameter */
     Nd4jConvolution(
             Workspace workspace,
             ConvolutionShape shape,
@@ -48,7 +48,7 @@ final class Nd4jConvolution implements ConvolutionKernel {
                 arguments));
     }
 
-    /** Counts what maps this needs at a shape beside its operands. */
+    /** Adds this kernel's scratch buffers to a memory estimate. */
     static void measure(Workspace workspace, ConvolutionShape shape, boolean isFolded) {
         if (!isFolded && PhaseGradient.fits(shape)) {
             PhaseGradient.measure(workspace, shape);

@@ -12,12 +12,12 @@ import org.bytedeco.dnnl.stream;
 import org.bytedeco.javacpp.FloatPointer;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
-/** oneDNN by its own interface, on the CPU; loaded on first use. */
+/** Direct bindings to oneDNN on the CPU; loaded on first use. */
 final class OneDnn {
 
     static final String VERSION = "1.6.2";
 
-    /** Of its vector instructions, some of which want whole lines of the cache. */
+    /** In bytes; some SIMD instructions need cache-line alignment. */
     private static final int ALIGNMENT = 64;
 
     static final engine ENGINE = load();
@@ -25,7 +25,7 @@ final class OneDnn {
 
     private OneDnn() {}
 
-    /** Its classes warn on the screen that JavaCPP is a newer one, but not where they are told to load no library. */
+    /** Initialises the presets with library loading off, which suppresses a JavaCPP version warning. */
     private static engine load() {
         NativeLibrary.ops();
         String loads = "org.bytedeco.javacpp.loadlibraries";
@@ -49,12 +49,12 @@ final class OneDnn {
         return new memory.desc(sizes, data_type.f32, layout);
     }
 
-    /** An array as it lies, under a description of as many elements. */
+    /** Wraps an array without copying; the descriptor must have the same element count. */
     static memory over(INDArray array, memory.desc description) {
         return new memory(description, ENGINE, array.data().addressPointer());
     }
 
-    /** Memory for this description that every caller asking for this role and size shares, for one call only. */
+    /** An aligned scratch buffer, shared per role and size; its contents are valid for one call. */
     static memory staging(Workspace workspace, String role, memory.desc description) {
         long spare = ALIGNMENT / Float.BYTES;
         NativeArray array = workspace.staging(role, description.get_size() / Float.BYTES + spare);

@@ -6,20 +6,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Splits a loop over the engine's threads.
+ * Runs a loop in parallel on the engine's threads.
  *
- * <p>The caller works too and takes part after part until none is left, so a helper that wakes late
- * costs little. Every part computes its own elements, so results do not depend on who computed them
- * or on how many threads there are.
+ * <p>The calling thread also takes parts, so a helper that wakes late costs little. Parts write disjoint elements, so
+ * results do not depend on scheduling or thread count.
  */
 public final class ParallelFor {
 
     /** Less work than this (about 40 µs of a vectorised loop) is not worth waking a thread for. */
-    private static final long WORTH_SHARING = 1 << 17;
+    private static final long MIN_PARALLEL_ELEMENTS = 1 << 17;
 
-    private static final int PARTS_A_THREAD = 4;
+    private static final int PARTS_PER_THREAD = 4;
 
-    /** Turns to wait for the last part before the core is offered to others, some microseconds. */
+    /** Spin iterations (a few microseconds) before the waiting caller parks. */
     private static final int SPINS = 1000;
 
     private static final ReentrantLock BUSY = new ReentrantLock();
@@ -35,18 +34,18 @@ public final class ParallelFor {
     }
 
     /**
-     * Runs a loop of {@code count} turns in parts.
+     * Runs {@code count} iterations and waits for all of them.
      *
-     * @param elements that the whole loop touches, to judge whether sharing it pays
+     * @param elements estimated total work in array elements; small loops run on the calling thread
      */
     public static void share(int count, long elements, Part loop) {
         int threads = Threads.count();
-        if (threads == 1 || count == 1 || elements < WORTH_SHARING || !BUSY.tryLock()) {
+        if (threads == 1 || count == 1 || elements < MIN_PARALLEL_ELEMENTS || !BUSY.tryLock()) {
             loop.run(0, count);
             return;
         }
         try {
-            new Job(loop, count, Math.min(count, threads * PARTS_A_THREAD)).run(helpers(threads - 1));
+            new Job(loop, count, Math.min(count, threads * PARTS_PER_THREAD)).run(helpers(threads - 1));
         } finally {
             BUSY.unlock();
         }
@@ -65,7 +64,6 @@ public final class ParallelFor {
         return present.length == wanted ? present : Arrays.copyOf(present, wanted);
     }
 
-    /** One shared loop. */
     private static final class Job {
 
         private final Part loop;

@@ -16,11 +16,6 @@ public record Parameter(String name, int offset, List<Integer> shape) {
         return shape.stream().mapToInt(Integer::intValue).reduce(1, Math::multiplyExact);
     }
 
-    /** Position after the last element. */
-    public int end() {
-        return offset + size();
-    }
-
     long[] dimensions() {
         return shape.stream().mapToLong(Integer::longValue).toArray();
     }

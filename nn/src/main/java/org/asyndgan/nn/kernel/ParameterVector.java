@@ -6,13 +6,10 @@ import java.util.List;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * All parameters of one network in one flat vector, their gradient beside it, and the native copy of
- * the values that convolutions read.
+ * A network's parameters as one flat vector, with their gradient and a native copy for convolutions.
  *
- * <p>Layers declare their tensors first; {@link #initialize} then fixes the vector. The values live
- * on the heap; the native copy follows on the next {@link #publish()} after {@link #changed()}.
- * A backend that keeps the values elsewhere takes the declarations and what {@link #draw} gives, and
- * never calls {@code initialize}.
+ * <p>Layers declare their tensors, then {@link #initialize} allocates the vector on the heap. After {@link #changed()},
+ * the next {@link #publish()} updates the native copy. Other backends use only the declarations and {@link #draw}.
  */
 public final class ParameterVector implements AutoCloseable {
 
@@ -29,10 +26,11 @@ public final class ParameterVector implements AutoCloseable {
 
     /** Adds a tensor at the end. */
     public Parameter declare(String name, Initializer initializer, Integer... shape) {
+        double size = Arrays.stream(shape).mapToDouble(side -> side).reduce(1, (a, b) -> a * b);
         var parameter = new Parameter(name, count, List.of(shape));
         tensors.add(parameter);
         initializers.add(initializer);
-        count = parameter.end();
+        count = Workspace.arrayLength(count + size);
         return parameter;
     }
 
@@ -45,7 +43,7 @@ public final class ParameterVector implements AutoCloseable {
         gradientScratch = new float[largest()];
     }
 
-    /** What the vector is before training: every tensor from its own stream of the seed. */
+    /** Draws the initial values, each tensor from its own stream of the seed. */
     public float[] draw(long seed) {
         float[] drawn = new float[count];
         for (int i = 0; i < tensors.size(); i++) {
@@ -63,12 +61,11 @@ public final class ParameterVector implements AutoCloseable {
         });
     }
 
-    /** Number of parameters. */
     public int count() {
         return count;
     }
 
-    /** Elements of the largest tensor, for which there is room to hand its gradient over. */
+    /** The element count of the largest tensor, which sizes the gradient staging buffer. */
     public int largest() {
         return tensors.stream().mapToInt(Parameter::size).max().orElse(1);
     }
@@ -77,27 +74,27 @@ public final class ParameterVector implements AutoCloseable {
         return List.copyOf(tensors);
     }
 
-    /** The values themselves; call {@link #changed()} after writing to them. */
+    /** The backing array; call {@link #changed()} after writing to it. */
     public float[] values() {
         return values;
     }
 
-    /** The gradient itself. */
+    /** The gradient's backing array. */
     public float[] gradients() {
         return gradients;
     }
 
-    /** Rises with every change of the values. */
+    /** Incremented on every change of the values. */
     public long version() {
         return version;
     }
 
-    /** Says that the values were written to. */
+    /** Invalidates all copies derived from the values. */
     public void changed() {
         version++;
     }
 
-    /** Copies the values to where convolutions read them, if they have changed. */
+    /** Updates the native copy if the values have changed. */
     public void publish() {
         if (published != version) {
             mirror.load(values);
@@ -110,17 +107,17 @@ public final class ParameterVector implements AutoCloseable {
         return mirror.view(tensor.offset(), tensor.dimensions());
     }
 
-    /** Where an operation leaves the gradient of one tensor; shared by all tensors. */
+    /** The staging buffer for a tensor's gradient; shared by all tensors. */
     INDArray nativeGradient(Parameter tensor) {
         return gradientStaging.view(0, tensor.dimensions());
     }
 
-    /** The same memory, under another shape of as many elements. */
+    /** A reshaped view of the staging buffer. */
     INDArray nativeGradient(Parameter tensor, long... shape) {
         return nativeGradient(tensor).reshape(shape);
     }
 
-    /** Adds what an operation left in {@link #nativeGradient} to the gradient. */
+    /** Adds the contents of {@link #nativeGradient} to the gradient. */
     void collectGradient(Parameter tensor) {
         ParallelFor.share(tensor.size(), tensor.size(), (from, to) -> {
             gradientStaging.store(from, gradientScratch, from, to - from);

@@ -4,12 +4,11 @@ import org.asyndgan.nn.kernel.ConvolutionShape.Pair;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * ∂L/∂x of a convolution of stride 2 and even kernel k, without ∂L/∂w: a k/2 × k/2 convolution of
- * stride 1 of ∂L/∂y, from O to 4 · I channels, one map of each input channel for each of the four
- * phases (even or odd row, even or odd column), which are then interleaved.
+ * Computes only ∂L/∂x of a convolution of stride 2 and even kernel k, by polyphase decomposition.
  *
- * <p>Row h of x meets only the kernel rows u with u ≡ h + p (mod 2), so a phase sees a quarter of the
- * kernel and nothing is computed in vain but one row and column of each phase.
+ * <p>Row h of x meets only kernel rows u ≡ h + p (mod 2), so each of the four phases (even or odd row and column) uses
+ * a quarter of the kernel. One k/2 × k/2 convolution of ∂L/∂y with stride 1, from O to 4 · I channels, computes all
+ * phases. They are then interleaved.
  */
 final class PhaseGradient {
 
@@ -54,7 +53,7 @@ final class PhaseGradient {
                 arguments));
     }
 
-    /** Counts what maps this needs at a shape; weights are counted with all others. */
+    /** Adds this kernel's buffers, excluding weights, to a memory estimate. */
     static void measure(Workspace workspace, ConvolutionShape shape) {
         phases(workspace, shape);
         phaseScratch(workspace, shape);
@@ -82,7 +81,7 @@ final class PhaseGradient {
         return shape.outputWidth() + shape.kernel().across() / 2 - 1;
     }
 
-    /** Says whether a convolution of this shape can be backpropagated by phases. */
+    /** Whether a convolution of this shape can be backpropagated by phases. */
     static boolean fits(ConvolutionShape shape) {
         Pair kernel = shape.kernel();
         var two = new Pair(2, 2);
@@ -97,7 +96,7 @@ final class PhaseGradient {
         return window(size - 1, padding) < rows;
     }
 
-    /** Which window of ∂L/∂y row h of x gathers from. */
+    /** The index of the window of ∂L/∂y that contributes to row h of x. */
     private static int window(int h, int padding) {
         return (h + padding) / 2;
     }
@@ -137,7 +136,7 @@ final class PhaseGradient {
         }
     }
 
-    /** Follows the parameters if they have changed. */
+    /** Rebuilds the native copy if the parameters have changed. */
     private void refresh() {
         if (version == parameters.version()) {
             return;

@@ -29,7 +29,7 @@ final class RotatedKernel {
         return value.array();
     }
 
-    /** Follows the parameters if they have changed. */
+    /** Rebuilds the native copy if the parameters have changed. */
     void refresh() {
         if (version == parameters.version()) {
             return;

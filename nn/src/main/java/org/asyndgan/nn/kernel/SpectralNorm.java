@@ -3,19 +3,19 @@ package org.asyndgan.nn.kernel;
 import java.util.Arrays;
 
 /**
- * The largest singular value σ of a convolution's weight as a matrix [kH · kW · in, out], with its vectors u and v, by power
- * iteration.
+ * The largest singular value σ of a convolution's weight as a matrix [kH · kW · in, out], with its vectors u and v, by
+ * power iteration.
  *
- * <p>Every search begins with the same vector and takes the same number of rounds, instead of going on from the last one's (Miyato
- * et al. 2018): σ is then a function of the weight alone, and a network that goes on from a snapshot or repeats a pass needs no
- * further state for the same bits. A round costs two multiplications a weight, far below a convolution's.
+ * <p>Unlike Miyato et al. 2018, there is no warm start: the start vector and iteration count are fixed. So σ depends
+ * only on the weight, and resuming or recomputing a pass needs no extra state. An iteration costs two multiplications
+ * per weight.
  */
 public final class SpectralNorm {
 
-    /** Rounds after which σ of a trained weight is within a per cent or so. */
+    /** Enough to estimate σ of a trained weight to about 1%. */
     public static final int ITERATIONS = 8;
 
-    private static final double LEAST = 1e-12;
+    private static final double MIN_NORM = 1e-12;
 
     private final ParameterVector parameters;
     private final Parameter weight;
@@ -36,7 +36,7 @@ public final class SpectralNorm {
         this.right = new double[outputs];
     }
 
-    /** Searches again if the parameters have changed. */
+    /** Recomputes σ, u and v if the parameters have changed. */
     public void refresh() {
         if (version == parameters.version()) {
             return;
@@ -81,7 +81,7 @@ public final class SpectralNorm {
         for (double element : vector) {
             squares += element * element;
         }
-        double length = Math.max(LEAST, Math.sqrt(squares));
+        double length = Math.max(MIN_NORM, Math.sqrt(squares));
         for (int i = 0; i < vector.length; i++) {
             vector[i] /= length;
         }
@@ -93,8 +93,8 @@ public final class SpectralNorm {
         return sigma;
     }
 
-    /** Subtracts so many times u vᵀ from the weight's gradient. */
-    public void subtractAlong(double factor) {
+    /** Subtracts factor · u vᵀ from the weight's gradient. */
+    public void subtractRankOne(double factor) {
         float[] gradients = parameters.gradients();
         for (int row = 0; row < left.length; row++) {
             double times = factor * left[row];

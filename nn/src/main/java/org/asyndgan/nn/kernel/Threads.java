@@ -1,18 +1,18 @@
 package org.asyndgan.nn.kernel;
 
-/** How many threads share one pass of a network or one loop, for all networks of this process. */
+/** The process-wide number of compute threads. */
 public final class Threads {
 
     private static volatile int count = initialCount();
 
     private Threads() {}
 
-    /** From OMP_NUM_THREADS or else all processors, until it is set. */
+    /** Defaults to OMP_NUM_THREADS, or else the processor count. */
     public static int count() {
         return count;
     }
 
-    /** @param wanted at least 1; counts from the next pass on */
+    /** @param wanted at least 1; applies from the next pass */
     public static void use(int wanted) {
         if (wanted < 1) {
             throw new IllegalArgumentException("The engine cannot run on " + wanted + " threads; set at least 1");

@@ -3,7 +3,7 @@ package org.asyndgan.nn.kernel;
 /** Transposes small matrices on the heap. */
 final class Transpose {
 
-    /** Rows and columns that are transposed together, so that both sides stay in the nearest cache. */
+    /** The tile size that keeps source and target in the L1 cache. */
     private static final int TILE = 16;
 
     private Transpose() {}

@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All memory that one network needs for one input shape: allocated while the network is bound to the
- * shape, reused by every pass, given back together.
+ * The buffers of one network for one input shape: allocated at binding, reused by every pass, freed together.
  *
- * <p>Where a pass is kept while another is made, each needs a workspace of its own: one is {@link #beside} the other, and they share
- * what lasts for one call only.
+ * <p>Each kept pass has a {@link #child} workspace for its activations. Children share the parent's scratch and
+ * gradient buffers.
  *
- * <p>A {@link #measuring} workspace allocates nothing and only counts: what is bound to it cannot run.
+ * <p>A {@link #measuring} workspace only counts bytes; layers bound to it cannot run.
  */
 public final class Workspace implements AutoCloseable {
 
@@ -24,7 +23,7 @@ public final class Workspace implements AutoCloseable {
     private final Map<String, NativeArray> staging = new HashMap<>();
     private final List<FeatureMaps> gradients = new ArrayList<>();
 
-    /** Has what lasts for one call only; this one itself, unless it is beside another. */
+    /** The owner of the scratch and gradient buffers: the parent, or this workspace if it has none. */
     private final Workspace shared;
 
     private final boolean isMeasuring;
@@ -53,27 +52,38 @@ public final class Workspace implements AutoCloseable {
     }
 
     /** A workspace for the same network and shape, to be closed before this one. */
-    public Workspace beside() {
+    public Workspace child() {
         return new Workspace(this);
+    }
+
+    /** Checks that an element count fits an array. Callers multiply in double precision to avoid overflow. */
+    static int arrayLength(double elements) {
+        if (elements > Integer.MAX_VALUE) {
+            throw new EngineException(
+                    "ADG-612",
+                    "A network needs an array of " + (long) elements + " elements, over the limit of "
+                            + Integer.MAX_VALUE + "; use smaller batches, images or networks.",
+                    null);
+        }
+        return (int) elements;
     }
 
     boolean isMeasuring() {
         return isMeasuring;
     }
 
-    /** Feature maps of their own. */
+    /** Allocates dedicated feature maps. */
     public FeatureMaps maps(int batch, int channels, int height, int width) {
         var maps = new FeatureMaps(batch, channels, height, width, isMeasuring);
         heapBytes += (long) Float.BYTES * maps.size();
         return maps;
     }
 
-    /** Feature maps shaped like others. */
     public FeatureMaps like(FeatureMaps other) {
         return maps(other.batch(), other.channels(), other.height(), other.width());
     }
 
-    /** Feature maps whose contents last for one backward pass; those beside each other ask for the same ones in the same order. */
+    /** A gradient buffer, valid for one backward pass. All children must request the same shapes in the same order. */
     public FeatureMaps gradient(int batch, int channels, int height, int width) {
         if (gradientsGiven == shared.gradients.size()) {
             shared.gradients.add(shared.maps(batch, channels, height, width));
@@ -81,7 +91,7 @@ public final class Workspace implements AutoCloseable {
         return shared.gradients.get(gradientsGiven++);
     }
 
-    /** Feature maps that every caller asking for this shape shares: their contents last for one call only. */
+    /** Scratch feature maps, shared per shape; their contents are valid for one call. */
     public FeatureMaps scratch(int batch, int channels, int height, int width) {
         if (shared != this) {
             return shared.scratch(batch, channels, height, width);
@@ -95,13 +105,13 @@ public final class Workspace implements AutoCloseable {
         return present;
     }
 
-    /** A native array of its own. */
+    /** Allocates a dedicated native array. */
     NativeArray array(long... shape) {
         nativeBytes += Float.BYTES * Arrays.stream(shape).reduce(1, Math::multiplyExact);
         return isMeasuring ? NativeArray.NONE : own(NativeArray.allocate(shape));
     }
 
-    /** A native array that every caller asking for this role and shape shares, for one call only. */
+    /** A native scratch array, shared per role and shape; its contents are valid for one call. */
     NativeArray staging(String role, long... shape) {
         if (shared != this) {
             return shared.staging(role, shape);
@@ -115,23 +125,23 @@ public final class Workspace implements AutoCloseable {
         return present;
     }
 
-    /** Counts elements that the native library keeps for all its calls: the most that one of them needs. */
+    /** Accounts for the native library's own scratchpad, whose size is the maximum over all calls. */
     void borrow(long elements) {
         shared.borrowedBytes = Math.max(shared.borrowedBytes, Float.BYTES * elements);
     }
 
-    /** Takes over closing something. */
+    /** Registers a resource to be closed with this workspace. */
     <T extends AutoCloseable> T own(T resource) {
         owned.push(resource);
         return resource;
     }
 
-    /** Bytes of all volumes, without those of a workspace that this one is beside. */
+    /** Bytes of all feature maps, excluding the parent's. */
     public long heapBytes() {
         return heapBytes;
     }
 
-    /** Bytes of all native arrays, likewise, and of what native calls need for themselves. */
+    /** Bytes of all native arrays and the library's scratchpad, excluding the parent's. */
     public long nativeBytes() {
         return nativeBytes + borrowedBytes;
     }

@@ -1,10 +1,8 @@
 /**
- * Where numbers are crunched: native convolutions, the threads that share a loop, and the memory
- * both work on.
+ * Compute kernels: native convolutions, parallel loops and their buffers.
  *
- * <p>The only package that knows ND4J. Convolutions run in its oneDNN build; everything else is a
- * plain loop over a heap array, which the JIT compiler vectorises and which was measured up to ten
- * times faster than ND4J's own operation. Test sources contain a twin of this
- * module in which every {@code float} is a {@code double}.
+ * <p>Only this package uses ND4J. Convolutions run in oneDNN. Everything else is a JIT-vectorised loop over heap
+ * arrays, measured up to ten times faster than ND4J's operations. For gradient checks, the build generates a
+ * double-precision copy of this module (the twin).
  */
 package org.asyndgan.nn.kernel;

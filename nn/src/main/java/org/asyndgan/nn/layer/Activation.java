@@ -1,10 +1,10 @@
 package org.asyndgan.nn.layer;
 
 /**
- * A function of one number, and its derivative from its result.
+ * Element-wise activation functions; derivatives are computed from the output y.
  *
- * <p>Every loop is written so that the JIT compiler vectorises it: no branches, but a mask
- * min(1, max(0, y · 10³⁸)), which is 1 for every positive y from 10⁻³⁸ on and 0 for the others.
+ * <p>The loops are branch-free so that the JIT compiler vectorises them. The mask min(1, max(0, y · 10³⁸)) is 1 for y ≥
+ * 10⁻³⁸ and 0 for y ≤ 0.
  */
 public enum Activation {
     /** y = x. */

@@ -8,9 +8,9 @@ import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.kernel.ParameterVector;
 
 /**
- * What a convolution adds to its output channels; 0 before training.
+ * The optional per-channel bias of a convolution, initialised to 0.
  *
- * @param parameter [O], where the convolution has a bias
+ * @param parameter [O], if the convolution has a bias
  */
 record Bias(ParameterVector parameters, Optional<Parameter> parameter) {
 
@@ -22,7 +22,7 @@ record Bias(ParameterVector parameters, Optional<Parameter> parameter) {
                         : Optional.empty());
     }
 
-    /** What is added to channel o, 0 where there is no bias. */
+    /** The bias of a channel; 0 if there is none. */
     float of(int channel) {
         return parameter.isPresent() ? parameters.values()[parameter.get().offset() + channel] : 0;
     }
@@ -32,8 +32,8 @@ record Bias(ParameterVector parameters, Optional<Parameter> parameter) {
         addGradient(dy, 0, dy.batch());
     }
 
-    /** That of one row, Σ ∂L/∂y[row, o, i, j]. */
-    void addRowGradient(FeatureMaps dy, int row) {
+    /** Adds one sample's gradient, Σ ∂L/∂y[row, o, i, j]. */
+    void addSampleGradient(FeatureMaps dy, int row) {
         addGradient(dy, row, row + 1);
     }
 
@@ -43,7 +43,7 @@ record Bias(ParameterVector parameters, Optional<Parameter> parameter) {
                     for (int channel = from; channel < to; channel++) {
                         double sum = 0;
                         for (int row = firstRow; row < endRow; row++) {
-                            sum += Rows.sum(dy.values(), (row * dy.channels() + channel) * dy.plane(), dy.plane());
+                            sum += Sums.sum(dy.values(), (row * dy.channels() + channel) * dy.plane(), dy.plane());
                         }
                         parameters.gradients()[bias.offset() + channel] += (float) sum;
                     }

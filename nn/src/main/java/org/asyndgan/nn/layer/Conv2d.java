@@ -23,9 +23,9 @@ public final class Conv2d implements Layer {
     private final Bias bias;
 
     /**
-     * Declares {@code name.weight} and, where wanted, {@code name.bias}.
+     * Declares {@code name.weight} and, if biased, {@code name.bias}.
      *
-     * @param weights what the weights are before training; biases are 0
+     * @param weights the weight initialiser; biases are 0
      */
     public Conv2d(ParameterVector parameters, String name, Geometry geometry, boolean biased, Initializer weights) {
         this.parameters = parameters;
@@ -44,7 +44,7 @@ public final class Conv2d implements Layer {
         return weight;
     }
 
-    /** [O], where the convolution has one. */
+    /** [O], if the convolution has one. */
     public Optional<Parameter> bias() {
         return bias.parameter();
     }
@@ -54,27 +54,27 @@ public final class Conv2d implements Layer {
      *
      * @param inputs channels I
      * @param outputs channels O
-     * @param margin p, added at each border
+     * @param margin padding width p on each side
      */
     public record Geometry(int inputs, int outputs, int kernel, int stride, int margin, Padding padding) {
 
-        /** Stride 1, zeros at the border so that height and width stay. */
+        /** Stride 1 with zero padding that preserves height and width. */
         public static Geometry same(int inputs, int outputs, int kernel) {
             return new Geometry(inputs, outputs, kernel, 1, kernel / 2, Padding.ZERO);
         }
 
-        /** Stride 1, mirrored at the border so that height and width stay. */
+        /** Stride 1 with reflection padding that preserves height and width. */
         public static Geometry reflected(int inputs, int outputs, int kernel) {
             return new Geometry(inputs, outputs, kernel, 1, kernel / 2, Padding.REFLECT);
         }
 
-        /** The convolution of maps that still lack so many zeros at each border. */
+        /** The convolution's shape for an input, with {@code zeros} pixels of implicit zero padding. */
         ConvolutionShape over(FeatureMaps maps, int zeros) {
             return new ConvolutionShape(
                     maps.batch(), inputs, outputs, maps.height(), maps.width(), kernel, stride, zeros);
         }
 
-        /** Zeros at the border. */
+        /** Uses zero padding. */
         public static Geometry strided(int inputs, int outputs, int kernel, int stride, int margin) {
             return new Geometry(inputs, outputs, kernel, stride, margin, Padding.ZERO);
         }
@@ -86,10 +86,10 @@ public final class Conv2d implements Layer {
         if (geometry.padding() == Padding.REFLECT) {
             requireMirror(input.value());
         }
-        if (geometry.kernel() > 1 && geometry.inputs() <= FewChannelInput.MOST_CHANNELS) {
+        if (geometry.kernel() > 1 && geometry.inputs() <= FewChannelInput.MAX_CHANNELS) {
             return new FewChannelInput(workspace, input, geometry, parameters, weight, bias);
         }
-        if (geometry.kernel() > 1 && geometry.stride() == 1 && geometry.outputs() <= FewChannelOutput.MOST_CHANNELS) {
+        if (geometry.kernel() > 1 && geometry.stride() == 1 && geometry.outputs() <= FewChannelOutput.MAX_CHANNELS) {
             return new FewChannelOutput(workspace, input, geometry, parameters, weight, bias);
         }
         return new Bound(workspace, input);
@@ -114,24 +114,24 @@ public final class Conv2d implements Layer {
 
         private final Signal input;
         private final Signal output;
-        /** Of mirrored maps; zeros the convolution adds by itself. */
-        private final Optional<Border> border;
+        /** Present only for reflection padding; the native convolution does zero padding itself. */
+        private final Optional<Padder> border;
 
         private final Convolution convolution;
-        private final RowGradient rowGradient;
+        private final SampleGradient sampleGradient;
 
         Bound(Workspace workspace, Signal input) {
             this.input = input;
             FeatureMaps x = input.value();
             this.border = geometry.padding() == Padding.REFLECT && geometry.margin() > 0
-                    ? Optional.of(Border.around(workspace, geometry, x, x.batch()))
+                    ? Optional.of(Padder.around(workspace, geometry, x, x.batch()))
                     : Optional.empty();
             ConvolutionShape shape = border.map(mirrored -> geometry.over(mirrored.padded(), 0))
                     .orElseGet(() -> geometry.over(x, geometry.margin()));
             this.convolution = new Convolution(workspace, shape, parameters, weight, bias.parameter(), true);
             this.output = Signal.allocate(
                     workspace, x.batch(), geometry.outputs(), shape.outputHeight(), shape.outputWidth());
-            this.rowGradient = new RowGradient(workspace, geometry, parameters, weight, x, output.gradient());
+            this.sampleGradient = new SampleGradient(workspace, geometry, parameters, weight, x, output.gradient());
         }
 
         @Override
@@ -167,9 +167,9 @@ public final class Conv2d implements Layer {
         }
 
         @Override
-        public void addRowGradients(int row) {
-            rowGradient.add(row);
-            bias.addRowGradient(output.gradient(), row);
+        public void addSampleGradients(int row) {
+            sampleGradient.add(row);
+            bias.addSampleGradient(output.gradient(), row);
         }
     }
 }

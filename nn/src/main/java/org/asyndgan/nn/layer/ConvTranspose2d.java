@@ -11,12 +11,11 @@ import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * Transposed 3 × 3 convolution of stride 2 that doubles height and width: [B, I, H, W] → [B, O, 2H,
- * 2W] (PyTorch: padding 1, output_padding 1).
+ * Transposed 3 × 3 convolution of stride 2 that doubles height and width: [B, I, H, W] → [B, O, 2H, 2W] (PyTorch:
+ * padding 1, output_padding 1).
  *
- * <p>Computed as what it is, the input gradient of the strided convolution from O to I channels; the
- * library's own deconvolution was measured an order of magnitude slower. The
- * weight is that convolution's, [3, 3, O, I].
+ * <p>Computed as the input gradient of the strided convolution from O to I channels; the library's own deconvolution
+ * was measured an order of magnitude slower. The weight is that convolution's, [3, 3, O, I].
  */
 public final class ConvTranspose2d implements Layer {
 
@@ -30,7 +29,7 @@ public final class ConvTranspose2d implements Layer {
     private final Parameter weight;
     private final Bias bias;
 
-    /** Declares {@code name.weight} and, where wanted, {@code name.bias}. */
+    /** Declares {@code name.weight} and, if biased, {@code name.bias}. */
     public ConvTranspose2d(
             ParameterVector parameters, String name, int inputs, int outputs, boolean biased, Initializer weights) {
         this.inputs = inputs;
@@ -45,7 +44,7 @@ public final class ConvTranspose2d implements Layer {
         return weight;
     }
 
-    /** [O], where the layer has one. */
+    /** [O], if the layer has one. */
     public Optional<Parameter> bias() {
         return bias.parameter();
     }
@@ -60,7 +59,7 @@ public final class ConvTranspose2d implements Layer {
         private final Signal input;
         private final Signal output;
         private final Convolution adjoint;
-        private final RowGradient rowGradient;
+        private final SampleGradient sampleGradient;
 
         Bound(Workspace workspace, Signal input) {
             this.input = input;
@@ -80,7 +79,7 @@ public final class ConvTranspose2d implements Layer {
                     MARGIN);
             this.adjoint = new Convolution(workspace, shape, parameters, weight, Optional.empty(), false);
             this.output = Signal.allocate(workspace, x.batch(), outputs, 2 * x.height(), 2 * x.width());
-            this.rowGradient = new RowGradient(
+            this.sampleGradient = new SampleGradient(
                     workspace,
                     Conv2d.Geometry.strided(/* inputs= */ outputs, /* outputs= */ inputs, KERNEL, STRIDE, MARGIN),
                     parameters,
@@ -132,11 +131,11 @@ public final class ConvTranspose2d implements Layer {
             }
         }
 
-        /** The adjoint's weight gradient, in which the input and the output change places. */
+        /** Uses the adjoint's weight gradient, with input and output swapped. */
         @Override
-        public void addRowGradients(int row) {
-            rowGradient.add(row);
-            bias.addRowGradient(output.gradient(), row);
+        public void addSampleGradients(int row) {
+            sampleGradient.add(row);
+            bias.addSampleGradient(output.gradient(), row);
         }
     }
 }

@@ -6,11 +6,9 @@ import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * Sets elements to 0 with probability p and multiplies the others by 1 / (1 − p) (Srivastava et al.
- * 2014), in the memory of its input.
+ * Sets elements to 0 with probability p and multiplies the others by 1 / (1 − p) (Srivastava et al. 2014), in place.
  *
- * <p>Whether element i of a sample stays depends on the sample's seed, this layer's number and i
- * alone: the same in whatever batch, order or number of threads the sample is evaluated.
+ * <p>A sample's mask depends only on its seed and this layer's number, not on the batch or the thread count.
  *
  * @param rate p in [0, 1), a multiple of 2⁻¹⁶ after rounding
  * @param number of this layer, distinct within its network
@@ -28,9 +26,9 @@ public record Dropout(double rate, int number) implements Layer {
     }
 
     /**
-     * What the elements of a batch are multiplied by, for backends that do so themselves.
+     * Writes the scaled dropout mask of a batch, for other backends.
      *
-     * @param sampleSeeds one a row
+     * @param sampleSeeds one per sample
      * @param factors [B, C, H, W]
      */
     public void draw(long[] sampleSeeds, int channels, int plane, float[] factors) {
@@ -41,12 +39,12 @@ public record Dropout(double rate, int number) implements Layer {
         });
     }
 
-    /** Elements whose 16 bits are below it are dropped. */
+    /** An element is dropped if its 16 random bits are below this value. */
     public int threshold() {
         return (int) Math.round(rate * (LANE + 1));
     }
 
-    /** What the others are multiplied by. */
+    /** The scale of kept elements, 1 / (1 − p). */
     public float kept() {
         return (float) (1 / (1 - rate));
     }
@@ -120,7 +118,7 @@ public record Dropout(double rate, int number) implements Layer {
         }
 
         @Override
-        public void addRowGradients(int row) {
+        public void addSampleGradients(int row) {
             // has no parameters
         }
 

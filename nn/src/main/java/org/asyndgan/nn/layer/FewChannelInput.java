@@ -12,22 +12,22 @@ import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * A convolution from few channels, as a k × 1 convolution from k times as many: channel c · k + v is
- * channel c shifted by v columns (and thinned to every s-th).
+ * A convolution with few input channels, computed as a k × 1 convolution on k times as many. Channel c · k + v is
+ * channel c shifted by v columns and subsampled by the stride.
  */
 final class FewChannelInput implements Stage {
 
-    /** From here on the native convolution fills its vector registers by itself. */
-    static final int MOST_CHANNELS = 8;
+    /** With more channels, the native convolution vectorises well without folding. */
+    static final int MAX_CHANNELS = 8;
 
     private final Signal input;
     private final Signal output;
     private final Conv2d.Geometry geometry;
     private final Bias bias;
-    private final Border border;
+    private final Padder border;
     private final FeatureMaps columns;
     private final Convolution convolution;
-    private final RowGradient rowGradient;
+    private final SampleGradient sampleGradient;
 
     FewChannelInput(
             Workspace workspace,
@@ -41,7 +41,7 @@ final class FewChannelInput implements Stage {
         this.bias = bias;
         FeatureMaps x = input.value();
         int k = geometry.kernel();
-        this.border = Border.around(workspace, geometry, x, x.batch());
+        this.border = Padder.around(workspace, geometry, x, x.batch());
         FeatureMaps padded = border.padded();
         // Refuses maps that are smaller than the kernel.
         ConvolutionShape whole = geometry.over(padded, 0);
@@ -59,7 +59,8 @@ final class FewChannelInput implements Stage {
                 Convolution.folded(workspace, shape, parameters, weight, ColumnsAsChannels.INPUTS, bias.parameter());
         this.output =
                 Signal.allocate(workspace, x.batch(), geometry.outputs(), shape.outputHeight(), shape.outputWidth());
-        this.rowGradient = new RowGradient(workspace, geometry, parameters, weight, input.value(), output.gradient());
+        this.sampleGradient =
+                new SampleGradient(workspace, geometry, parameters, weight, input.value(), output.gradient());
     }
 
     @Override
@@ -125,9 +126,9 @@ final class FewChannelInput implements Stage {
     }
 
     @Override
-    public void addRowGradients(int row) {
-        rowGradient.add(row);
-        bias.addRowGradient(output.gradient(), row);
+    public void addSampleGradients(int row) {
+        sampleGradient.add(row);
+        bias.addSampleGradient(output.gradient(), row);
     }
 
     private void gather(int p) {

@@ -13,22 +13,22 @@ import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * A convolution of stride 1 to few channels, as a k × 1 convolution to k times as many, of which
- * channel v · O + o is added to output channel o shifted by v columns.
+ * A stride-1 convolution with few output channels, computed as a k × 1 convolution to k times as many. Channel v · O +
+ * o is shifted by v columns and added to output channel o.
  */
 final class FewChannelOutput implements Stage {
 
-    /** From here on the native convolution fills its vector registers well enough by itself. */
-    static final int MOST_CHANNELS = 4;
+    /** With more channels, the native convolution vectorises well without folding. */
+    static final int MAX_CHANNELS = 4;
 
     private final Signal input;
     private final Signal output;
     private final int kernel;
     private final Bias bias;
-    private final Border border;
+    private final Padder border;
     private final FeatureMaps columns;
     private final Convolution convolution;
-    private final RowGradient rowGradient;
+    private final SampleGradient sampleGradient;
 
     FewChannelOutput(
             Workspace workspace,
@@ -41,7 +41,7 @@ final class FewChannelOutput implements Stage {
         this.kernel = geometry.kernel();
         this.bias = bias;
         FeatureMaps x = input.value();
-        this.border = Border.around(workspace, geometry, x, x.batch());
+        this.border = Padder.around(workspace, geometry, x, x.batch());
         FeatureMaps padded = border.padded();
         // Refuses maps that are smaller than the kernel.
         ConvolutionShape whole = geometry.over(padded, 0);
@@ -59,7 +59,8 @@ final class FewChannelOutput implements Stage {
                 Convolution.folded(workspace, shape, parameters, weight, ColumnsAsChannels.OUTPUTS, Optional.empty());
         this.output =
                 Signal.allocate(workspace, x.batch(), geometry.outputs(), whole.outputHeight(), whole.outputWidth());
-        this.rowGradient = new RowGradient(workspace, geometry, parameters, weight, input.value(), output.gradient());
+        this.sampleGradient =
+                new SampleGradient(workspace, geometry, parameters, weight, input.value(), output.gradient());
     }
 
     @Override
@@ -84,7 +85,7 @@ final class FewChannelOutput implements Stage {
         });
     }
 
-    /** Where the map that column v adds to map p of the output begins. */
+    /** The offset of the map that kernel column v contributes to output map p. */
     private int columns(int p, int v) {
         int outputs = output.value().channels();
         return (p / outputs * kernel * outputs + v * outputs + p % outputs) * columns.plane();
@@ -129,9 +130,9 @@ final class FewChannelOutput implements Stage {
     }
 
     @Override
-    public void addRowGradients(int row) {
-        rowGradient.add(row);
-        bias.addRowGradient(output.gradient(), row);
+    public void addSampleGradients(int row) {
+        sampleGradient.add(row);
+        bias.addSampleGradient(output.gradient(), row);
     }
 
     private void shift(FeatureMaps dy, int p, int v, int at) {

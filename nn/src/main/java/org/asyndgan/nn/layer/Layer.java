@@ -5,19 +5,19 @@ import org.asyndgan.nn.kernel.Workspace;
 /**
  * A function of feature maps with parameters declared in its network's vector.
  *
- * <p>A tree of layers is a network's declaration, and the only one: the nd4j backend binds it; any
- * other reads it, kind by kind, by the accessors, and computes in its own way.
+ * <p>A tree of layers defines a network for all backends. The nd4j backend calls {@link #bind}; other backends walk the
+ * tree.
  */
 public sealed interface Layer
-        permits Beside,
-                Chain,
+        permits ChannelBypass,
+                Sequential,
                 Conv2d,
                 ConvTranspose2d,
                 Dropout,
-                JoinInput,
+                ConcatInput,
                 MaxPool,
                 Noise,
-                Norm,
+                InstanceNorm,
                 PixelShuffle,
                 Pointwise,
                 Residual,

@@ -6,8 +6,8 @@ import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * The largest of each 2 × 2 square: [B, C, H, W] → [B, C, H/2, W/2]; of equal ones the first in
- * reading order gets the gradient, as in PyTorch.
+ * 2 × 2 max pooling: [B, C, H, W] → [B, C, H/2, W/2]. On ties, the first element in row-major order gets the gradient,
+ * as in PyTorch.
  */
 public record MaxPool() implements Layer {
 
@@ -30,7 +30,7 @@ public record MaxPool() implements Layer {
                         + " pixels cannot be halved; height and width must be divisible by 2 at every level");
             }
             this.output = Signal.allocate(workspace, x.batch(), x.channels(), x.height() / 2, x.width() / 2);
-            this.chosen = new int[output.value().size()];
+            this.chosen = new int[output.value().values().length];
         }
 
         @Override
@@ -48,7 +48,7 @@ public record MaxPool() implements Layer {
             });
         }
 
-        /** Line n of all output lines lies below lines 2n and 2n + 1 of all input lines. */
+        /** Pools input lines 2n and 2n + 1 into output line n. */
         private void choose(int line) {
             float[] x = input.value().values();
             float[] y = output.value().values();
@@ -83,7 +83,7 @@ public record MaxPool() implements Layer {
         }
 
         @Override
-        public void addRowGradients(int row) {
+        public void addSampleGradients(int row) {
             // has no parameters
         }
     }

@@ -6,7 +6,7 @@ import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * Joins maps of standard normal noise to its input: [B, C, H, W] → [B, C + Z, H, W].
+ * Appends channels of standard normal noise to its input: [B, C, H, W] → [B, C + Z, H, W].
  *
  * <p>The noise of a sample depends on its seed and this layer's number alone. Without seeds it is 0, the mean.
  *
@@ -82,7 +82,7 @@ public record Noise(int maps, int number) implements Layer {
         }
 
         @Override
-        public void addRowGradients(int row) {
+        public void addSampleGradients(int row) {
             // has no parameters
         }
     }

@@ -1,8 +1,7 @@
 package org.asyndgan.nn.layer;
 
-/** What a convolution sees beyond the border of its input. */
+/** The padding mode of a convolution. */
 public enum Padding {
-    /** Zeros. */
     ZERO,
     /** The image mirrored at its outermost pixels, which are not repeated: c b | a b c d | c b. */
     REFLECT

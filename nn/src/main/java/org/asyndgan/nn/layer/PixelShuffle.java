@@ -5,8 +5,8 @@ import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * Four maps become one of twice the height and width: y[b, c, 2i + u, 2j + v] = x[b, 4c + 2u + v, i, j], [B, 4C, H, W] → [B, C,
- * 2H, 2W] (Shi et al. 2016, PyTorch's order).
+ * Pixel shuffle with factor 2: y[b, c, 2i + u, 2j + v] = x[b, 4c + 2u + v, i, j], [B, 4C, H, W] → [B, C, 2H, 2W] (Shi
+ * et al. 2016, PyTorch's order).
  */
 public record PixelShuffle() implements Layer {
 
@@ -16,8 +16,7 @@ public record PixelShuffle() implements Layer {
     public Stage bind(Workspace workspace, Signal input) {
         FeatureMaps x = input.value();
         if (x.channels() % MAPS != 0) {
-            throw new IllegalArgumentException(
-                    "Four maps become one of twice the side, so " + x + " must have a multiple of four");
+            throw new IllegalArgumentException("Pixel shuffle needs a multiple of 4 channels, but was given " + x);
         }
         return new Bound(
                 input, Signal.allocate(workspace, x.batch(), x.channels() / MAPS, 2 * x.height(), 2 * x.width()));
@@ -38,7 +37,7 @@ public record PixelShuffle() implements Layer {
         }
 
         @Override
-        public void addRowGradients(int row) {
+        public void addSampleGradients(int row) {
             // has no parameters
         }
 

@@ -4,7 +4,7 @@ import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Workspace;
 
-/** An activation applied to every element, in the memory of its input. */
+/** An element-wise activation, applied in place. */
 public record Pointwise(Activation activation) implements Layer {
 
     @Override
@@ -12,7 +12,7 @@ public record Pointwise(Activation activation) implements Layer {
         return new Bound(activation, input);
     }
 
-    /** The input's memory becomes the output's: the stage before needs neither after its own turn. */
+    /** Overwrites its input, so the previous stage must not need its own output in the backward pass. */
     private record Bound(Activation activation, Signal output) implements Stage {
 
         @Override
@@ -30,7 +30,7 @@ public record Pointwise(Activation activation) implements Layer {
         }
 
         @Override
-        public void addRowGradients(int row) {
+        public void addSampleGradients(int row) {
             // has no parameters
         }
     }

@@ -5,10 +5,10 @@ import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * y = x + f(x), summed in the memory of f's result.
+ * A residual connection, y = x + f(x), added in place to f's output.
  *
- * @param inner f; keeps the shape, and its last layer neither reads its own result in its backward
- *     pass nor writes to that result's gradient (a {@link Norm} without activation)
+ * @param inner f; keeps the shape, and its last layer neither reads its own result in its backward pass nor writes to
+ *     that result's gradient (an {@link InstanceNorm} without activation)
  */
 public record Residual(Layer inner) implements Layer {
 
@@ -39,8 +39,8 @@ public record Residual(Layer inner) implements Layer {
         }
 
         @Override
-        public void addRowGradients(int row) {
-            inner.addRowGradients(row);
+        public void addSampleGradients(int row) {
+            inner.addSampleGradients(row);
         }
 
         private static void add(FeatureMaps term, FeatureMaps sum) {

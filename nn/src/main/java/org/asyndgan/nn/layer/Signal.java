@@ -4,14 +4,14 @@ import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * What flows between two stages: feature maps forwards, their gradient backwards.
+ * The activations between two stages, and their gradient.
  *
  * @param value x
  * @param gradient ∂L/∂x, of the same shape; valid only during a backward pass
  */
 public record Signal(FeatureMaps value, FeatureMaps gradient) {
 
-    /** A new signal; its value has memory of its own. */
+    /** Allocates a dedicated value buffer; the gradient buffer is shared between passes. */
     public static Signal allocate(Workspace workspace, int batch, int channels, int height, int width) {
         return new Signal(
                 workspace.maps(batch, channels, height, width), workspace.gradient(batch, channels, height, width));

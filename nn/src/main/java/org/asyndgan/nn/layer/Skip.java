@@ -5,7 +5,7 @@ import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * y = [x, f(x)], joined along the channels: [B, C, H, W] → [B, C + F, H, W].
+ * A skip connection by channel concatenation: y = [x, f(x)], [B, C, H, W] → [B, C + F, H, W].
  *
  * @param inner f; keeps batch, height and width
  */
@@ -78,8 +78,8 @@ public record Skip(Layer inner) implements Layer {
         }
 
         @Override
-        public void addRowGradients(int row) {
-            inner.addRowGradients(row);
+        public void addSampleGradients(int row) {
+            inner.addSampleGradients(row);
         }
 
         private static void add(float[] terms, int from, float[] sums, int at, int length) {

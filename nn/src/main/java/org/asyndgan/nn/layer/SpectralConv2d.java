@@ -26,7 +26,7 @@ public final class SpectralConv2d implements Layer {
         this(parameters, name, geometry, weights, SpectralNorm.ITERATIONS);
     }
 
-    /** @param iterations of the search for σ */
+    /** @param iterations power iterations for σ */
     public SpectralConv2d(
             ParameterVector parameters, String name, Conv2d.Geometry geometry, Initializer weights, int iterations) {
         this.convolution = new Conv2d(parameters, name, geometry, false, weights);
@@ -35,7 +35,7 @@ public final class SpectralConv2d implements Layer {
         this.norm = new SpectralNorm(parameters, convolution.weight(), iterations);
     }
 
-    /** Of the weight before it is divided by σ; without bias. */
+    /** The underlying convolution, without normalisation or bias. */
     public Conv2d convolution() {
         return convolution;
     }
@@ -45,7 +45,7 @@ public final class SpectralConv2d implements Layer {
         return bias.parameter().orElseThrow();
     }
 
-    /** Rounds of the search for σ, which begins at the vector of equal elements. */
+    /** The number of power iterations for σ, which start from a constant vector. */
     public int iterations() {
         return iterations;
     }
@@ -90,7 +90,7 @@ public final class SpectralConv2d implements Layer {
 
         @Override
         public void backward(Wanted wanted) {
-            // Another pass may have had other weights since.
+            // A pass with other weights may have run since the forward pass.
             norm.refresh();
             FeatureMaps dy = output.gradient();
             float[] inside = inner.output().gradient().values();
@@ -103,25 +103,25 @@ public final class SpectralConv2d implements Layer {
             double along = wanted.parameters() ? along(dy, 0, dy.planes()) : 0;
             inner.backward(wanted);
             if (wanted.parameters()) {
-                norm.subtractAlong(along / norm.sigma());
+                norm.subtractRankOne(along / norm.sigma());
                 bias.addGradient(dy);
             }
         }
 
         @Override
-        public void addRowGradients(int row) {
+        public void addSampleGradients(int row) {
             FeatureMaps dy = output.gradient();
-            inner.addRowGradients(row);
-            norm.subtractAlong(along(dy, row * dy.channels(), (row + 1) * dy.channels()) / norm.sigma());
-            bias.addRowGradient(dy, row);
+            inner.addSampleGradients(row);
+            norm.subtractRankOne(along(dy, row * dy.channels(), (row + 1) * dy.channels()) / norm.sigma());
+            bias.addSampleGradient(dy, row);
         }
 
-        /** ⟨G, w/σ⟩, where only some maps count. */
+        /** The contribution of a range of feature maps to ⟨G, w/σ⟩. */
         private double along(FeatureMaps dy, int from, int to) {
             float[] raw = inner.output().value().values();
             double sum = 0;
             for (int map = from; map < to; map++) {
-                sum += Rows.centredDot(raw, 0, dy.values(), map * dy.plane(), dy.plane());
+                sum += Sums.centredDot(raw, 0, dy.values(), map * dy.plane(), dy.plane());
             }
             return sum / norm.sigma();
         }

@@ -3,27 +3,24 @@ package org.asyndgan.nn.layer;
 /** A layer bound to an input shape. */
 public interface Stage {
 
-    /** Where {@link #forward} leaves the result and {@link #backward} expects its gradient. */
+    /** Holds the result of {@link #forward} and the gradient that {@link #backward} reads. */
     Signal output();
 
     /**
      * Computes the output's value from the input's.
      *
-     * @param sampleSeeds one a row, or none at all to turn dropout off
+     * @param sampleSeeds one per sample, or none to turn dropout off
      */
     void forward(long[] sampleSeeds);
 
     /**
-     * Computes what is wanted from the output's gradient, which may be overwritten: the input's
-     * gradient is replaced, parameter gradients are added to.
+     * Backpropagates the output gradient and may overwrite it. Replaces the input gradient and accumulates parameter
+     * gradients.
      */
     void backward(Wanted wanted);
 
-    /**
-     * Adds the parameter gradients of one row of the batch alone, after a backward pass for {@link Wanted#ROWS}; only where the layer
-     * does not couple rows.
-     */
-    void addRowGradients(int row);
+    /** Accumulates one sample's parameter gradients, after a backward pass with {@link Wanted#ROWS}. */
+    void addSampleGradients(int row);
 
     /** Which gradients a backward pass is for. */
     enum Wanted {
@@ -31,7 +28,7 @@ public interface Stage {
         PARAMETERS,
         BOTH,
 
-        /** Those of the parameters, row by row: the pass itself only leaves in each stage what that needs. */
+        /** Per-sample parameter gradients: the pass only prepares for {@code addSampleGradients}. */
         ROWS;
 
         public boolean input() {
@@ -42,8 +39,8 @@ public interface Stage {
             return this == PARAMETERS || this == BOTH;
         }
 
-        /** What stages before the last one wanted must give: their input's gradient always. */
-        public Wanted further() {
+        /** The request for every stage but the first, which must also produce its input gradient. */
+        public Wanted withInput() {
             return parameters() ? BOTH : INPUT;
         }
     }

@@ -55,7 +55,7 @@ public record Upsample() implements Layer {
         }
 
         @Override
-        public void addRowGradients(int row) {
+        public void addSampleGradients(int row) {
             // has no parameters
         }
     }

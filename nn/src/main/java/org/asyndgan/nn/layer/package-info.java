@@ -1,5 +1,5 @@
 /**
- * The layers networks are made of, forward and backward side by side.
+ * Layers with their forward and backward passes.
  *
  * <p>A {@link org.asyndgan.nn.layer.Layer} knows its parameters; bound to an input shape it becomes a
  * {@link org.asyndgan.nn.layer.Stage} that owns its buffers and allocates nothing while it runs.

@@ -3,22 +3,22 @@ package org.asyndgan.nn.network;
 import java.util.Optional;
 
 /**
- * What the gradients of one forward pass need, kept while others are made.
+ * The saved activations of a forward pass, which allow a later backward pass without recomputation.
  *
- * <p>Belongs to its network and to that one's thread, and ends with the network at the latest.
+ * <p>Use it only on its network's thread. Closing the network releases it.
  */
 public interface KeptPass extends AutoCloseable {
 
     /**
-     * Makes it the network's last forward pass again, which ends its being kept. Its gradients need the parameters that it was made
+     * Makes this the network's last forward pass again. Its backward pass needs the parameters that it was computed
      * with.
      *
-     * @return the pass that was the last one until now, if there was one: it is kept instead, in the same memory
-     * @throws IllegalStateException if it was resumed or closed before
+     * @return the previous last pass, if any, which is now kept instead
+     * @throws IllegalStateException if it was already resumed or closed
      */
     Optional<KeptPass> resume();
 
-    /** Gives its memory to passes to come. */
+    /** Releases the buffers for reuse. */
     @Override
     void close();
 }

@@ -3,43 +3,43 @@ package org.asyndgan.nn.network;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.Backend;
-import org.asyndgan.nn.backend.Declaration;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.Execution;
-import org.asyndgan.nn.backend.RowUse;
+import org.asyndgan.nn.backend.NetworkDefinition;
+import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.kernel.EngineException;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.Signal;
-import org.asyndgan.nn.tensor.FloatTensor;
 
-/** A layer made a network: has the engine's backend evaluate it, and keeps the order of calls honest. */
+/** A network defined by a layer tree. Validates arguments and call order, then delegates to the backend. */
 public class LayeredNetwork implements Network {
 
-    private final Declaration declaration;
+    private final NetworkDefinition declaration;
     private final Execution execution;
     private final NetworkParameters parameters;
-    private final KeptMemory keptMemory;
+    private final KeptPassBudget keptPassBudget;
 
-    /** The last forward pass; null if there is none that gradients could be those of. */
+    /** The last forward pass; null if none is available for a backward pass. */
     private Evaluation last;
 
     private boolean closed;
 
     /**
-     * Opens the network.
+     * Opens the network on the current backend.
      *
-     * @param name completes "the …" in messages
-     * @param layer is made once, and declares its parameters
+     * @param name for messages, such as "generator"
+     * @param layer builds the layer tree and declares its parameters; called once
      */
     protected LayeredNetwork(String name, int channels, Function<ParameterVector, Layer> layer, long seed) {
         ParameterVector vector = new ParameterVector();
-        this.declaration = new Declaration(name, channels, vector, layer.apply(vector));
+        this.declaration = new NetworkDefinition(name, channels, vector, layer.apply(vector));
         this.execution = Engine.backend().open(declaration, seed);
         this.parameters = new NetworkParameters(vector.tensors(), execution.weights());
-        this.keptMemory = new KeptMemory(declaration);
+        this.keptPassBudget = new KeptPassBudget(declaration);
     }
 
     @Override
@@ -64,8 +64,9 @@ public class LayeredNetwork implements Network {
                     + " but was given " + input);
         }
         if (sampleSeeds.length != 0 && sampleSeeds.length != input.dim(0)) {
-            throw new IllegalArgumentException("The " + name() + " was given " + sampleSeeds.length
-                    + " dropout seeds for " + input.dim(0) + " rows; give one a row, or none to turn dropout off");
+            throw new IllegalArgumentException(
+                    "The " + name() + " was given " + sampleSeeds.length + " dropout seeds for " + input.dim(0)
+                            + " samples; give one per sample, or none to turn dropout off");
         }
     }
 
@@ -82,11 +83,11 @@ public class LayeredNetwork implements Network {
     @Override
     public final Optional<KeptPass> keep() {
         requireOpen();
-        return last != null && keptMemory.hasRoomFor(last.inputShape) ? Optional.of(keepLast()) : Optional.empty();
+        return last != null && keptPassBudget.hasRoomFor(last.inputShape) ? Optional.of(keepLast()) : Optional.empty();
     }
 
     private KeptPass keepLast() {
-        KeptPass kept = new Kept(last, execution.keep(), keptMemory.take(last.inputShape));
+        KeptPass kept = new Kept(last, execution.keep(), keptPassBudget.take(last.inputShape));
         last = null;
         return kept;
     }
@@ -104,18 +105,20 @@ public class LayeredNetwork implements Network {
     }
 
     @Override
-    public final void gradientsOfRows(FloatTensor outputGradient, RowUse use) {
+    public final void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use) {
         requireGradient(outputGradient);
         last = null;
-        execution.gradientsOfRows(outputGradient, use);
+        execution.perSampleGradients(outputGradient, use);
     }
 
     private void requireGradient(FloatTensor outputGradient) {
         requireOpen();
         if (last == null || last.weights != execution.weights().content()) {
             throw new IllegalStateException("The " + name()
-                    + (last == null ? " has not been evaluated" : " has changed")
-                    + " since its last forward pass; call forward before asking for gradients");
+                    + (last == null
+                            ? " has no forward pass to backpropagate"
+                            : " has changed since its last forward pass")
+                    + "; call forward before asking for gradients");
         }
         if (!Arrays.equals(outputGradient.shape(), last.outputShape)) {
             throw new IllegalArgumentException("The " + name() + " returned float32" + Arrays.toString(last.outputShape)
@@ -138,7 +141,11 @@ public class LayeredNetwork implements Network {
         return parameters;
     }
 
-    /** What a network with this layer needs to train with Adam on one input shape. */
+    /**
+     * Estimates the memory to train a network with Adam on one input shape.
+     *
+     * @throws EngineException ADG-612 if a tensor is too large for an array
+     */
     protected static MemoryNeed need(
             Function<ParameterVector, Layer> layer, int batch, int channels, int height, int width) {
         ParameterVector vector = new ParameterVector();
@@ -169,7 +176,7 @@ public class LayeredNetwork implements Network {
         private final int[] inputShape;
         private final int[] outputShape;
 
-        /** Stands for those that it was made with. */
+        /** Identity token of the weights that the pass used. */
         private final Object weights;
 
         Evaluation(FloatTensor input, FloatTensor output, Object weights) {
@@ -207,7 +214,7 @@ public class LayeredNetwork implements Network {
 
         private void end() {
             isOver = true;
-            keptMemory.giveBack(memory);
+            keptPassBudget.release(memory);
         }
 
         @Override

@@ -6,14 +6,12 @@ import java.util.Optional;
 import org.asyndgan.nn.backend.Engine;
 
 /**
- * What a network needs to train with Adam on one input shape.
+ * The estimated memory to train a network with Adam on one input shape.
  *
  * <p>On the nd4j backend, with P parameters, L of them in the largest tensor, A the elements of all feature maps and N
- * those of all operands of convolutions: heap 4 · (5P + L + A) bytes (values, gradient, two
- * moments and a rotated copy; every map has a gradient beside it, counted in A), native
- * 4 · (2P + L + N) bytes (weights, and once more rotated for passes that want the input gradient
- * alone). What oneDNN needs while it computes comes on top: about the size of the largest
- * convolution's operands.
+ * those of all operands of convolutions: heap 4 · (5P + L + A) bytes (values, gradient, two moments and a rotated copy;
+ * A includes the maps' gradients), native 4 · (2P + L + N) bytes (weights, and a rotated copy for input gradients).
+ * oneDNN's temporary memory is extra: about the size of the largest convolution's operands.
  *
  * @param heapBytes on the Java heap
  * @param nativeBytes outside it
@@ -22,28 +20,26 @@ public record MemoryNeed(long heapBytes, long nativeBytes) {
 
     private static final double MEBIBYTE = 1 << 20;
 
-    /** The rest is for images, snapshots and weights of earlier steps. */
+    /** Kept passes may use a quarter of the spare heap; images, snapshots and older weights need the rest. */
     private static final int PARTS_OF_HEAP = 4;
 
-    /** The rest is for other processes of the run, too. */
+    /** Kept passes may use an eighth of the spare physical memory, which other processes share. */
     private static final int PARTS_OF_MACHINE = 8;
 
-    /** Both together, for networks that live in one process. */
     public MemoryNeed plus(MemoryNeed other) {
         return new MemoryNeed(heapBytes + other.heapBytes, nativeBytes + other.nativeBytes);
     }
 
-    /** Without another that is a part of it. */
     MemoryNeed minus(MemoryNeed part) {
         return new MemoryNeed(heapBytes - part.heapBytes, nativeBytes - part.nativeBytes);
     }
 
-    /** The same with images beside the networks, on the heap. */
+    /** Adds heap memory for images. */
     public MemoryNeed plusImages(long bytes) {
         return new MemoryNeed(heapBytes + bytes, nativeBytes);
     }
 
-    /** What this process lacks, as one sentence; empty if it has enough. What a GPU has is seen once it is used. */
+    /** An error message if this process has too little memory. GPU memory is not checked. */
     public Optional<String> shortage() {
         return shortage(Runtime.getRuntime().maxMemory(), physicalBytes());
     }
@@ -57,7 +53,7 @@ public record MemoryNeed(long heapBytes, long nativeBytes) {
                 : Long.MAX_VALUE;
     }
 
-    /** Says whether something that could be done without may be had too: it takes but a part of what is left. */
+    /** Whether an optional allocation fits the allowed fraction of the spare memory. */
     boolean leavesRoomFor(MemoryNeed more) {
         return Engine.backend().isOnHost()
                 && leavesRoomFor(more, Runtime.getRuntime().maxMemory(), physicalBytes());
@@ -71,7 +67,7 @@ public record MemoryNeed(long heapBytes, long nativeBytes) {
     Optional<String> shortage(long mostHeapBytes, long physicalBytes) {
         if (heapBytes > mostHeapBytes) {
             return Optional.of("Networks and images need " + mebibytes(heapBytes) + " of heap, but this JVM may use "
-                    + mebibytes(mostHeapBytes) + "; give Java more with --heap " + gibibytes(heapBytes)
+                    + mebibytes(mostHeapBytes) + "; give Java more with JDK_JAVA_OPTIONS=-Xmx" + gibibytes(heapBytes)
                     + "g, or use smaller batches or images");
         }
         if (heapBytes + nativeBytes > physicalBytes) {
@@ -87,7 +83,7 @@ public record MemoryNeed(long heapBytes, long nativeBytes) {
         return mebibytes(heapBytes) + " of heap and " + mebibytes(nativeBytes) + " of native memory";
     }
 
-    /** Rounded up, with a quarter to spare for all else. */
+    /** Adds 25% headroom and rounds up. */
     private static long gibibytes(long bytes) {
         return (long) Math.ceil(bytes * 1.25 / MEBIBYTE / 1024);
     }

@@ -1,24 +1,24 @@
 package org.asyndgan.nn.network;
 
 import java.util.Optional;
-import org.asyndgan.nn.backend.RowUse;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.backend.SampleGradientConsumer;
 
 /**
- * A function of an input and of parameters, with its derivatives.
+ * A neural network with forward and backward passes.
  *
- * <p>Deterministic: the same parameters, input and seeds give the same bits on the same machine with
- * the same number of threads. Not thread-safe: one network belongs to one thread.
+ * <p>Deterministic: the same parameters, input and seeds give the same bits on the same machine with the same number of
+ * threads. Not thread-safe: one network belongs to one thread.
  */
 public interface Network extends AutoCloseable {
 
     /**
-     * Evaluates the network and keeps what a following {@link #inputGradient} or {@link
-     * #accumulateGradients} needs, until the next forward pass or change of the parameters.
+     * Runs a forward pass. Its activations serve {@link #inputGradient} and {@link #accumulateGradients} until the next
+     * forward pass or parameter change.
      *
      * @param input [B, C, H, W]; any B ≥ 1
-     * @param sampleSeeds one seed a row of the input, from which its dropout is drawn, so that a row
-     *     gets the same dropout in whatever company it is evaluated; none at all turns dropout off
+     * @param sampleSeeds one dropout seed per sample, so that its mask does not depend on the batch; none turns dropout
+     *     off
      */
     FloatTensor forward(FloatTensor input, long... sampleSeeds);
 
@@ -32,16 +32,16 @@ public interface Network extends AutoCloseable {
     void accumulateGradients(FloatTensor outputGradient);
 
     /**
-     * ∂L/∂parameters of each row of the last forward pass, as that row alone would have it; overwrites the parameter gradients, and
-     * the next gradient needs a new forward pass.
+     * Computes ∂L/∂parameters for each sample of the last forward pass. Overwrites the parameter gradients and consumes
+     * the pass.
      */
-    void gradientsOfRows(FloatTensor outputGradient, RowUse use);
+    void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use);
 
     /**
-     * Keeps what the gradients of the last forward pass need beyond the next one, if there is memory to spare. Gradients need a new
-     * pass then, or that one resumed.
+     * Saves the activations of the last forward pass for later. A backward pass then needs {@link KeptPass#resume} or a
+     * new forward pass.
      *
-     * @return nothing where memory is short or there is no pass; the caller resumes or closes it
+     * @return empty if memory is short or there is no pass; otherwise the caller resumes or closes it
      */
     default Optional<KeptPass> keep() {
         return Optional.empty();
@@ -49,7 +49,7 @@ public interface Network extends AutoCloseable {
 
     Parameters parameters();
 
-    /** Gives the native memory back; the network cannot be used afterwards. */
+    /** Frees the native memory; the network cannot be used afterwards. */
     @Override
     void close();
 }

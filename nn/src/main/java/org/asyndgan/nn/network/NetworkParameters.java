@@ -5,7 +5,7 @@ import org.asyndgan.nn.backend.StoredVector;
 import org.asyndgan.nn.backend.Weights;
 import org.asyndgan.nn.kernel.Parameter;
 
-/** The parameters of a network of this package, which an optimiser may change where they are. */
+/** The parameters of a {@link LayeredNetwork}, which an optimiser updates in place. */
 public final class NetworkParameters implements Parameters {
 
     private final List<ParameterTensor> layout;
@@ -20,7 +20,7 @@ public final class NetworkParameters implements Parameters {
         this.weights = weights;
     }
 
-    /** The moments of one optimiser, beside the weights. */
+    /** Allocates Adam moments in backend memory. */
     public Weights.Moments moments() {
         return weights.moments();
     }
@@ -57,7 +57,7 @@ public final class NetworkParameters implements Parameters {
     public void assignGradients(float[] gradients) {
         if (gradients.length != count) {
             throw new IllegalArgumentException(
-                    "The network has " + count + " parameters, but a gradient by " + gradients.length + " was given");
+                    "The network has " + count + " parameters, but the gradient has " + gradients.length + " elements");
         }
         weights.assignGradients(gradients);
     }

@@ -5,14 +5,13 @@ import java.util.Optional;
 import org.asyndgan.nn.backend.StoredVector;
 
 /**
- * All parameters of one network as one flat vector, and the gradient beside it.
+ * A network's parameters and their gradient, as one flat vector each.
  *
- * <p>The order of the elements is fixed by the network's settings, so a vector taken from one network
- * fits any other of the same settings.
+ * <p>The order of the elements is fixed by the network's settings, so a vector taken from one network fits any other of
+ * the same settings.
  */
 public interface Parameters {
 
-    /** Number of parameters. */
     int count();
 
     /** A copy of the values, in the order of {@link #layout()}. */
@@ -29,24 +28,24 @@ public interface Parameters {
 
     void zeroGradients();
 
-    /** Keeps the values as they are now, without a copy to the heap; the caller closes what it gets. */
+    /** Copies the current values within backend memory; the caller closes the copy. */
     default StoredVector stored() {
         return StoredVector.onHeap(values());
     }
 
-    /** Tells the values apart from others, as {@link StoredVector#checksum} does. */
+    /** The {@link StoredVector#checksum} of the current values. */
     default long checksum() {
         try (StoredVector now = stored()) {
             return now.checksum();
         }
     }
 
-    /** Brings values to where the network's own are; the array is not to be changed afterwards. */
+    /** Moves values to backend memory; the caller must not modify the array afterwards. */
     default StoredVector store(float[] values) {
         return StoredVector.onHeap(values);
     }
 
-    /** Replaces all values; costs nothing if they were stored here and the network has them already. */
+    /** Replaces all values. Does nothing if the vector is an unchanged copy of the current ones. */
     default void assign(StoredVector values) {
         assign(values.asArray());
     }
@@ -55,10 +54,10 @@ public interface Parameters {
     List<ParameterTensor> layout();
 
     /**
-     * The tensor where NaN or infinite numbers began, if there are any.
+     * The tensor in which NaN or infinite values originated, if any.
      *
-     * <p>A backward pass runs from the last layer to the first and spoils all that follow, so of the
-     * gradients it is the last one; of the values, where all gradients are finite, the first.
+     * <p>Backpropagation spreads them to earlier layers, so this is the last tensor with a non-finite gradient. If all
+     * gradients are finite, it is the first tensor with a non-finite value.
      */
     default Optional<NonFinite> firstNonFinite() {
         List<ParameterTensor> layout = layout();
@@ -75,7 +74,7 @@ public interface Parameters {
                 .map(tensor -> new NonFinite(tensor.name(), false));
     }
 
-    /** Says where it began, in brackets with a blank before them, for messages; empty if all is finite. */
+    /** {@link #firstNonFinite} as a message suffix in parentheses; empty if all values are finite. */
     default String originOfNonFinite() {
         return firstNonFinite()
                 .map(first -> " (it began with the " + first + ")")
@@ -93,10 +92,10 @@ public interface Parameters {
     }
 
     /**
-     * Where a network has left the finite numbers.
+     * A tensor that contains NaN or infinity.
      *
-     * @param tensor name of the tensor
-     * @param isGradient whether its gradient has (the usual beginning), or only its value
+     * @param tensor its name
+     * @param isGradient whether the gradient is affected, or only the value
      */
     record NonFinite(String tensor, boolean isGradient) {
 

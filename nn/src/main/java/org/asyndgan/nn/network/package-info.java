@@ -1,2 +1,8 @@
-/** Whole networks as the algorithm sees them: what goes in, what comes out, and the gradients that flow back. */
+/**
+ * The API for training, saving and loading networks.
+ *
+ * <p>{@code Network} has the forward and backward passes and its {@code Parameters}. {@code Adam} and
+ * {@code LearningRate} update them. {@code StateDictionary} and {@code SafeTensors} exchange weights with PyTorch.
+ * {@code MemoryNeed} estimates memory before a run starts.
+ */
 package org.asyndgan.nn.network;

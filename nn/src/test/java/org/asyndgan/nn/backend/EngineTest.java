@@ -12,7 +12,7 @@ class EngineTest {
         assertThatThrownBy(() -> Engine.use("torch", "cpu"))
                 .isInstanceOf(EngineException.class)
                 .hasMessage("There is no engine torch on the class path; engines are nd4j. Start with ./asyndgan"
-                        + " --engine torch, which builds that one in, or set asyndgan.engine.backend to one of them."
+                        + " --engine torch, which adds that engine, or set asyndgan.engine.backend to one of them."
                         + " (ADG-638)");
     }
 
@@ -28,7 +28,7 @@ class EngineTest {
     void refusesADeviceThatNd4jCannotChoose() {
         assertThatThrownBy(() -> Engine.use("nd4j", "cuda"))
                 .isInstanceOf(EngineException.class)
-                .hasMessage("The engine nd4j has no device cuda to choose: built with -Pcuda it takes an old GPU by"
-                        + " itself. Use --engine torch for a GPU of today, or leave --device out. (ADG-638)");
+                .hasMessage("The engine nd4j has no device cuda to choose: a -Pcuda build uses an older GPU"
+                        + " automatically. Use --engine torch for a current GPU, or leave --device out. (ADG-638)");
     }
 }

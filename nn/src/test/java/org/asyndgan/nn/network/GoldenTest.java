@@ -11,24 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.SegmentationLoss;
 import org.asyndgan.nn.architecture.SegmentingDiscriminator;
 import org.asyndgan.nn.architecture.SegmentingSettings;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
-import org.asyndgan.nn.export.SafeTensors;
-import org.asyndgan.nn.export.StateDictionary;
 import org.asyndgan.nn.kernel.CounterRandom;
-import org.asyndgan.nn.loss.AdversarialLoss;
-import org.asyndgan.nn.loss.DiscriminatorLoss;
-import org.asyndgan.nn.loss.SegmentationLoss;
-import org.asyndgan.nn.optimizer.Adam;
-import org.asyndgan.nn.optimizer.AdamSettings;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -100,9 +96,8 @@ class GoldenTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(UNetSettings.Blocks.class)
-    void theUNet(UNetSettings.Blocks blocks) throws Exception {
+    @Test
+    void theUNet() throws Exception {
         FloatTensor draws = uniform(2, 1, 2, 16, 16);
         int[] classes = new int[draws.size()];
         for (int i = 0; i < classes.length; i++) {
@@ -112,9 +107,8 @@ class GoldenTest {
                 z -> SegmentationLoss.BOTH.evaluate(z, classes).value(),
                 z -> SegmentationLoss.BOTH.evaluate(z, classes).gradient());
 
-        try (var network = new UNet(new UNetSettings(1, 3, 4, 2, blocks), 1)) {
-            String name = blocks == UNetSettings.Blocks.PLAIN ? "unet" : "unet-" + lower(blocks);
-            compare(name, network, uniform(2, 0, 2, 1, 16, 16), loss, AdamSettings.SUPERVISED);
+        try (var network = new UNet(new UNetSettings(1, 3, 4, 2), 1)) {
+            compare("unet", network, uniform(2, 0, 2, 1, 16, 16), loss, AdamSettings.SUPERVISED);
         }
     }
 

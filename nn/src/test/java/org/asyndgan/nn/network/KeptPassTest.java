@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
@@ -17,9 +18,6 @@ import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.StoredVector;
-import org.asyndgan.nn.optimizer.Adam;
-import org.asyndgan.nn.optimizer.AdamSettings;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,7 +158,7 @@ class KeptPassTest {
 
             assertThatThrownBy(() -> network.accumulateGradients(y))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessage("The generator has not been evaluated since its last forward pass; call forward before"
+                    .hasMessage("The generator has no forward pass to backpropagate; call forward before"
                             + " asking for gradients");
             resumed.resume();
             resumed.close();

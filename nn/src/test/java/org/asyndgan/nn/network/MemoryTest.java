@@ -1,6 +1,7 @@
 package org.asyndgan.nn.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
@@ -42,13 +43,29 @@ class MemoryTest {
     }
 
     @Test
+    void refusesFeatureMapsThatFitNoArray() {
+        // The first convolution's output: 32 · 256 · 512 · 512 = 2³¹.
+        assertThatThrownBy(() -> PatchDiscriminator.memory(new PatchSettings(1, 256, 3), 32, 1024, 1024))
+                .hasMessage("A network needs an array of 2147483648 elements, over the limit of 2147483647; use"
+                        + " smaller batches, images or networks. (ADG-612)");
+    }
+
+    @Test
+    void refusesParametersThatFitNoArray() {
+        // 17 · 8192 in the first convolution, 16 · 8192 · 16384 in the second.
+        assertThatThrownBy(() -> PatchDiscriminator.memory(new PatchSettings(1, 8192, 1), 1, 8, 8))
+                .hasMessage("A network needs an array of 2147622912 elements, over the limit of 2147483647; use"
+                        + " smaller batches, images or networks. (ADG-612)");
+    }
+
+    @Test
     void saysWhatIsMissing() {
         var need = new MemoryNeed(800 * MEBIBYTE, 300 * MEBIBYTE);
 
         assertThat(need.shortage(1000 * MEBIBYTE, 2000 * MEBIBYTE)).isEmpty();
         assertThat(need.shortage(512 * MEBIBYTE, 2000 * MEBIBYTE))
                 .contains("Networks and images need 800 MiB of heap, but this JVM may use 512 MiB; give Java more with"
-                        + " --heap 1g, or use smaller batches or images");
+                        + " JDK_JAVA_OPTIONS=-Xmx1g, or use smaller batches or images");
         assertThat(need.shortage(1000 * MEBIBYTE, 1024 * MEBIBYTE))
                 .contains("Networks and images need 800 MiB of heap and 300 MiB of native memory, but this machine or"
                         + " container has 1024 MiB in all; use smaller batches or images");
@@ -62,7 +79,7 @@ class MemoryTest {
         assertThat(need.shortage(1000 * MEBIBYTE, 9000 * MEBIBYTE))
                 .contains(
                         "Networks and images need 3000 MiB of heap, but this JVM may use 1000 MiB; give Java more with"
-                                + " --heap 4g, or use smaller batches or images");
+                                + " JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images");
     }
 
     @Test

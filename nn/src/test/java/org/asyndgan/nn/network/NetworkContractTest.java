@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -119,8 +119,9 @@ class NetworkContractTest {
         void aWrongNumberOfSeeds() {
             assertThatThrownBy(() -> generator.forward(masks(2), 1))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("The generator was given 1 dropout seeds for 2 rows; give one a row, or none to turn"
-                            + " dropout off");
+                    .hasMessage(
+                            "The generator was given 1 dropout seeds for 2 samples; give one per sample, or none to turn"
+                                    + " dropout off");
         }
 
         @Test
@@ -134,7 +135,7 @@ class NetworkContractTest {
         void gradientsBeforeAForwardPass() {
             assertThatThrownBy(() -> generator.accumulateGradients(FloatTensor.zeros(1, 1, 16, 16)))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessage("The generator has not been evaluated since its last forward pass; call forward before"
+                    .hasMessage("The generator has no forward pass to backpropagate; call forward before"
                             + " asking for gradients");
         }
 

@@ -6,12 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
 import org.asyndgan.nn.backend.StoredVector;
-import org.asyndgan.nn.optimizer.Adam;
-import org.asyndgan.nn.optimizer.AdamSettings;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
  * Trains a small generator on alternating batch sizes, keeps the weights of its last steps and their average as a run
@@ -48,7 +46,7 @@ public final class SteadyRun {
             adam.step(1e-4);
             parameters.zeroGradients();
             versions.add(parameters.stored());
-            average.follow(versions.getLast(), 0.99);
+            average.updateAverage(versions.getLast(), 0.99);
             if (versions.getLast().checksum() == 0 || !average.isFinite()) {
                 throw new IllegalStateException("Its weights are nothing any more");
             }

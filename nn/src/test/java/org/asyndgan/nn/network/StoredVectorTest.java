@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
 import org.asyndgan.nn.backend.PositionFactor;
 import org.asyndgan.nn.backend.StoredVector;
 import org.asyndgan.nn.kernel.CounterRandom;
-import org.asyndgan.nn.optimizer.Adam;
-import org.asyndgan.nn.optimizer.AdamSettings;
-import org.asyndgan.nn.tensor.FloatTensor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +63,7 @@ class StoredVectorTest {
     void assigningWhatHasChangedSinceTakesItOver() {
         StoredVector average = parameters.stored();
         parameters.assign(average);
-        average.follow(parameters.store(numbers(1)), 0.5);
+        average.updateAverage(parameters.store(numbers(1)), 0.5);
         float[] averaged = average.asArray().clone();
 
         parameters.assign(average);
@@ -76,7 +74,7 @@ class StoredVectorTest {
     @Test
     void isAMovingAverage() {
         StoredVector average = parameters.store(numbers(1));
-        average.follow(parameters.store(numbers(2)), 0.75);
+        average.updateAverage(parameters.store(numbers(2)), 0.75);
 
         float[] averaged = average.asArray();
         for (int p = 0; p < averaged.length; p++) {

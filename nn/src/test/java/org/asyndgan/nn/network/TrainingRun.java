@@ -1,18 +1,16 @@
 package org.asyndgan.nn.network;
 
 import java.util.Arrays;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.SegmentationLoss;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.kernel.CounterRandom;
-import org.asyndgan.nn.loss.AdversarialLoss;
-import org.asyndgan.nn.loss.SegmentationLoss;
-import org.asyndgan.nn.optimizer.Adam;
-import org.asyndgan.nn.optimizer.AdamSettings;
-import org.asyndgan.nn.tensor.FloatTensor;
 
 /**
  * Twenty steps of everything that trains: a generator with dropout against a discriminator, and a

@@ -3,8 +3,8 @@ package org.asyndgan.twin.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Supplier;
+import org.asyndgan.twin.base.DoubleTensor;
 import org.asyndgan.twin.kernel.CounterRandom;
-import org.asyndgan.twin.tensor.DoubleTensor;
 
 /**
  * Compares a network's derivatives with (L(x + h) − L(x − h)) / 2h in double precision, for L a random

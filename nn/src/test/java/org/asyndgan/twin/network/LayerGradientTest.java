@@ -4,20 +4,20 @@ import java.util.function.Function;
 import org.asyndgan.twin.kernel.Initializer.Normal;
 import org.asyndgan.twin.kernel.ParameterVector;
 import org.asyndgan.twin.layer.Activation;
-import org.asyndgan.twin.layer.Beside;
-import org.asyndgan.twin.layer.Chain;
+import org.asyndgan.twin.layer.ChannelBypass;
+import org.asyndgan.twin.layer.ConcatInput;
 import org.asyndgan.twin.layer.Conv2d;
 import org.asyndgan.twin.layer.Conv2d.Geometry;
 import org.asyndgan.twin.layer.ConvTranspose2d;
 import org.asyndgan.twin.layer.Dropout;
-import org.asyndgan.twin.layer.JoinInput;
+import org.asyndgan.twin.layer.InstanceNorm;
 import org.asyndgan.twin.layer.Layer;
 import org.asyndgan.twin.layer.MaxPool;
-import org.asyndgan.twin.layer.Norm;
 import org.asyndgan.twin.layer.Padding;
 import org.asyndgan.twin.layer.PixelShuffle;
 import org.asyndgan.twin.layer.Pointwise;
 import org.asyndgan.twin.layer.Residual;
+import org.asyndgan.twin.layer.Sequential;
 import org.asyndgan.twin.layer.Skip;
 import org.asyndgan.twin.layer.SpectralConv2d;
 import org.asyndgan.twin.layer.Upsample;
@@ -65,7 +65,7 @@ class LayerGradientTest {
         @Test
         void afterAnother() {
             check(
-                    v -> Chain.of(
+                    v -> Sequential.of(
                             new Conv2d(v, "a", Geometry.reflected(CHANNELS, 4, 3), true, WEIGHTS),
                             new ConvTranspose2d(v, "b", 4, 2, false, WEIGHTS),
                             new Conv2d(v, "c", Geometry.same(2, 2, 3), false, WEIGHTS)),
@@ -82,43 +82,45 @@ class LayerGradientTest {
                 value = Activation.class,
                 names = {"NONE", "RELU", "LEAKY_RELU", "TANH"})
         void andTheActivationThatFollows(Activation activation) {
-            check(v -> new Norm(v, "a", CHANNELS, activation, SCALES), 6, 6);
+            check(v -> new InstanceNorm(v, "a", CHANNELS, activation, SCALES), 6, 6);
         }
     }
 
     @ParameterizedTest
     @EnumSource(Activation.class)
     void anActivation(Activation activation) {
-        check(v -> Chain.of(conv(v), new Pointwise(activation)), 5, 5);
+        check(v -> Sequential.of(conv(v), new Pointwise(activation)), 5, 5);
     }
 
     @Test
     void dropout() {
-        check(v -> Chain.of(conv(v), new Dropout(0.5, 3)), new long[] {5, 6}, 5, 5);
+        check(v -> Sequential.of(conv(v), new Dropout(0.5, 3)), new long[] {5, 6}, 5, 5);
     }
 
     @Test
     void maxPooling() {
-        check(v -> Chain.of(conv(v), new MaxPool()), 6, 8);
+        check(v -> Sequential.of(conv(v), new MaxPool()), 6, 8);
     }
 
     @Test
     void upsampling() {
-        check(v -> Chain.of(conv(v), new Upsample()), 3, 4);
+        check(v -> Sequential.of(conv(v), new Upsample()), 3, 4);
     }
 
     @Test
     void aResidualBlock() {
         check(
-                v -> Chain.of(
-                        conv(v), new Residual(Chain.of(conv(v), new Norm(v, "n", CHANNELS, Activation.NONE, SCALES)))),
+                v -> Sequential.of(
+                        conv(v),
+                        new Residual(
+                                Sequential.of(conv(v), new InstanceNorm(v, "n", CHANNELS, Activation.NONE, SCALES)))),
                 5,
                 5);
     }
 
     @Test
     void aSkipConnection() {
-        check(v -> Chain.of(conv(v), new Skip(Chain.of(new MaxPool(), conv(v), new Upsample()))), 4, 6);
+        check(v -> Sequential.of(conv(v), new Skip(Sequential.of(new MaxPool(), conv(v), new Upsample()))), 4, 6);
     }
 
     @ParameterizedTest
@@ -128,9 +130,9 @@ class LayerGradientTest {
                 v -> {
                     Layer inner = conv(v);
                     for (int halved = 1; halved < factor; halved *= 2) {
-                        inner = Chain.of(inner, new MaxPool());
+                        inner = Sequential.of(inner, new MaxPool());
                     }
-                    return Chain.of(new JoinInput(inner), wider(v));
+                    return Sequential.of(new ConcatInput(inner), wider(v));
                 },
                 8,
                 12);
@@ -139,10 +141,10 @@ class LayerGradientTest {
     @Test
     void mapsThatPassByALayer() {
         check(
-                v -> Chain.of(
+                v -> Sequential.of(
                         conv(v),
-                        new Beside(
-                                Chain.of(
+                        new ChannelBypass(
+                                Sequential.of(
                                         new Conv2d(v, "in", Geometry.same(CHANNELS - 1, 4, 3), true, WEIGHTS),
                                         new Upsample()),
                                 1),
@@ -154,7 +156,8 @@ class LayerGradientTest {
     @Test
     void shufflingOfMaps() {
         check(
-                v -> Chain.of(new Conv2d(v, "in", Geometry.same(CHANNELS, 8, 3), true, WEIGHTS), new PixelShuffle()),
+                v -> Sequential.of(
+                        new Conv2d(v, "in", Geometry.same(CHANNELS, 8, 3), true, WEIGHTS), new PixelShuffle()),
                 3,
                 4);
     }
@@ -164,7 +167,7 @@ class LayerGradientTest {
     @CsvSource({"3, 1, 1", "4, 2, 1"})
     void aConvolutionWithSpectralNorm(int kernel, int stride, int margin) {
         check(
-                v -> Chain.of(
+                v -> Sequential.of(
                         new SpectralConv2d(v, "a", Geometry.strided(CHANNELS, 4, kernel, stride, margin), WEIGHTS, 400),
                         new Pointwise(Activation.LEAKY_RELU)),
                 8,

@@ -45,10 +45,9 @@ class NetworkGradientTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(UNetSettings.Blocks.class)
-    void theUNet(UNetSettings.Blocks blocks) {
-        try (var unet = new UNet(new UNetSettings(1, 3, 4, 2, blocks), 1)) {
+    @Test
+    void theUNet() {
+        try (var unet = new UNet(new UNetSettings(1, 3, 4, 2), 1)) {
             CentralDifferences.check(unet, NO_DROPOUT, 2, 1, 16, 16);
         }
     }

@@ -3,14 +3,14 @@ package org.asyndgan.segmentation.prediction;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** A kind of files that masks are found for. */
+/** A file format that can be segmented. */
 public interface ImageKind {
 
-    /** What one writes to name the kind, such as "PNG, TIFF or JPEG". */
+    /** The format's name in messages, such as "PNG, TIFF or JPEG". */
     String words();
 
     /** Says whether a file is of this kind, by its name. */
-    boolean isOne(Path file);
+    boolean matches(Path file);
 
     /** The name of a file's mask. */
     String mask(Path file);

@@ -8,12 +8,14 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.asyndgan.failure.FileTrouble;
-import org.asyndgan.imaging.label.ClassTable;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.imaging.dataset.ClassTable;
 
 /**
- * Masks of new images by a trained network.
+ * Segments a folder of images with a trained network.
  *
  * @param kind of the images
  * @param images folder of images of any size
@@ -23,62 +25,54 @@ import org.asyndgan.imaging.label.ClassTable;
  */
 public record Prediction(ImageKind kind, Path images, Path weights, Path out, boolean overwrite) {
 
-    /** Is told how far it is. */
-    @FunctionalInterface
-    public interface Progress {
-
-        /** So many images of so many have their masks; none before the first. */
-        void masked(long done, long all);
-    }
-
     /**
      * Writes a mask for every image of the folder, of the image's name and size; all of them or none.
      *
-     * @return what the masks hold, and what has none
+     * @param progress takes the number of masks that are done, from 0, and the number of images
      * @throws PredictionException ADG-627 if images or places are not as they should be, ADG-628 if masks cannot be written
      */
-    public Outcome run(Progress progress) {
+    public WrittenMasks run(BiConsumer<Integer, Integer> progress) {
         try (Segmenter network = Segmenter.open(weights)) {
             List<Path> entries = entries();
-            List<Path> files = entries.stream().filter(kind::isOne).toList();
+            List<Path> files = entries.stream().filter(kind::matches).toList();
             requireSome(files);
             requireOwnPlaces(files);
             requireNothingLost(files);
             Path fresh = freshFolder();
             try {
-                long done = 0;
-                progress.masked(done, files.size());
+                int done = 0;
+                progress.accept(done, files.size());
                 for (Path file : files) {
                     segment(file, network, fresh);
-                    progress.masked(++done, files.size());
+                    progress.accept(++done, files.size());
                 }
                 publish(files, fresh);
             } finally {
                 discard(fresh);
             }
-            return new Outcome(
+            return new WrittenMasks(
                     network.classes(),
                     entries.stream()
-                            .filter(entry -> !kind.isOne(entry))
+                            .filter(entry -> !kind.matches(entry))
                             .map(entry -> entry.getFileName().toString())
                             .toList());
         }
     }
 
     /**
-     * What came of it.
+     * The result of a prediction.
      *
      * @param classes the values in the masks
-     * @param leftAside names of what in the folder of images is of no kind that is read here
+     * @param leftAside names of the skipped files
      */
-    public record Outcome(ClassTable classes, List<String> leftAside) {
+    public record WrittenMasks(ClassTable classes, List<String> leftAside) {
 
-        public Outcome {
+        public WrittenMasks {
             leftAside = List.copyOf(leftAside);
         }
     }
 
-    /** One of its own, so that two commands may write into one folder. */
+    /** A unique temporary folder, so that two commands may share the output folder. */
     private Path freshFolder() {
         try {
             Files.createDirectories(out);
@@ -88,16 +82,11 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    /** Takes away what a failure left of masks that have no places yet. */
     private static void discard(Path fresh) {
-        try (Stream<Path> left = Files.isDirectory(fresh) ? Files.list(fresh) : Stream.empty()) {
-            for (Path mask : (Iterable<Path>) left::iterator) {
-                Files.delete(mask);
-            }
-            Files.deleteIfExists(fresh);
+        try {
+            FolderTree.remove(fresh);
         } catch (IOException | UncheckedIOException refused) {
-            // What made the masks fail is told; a later command takes a folder .new for nothing.
-            return;
+            // A hidden folder is left. This must not hide the failure that led here.
         }
     }
 
@@ -109,7 +98,7 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    /** All masks get their places at once, so that a failure before leaves none. */
+    /** Moves the masks into place after all are computed, so that an earlier failure leaves none. */
     private void publish(List<Path> files, Path fresh) {
         try {
             for (Path file : files) {
@@ -187,7 +176,6 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    /** By whatever names, links among them. */
     private static boolean isSame(Path out, Path images) {
         try {
             boolean isSameName = out.toAbsolutePath()

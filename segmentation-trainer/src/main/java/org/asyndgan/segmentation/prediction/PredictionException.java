@@ -1,7 +1,7 @@
 package org.asyndgan.segmentation.prediction;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
 /** New images cannot be segmented; the message says what, why and what to do. */
 public final class PredictionException extends CodedException {

@@ -1,2 +1,2 @@
-/** Masks of new images by a trained segmentation network, without a run. */
+/** Segments new images with a trained U-Net, without Kafka. {@code Prediction} processes a folder. */
 package org.asyndgan.segmentation.prediction;

@@ -1,8 +1,7 @@
 /**
- * Training and scoring of a segmentation network on released synthetic pairs, as an application of its
- * own.
+ * The worker that trains a U-Net on a run's synthetic pairs and scores it on local real ones.
  *
- * <p>{@link org.asyndgan.segmentation.worker.SegmentationTrainer} starts it. Where it scores, held-out real
- * pairs lie in folders beside it; it sends their scores and nothing else of them.
+ * <p>{@link org.asyndgan.segmentation.worker.SegmentationTrainer} starts it. Of the real pairs it publishes only counts
+ * and scores.
  */
 package org.asyndgan.segmentation.worker;

@@ -1,43 +1,57 @@
 package org.asyndgan.transport.codec;
 
-import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.schemas.AvroRunEvent;
+import org.asyndgan.schemas.EventMessage;
 
-/** {@link RunEvent} ↔ the record of the same name; times are cut to whole milliseconds. */
-final class EventCodec {
+/** @param writer empty for the centre, whose events may be larger because they have entries for each site */
+record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessage> {
 
-    private EventCodec() {}
+    private static final int MAX_SITE_ENTRIES = 200;
+    private static final int MAX_TEXT = 4096;
 
-    static AvroRunEvent encode(String run, RunEvent event) {
-        return AvroRunEvent.newBuilder()
-                .setRun(run)
-                .setSource(event.source())
-                .setAt(event.at().truncatedTo(ChronoUnit.MILLIS))
-                .setType(event.type())
-                .setStep(event.step())
-                .setValues(event.values())
-                .setTexts(event.texts())
-                .build();
+    @Override
+    public EventMessage encode(RunEvent event) {
+        return new EventMessage(
+                event.source(), event.at(), event.type(), event.step(), event.values(), cut(event.texts()));
     }
 
-    /** @param topic the site whose topic the event lies in, and who must have told it */
-    static RunEvent decode(String run, SiteId topic, AvroRunEvent event) throws Refusal {
-        Refusal.unless(
-                event.getSource().equals(RunEvent.sourceOf(topic)),
-                () -> "names source " + Refusal.quoted(event.getSource()) + ", but lies in the topic of site " + topic);
-        return decode(run, event);
-    }
-
-    static RunEvent decode(String run, AvroRunEvent event) throws Refusal {
-        Refusal.unlessOf(run, event.getRun());
+    @Override
+    public RunEvent decode(EventMessage message) {
+        String source = Fields.name("source", message.getSource());
+        writer.ifPresent(site -> {
+            int entries = message.getValues().size() + message.getTexts().size();
+            Fields.require(source.equals(RunEvent.sourceOf(site)), "site %s writes as %s", site, source);
+            Fields.require(
+                    entries <= MAX_SITE_ENTRIES, "there are %d entries, more than %d", entries, MAX_SITE_ENTRIES);
+        });
+        message.getValues().keySet().forEach(name -> Fields.name("the name of a value", name));
+        message.getTexts().keySet().forEach(name -> Fields.name("the name of a text", name));
         return new RunEvent(
-                Refusal.text("source", event.getSource()),
-                event.getAt(),
-                Refusal.text("type", event.getType()),
-                Refusal.atLeast(0, "step", event.getStep()),
-                event.getValues(),
-                event.getTexts());
+                source,
+                message.getAt(),
+                Fields.name("type", message.getType()),
+                Fields.atLeast(0, "step", message.getStep()),
+                message.getValues(),
+                cut(message.getTexts()));
+    }
+
+    @Override
+    public String key(RunEvent event) {
+        return null;
+    }
+
+    @Override
+    public long payloadBytes() {
+        return writer.isPresent() ? 12 << 10 : 1 << 20;
+    }
+
+    private static Map<String, String> cut(Map<String, String> texts) {
+        Map<String, String> cut = new TreeMap<>(texts);
+        cut.replaceAll((name, text) -> Fields.cut(text, MAX_TEXT));
+        return cut;
     }
 }

@@ -2,52 +2,35 @@ package org.asyndgan.transport.codec;
 
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
-import org.asyndgan.core.protocol.SiteManifest.Presence;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.schemas.AvroSiteManifest;
-import org.asyndgan.schemas.SiteStatus;
+import org.asyndgan.schemas.ManifestMessage;
 
-/** {@link SiteManifest} ↔ the record of the same name. */
-final class ManifestCodec {
+record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage> {
 
-    private static final int MOST = Integer.MAX_VALUE;
-
-    private ManifestCodec() {}
-
-    static AvroSiteManifest encode(String run, SiteManifest manifest) {
-        return AvroSiteManifest.newBuilder()
-                .setRun(run)
-                .setSite(manifest.site().slug())
-                .setSession(manifest.session())
-                .setStatus(SiteStatus.valueOf(manifest.presence().name()))
-                .setImages(manifest.images())
-                .setMasks(manifest.masks())
-                .setHeight(manifest.height())
-                .setWidth(manifest.width())
-                .setChannels(manifest.channels())
-                .setClasses(manifest.classes())
-                .setNormalisation(manifest.intensityScaling())
-                .setMorphed(manifest.morphed())
-                .setHeartbeat(manifest.heartbeat())
-                .setPrivacy(PrivacyCodec.encode(manifest.privacy()))
-                .build();
+    @Override
+    public ManifestMessage encode(SiteManifest manifest) {
+        return new ManifestMessage(
+                manifest.session(),
+                manifest.presence() == SiteManifest.Presence.JOINED,
+                manifest.images(),
+                manifest.masks(),
+                manifest.morphed(),
+                Fields.encode(manifest.privacy()));
     }
 
-    static SiteManifest decode(String run, SiteId topic, AvroSiteManifest manifest) throws Refusal {
-        Refusal.unlessOf(run, manifest.getRun());
+    @Override
+    public SiteManifest decode(ManifestMessage message) {
         return new SiteManifest(
-                Refusal.sameSite(topic, manifest.getSite()),
-                Refusal.text("session", manifest.getSession()),
-                Presence.valueOf(manifest.getStatus().name()),
-                Refusal.within(1, MOST, "images", manifest.getImages()),
-                Refusal.within(1, MOST, "masks", manifest.getMasks()),
-                Refusal.within(1, MOST, "height", manifest.getHeight()),
-                Refusal.within(1, MOST, "width", manifest.getWidth()),
-                Refusal.within(1, MOST, "channels", manifest.getChannels()),
-                Refusal.within(2, LabelMap.MOST_CLASSES, "classes", manifest.getClasses()),
-                Refusal.text("normalisation", manifest.getNormalisation()),
-                manifest.getMorphed(),
-                Refusal.atLeast(0, "heartbeat", manifest.getHeartbeat()),
-                PrivacyCodec.decode(manifest.getPrivacy()));
+                site,
+                Fields.name("session", message.getSession()),
+                message.getJoined() ? SiteManifest.Presence.JOINED : SiteManifest.Presence.LEFT,
+                message.getImages(),
+                message.getMasks(),
+                message.getMorphed(),
+                Fields.decode(message.getPrivacy()));
+    }
+
+    @Override
+    public String key(SiteManifest manifest) {
+        return site.slug();
     }
 }

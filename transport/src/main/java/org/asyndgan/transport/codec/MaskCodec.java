@@ -2,32 +2,27 @@ package org.asyndgan.transport.codec;
 
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.schemas.AvroMask;
+import org.asyndgan.schemas.MaskMessage;
 
-/** {@link SharedMask} ↔ {@link AvroMask}. */
-final class MaskCodec {
+record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, MaskMessage> {
 
-    private MaskCodec() {}
-
-    static AvroMask encode(String run, SharedMask mask) {
-        LabelMap labels = mask.labels();
-        return AvroMask.newBuilder()
-                .setRun(run)
-                .setSite(mask.site().slug())
-                .setMask(mask.id())
-                .setHeight(labels.height())
-                .setWidth(labels.width())
-                .setClasses(labels.classes())
-                .setLabels(LabelsCodec.encode(labels))
-                .build();
+    @Override
+    public MaskMessage encode(SharedMask mask) {
+        return new MaskMessage(mask.id(), PixelCodec.encode(mask.labels()));
     }
 
-    static SharedMask decode(String run, SiteId topic, AvroMask mask) throws Refusal {
-        Refusal.unlessOf(run, mask.getRun());
-        return new SharedMask(
-                Refusal.sameSite(topic, mask.getSite()),
-                Refusal.text("mask id", mask.getMask()),
-                LabelsCodec.decode(mask.getHeight(), mask.getWidth(), mask.getClasses(), mask.getLabels()));
+    @Override
+    public SharedMask decode(MaskMessage message) {
+        return new SharedMask(site, Fields.name("mask id", message.getId()), pixels.labels(message.getLabels()));
+    }
+
+    @Override
+    public String key(SharedMask mask) {
+        return mask.id();
+    }
+
+    @Override
+    public long payloadBytes() {
+        return pixels.maskBytes();
     }
 }

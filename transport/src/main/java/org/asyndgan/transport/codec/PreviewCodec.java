@@ -1,45 +1,38 @@
 package org.asyndgan.transport.codec;
 
 import org.asyndgan.core.protocol.Preview;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
-import org.asyndgan.schemas.AvroPreview;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.schemas.PreviewMessage;
 
-/** {@link Preview} ↔ the record of the same name. */
-final class PreviewCodec {
+record PreviewCodec(PixelCodec pixels) implements Codec<Preview, PreviewMessage> {
 
-    private PreviewCodec() {}
-
-    static AvroPreview encode(String run, Preview preview) {
-        LabelMap labels = preview.labels();
-        return AvroPreview.newBuilder()
-                .setRun(run)
-                .setIncarnation(preview.drawnBy().incarnation())
-                .setStep(preview.drawnBy().step())
-                .setProbe(preview.probe())
-                .setSite(preview.site().slug())
-                .setHeight(labels.height())
-                .setWidth(labels.width())
-                .setClasses(labels.classes())
-                .setLabels(LabelsCodec.encode(labels))
-                .setImage(TensorCodec.encode(preview.image()))
-                .build();
+    @Override
+    public PreviewMessage encode(Preview preview) {
+        return new PreviewMessage(
+                Fields.encode(preview.drawnBy()),
+                preview.probe(),
+                preview.site().slug(),
+                PixelCodec.encode(preview.labels()),
+                PixelCodec.encode(preview.image()));
     }
 
-    static Preview decode(String run, AvroPreview preview) throws Refusal {
-        Refusal.unlessOf(run, preview.getRun());
-        LabelMap labels =
-                LabelsCodec.decode(preview.getHeight(), preview.getWidth(), preview.getClasses(), preview.getLabels());
-        FloatTensor image = TensorCodec.decode(preview.getImage(), 3, 1);
-        Refusal.unless(
-                image.dim(1) == labels.height() && image.dim(2) == labels.width(),
-                () -> "has an image " + image + " for " + labels);
-        Refusal.unless(image.dim(0) == 1 || image.dim(0) == 3, () -> "has an image of " + image.dim(0) + " channels");
+    @Override
+    public Preview decode(PreviewMessage message) {
         return new Preview(
-                Refusal.version(preview.getIncarnation(), preview.getStep()),
-                Refusal.within(0, Preview.MOST - 1, "probe", preview.getProbe()),
-                Refusal.site(preview.getSite()),
-                labels,
-                image);
+                Fields.decode(message.getDrawnBy()),
+                message.getProbe(),
+                new SiteId(message.getSite()),
+                pixels.labels(message.getLabels()),
+                pixels.image(message.getImage()));
+    }
+
+    @Override
+    public String key(Preview preview) {
+        return preview.key();
+    }
+
+    @Override
+    public long payloadBytes() {
+        return pixels.maskBytes() + pixels.imageBytes();
     }
 }

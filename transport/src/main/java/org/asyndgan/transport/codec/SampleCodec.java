@@ -2,56 +2,47 @@ package org.asyndgan.transport.codec;
 
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
-import org.asyndgan.schemas.AvroSyntheticSample;
+import org.asyndgan.schemas.SampleMessage;
 
-/** {@link SyntheticSample} ↔ the record of the same name. */
-final class SampleCodec {
+record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMessage> {
 
-    private SampleCodec() {}
-
-    static AvroSyntheticSample encode(String run, SyntheticSample sample) {
-        LabelMap labels = sample.labels();
-        return AvroSyntheticSample.newBuilder()
-                .setRun(run)
-                .setIncarnation(sample.drawnBy().incarnation())
-                .setStep(sample.drawnBy().step())
-                .setSample(sample.id())
-                .setIndex(sample.index())
-                .setCount(sample.count())
-                .setHeight(labels.height())
-                .setWidth(labels.width())
-                .setClasses(labels.classes())
-                .setLabels(LabelsCodec.encode(labels))
-                .setImage(TensorCodec.encode(sample.image()))
-                .setSeed(sample.origin().seed())
-                .setSites(sample.origin().sites())
-                .setMorphed(sample.origin().morphed())
-                .setPrivacy(PrivacyCodec.encode(sample.origin().privacy()))
-                .build();
+    @Override
+    public SampleMessage encode(SyntheticSample sample) {
+        SampleOrigin origin = sample.origin();
+        return new SampleMessage(
+                Fields.encode(sample.drawnBy()),
+                sample.id(),
+                sample.index(),
+                sample.count(),
+                PixelCodec.encode(sample.labels()),
+                PixelCodec.encode(sample.image()),
+                origin.seed(),
+                origin.sites(),
+                origin.morphed(),
+                Fields.encode(origin.privacy()));
     }
 
-    static SyntheticSample decode(String run, AvroSyntheticSample sample) throws Refusal {
-        Refusal.unlessOf(run, sample.getRun());
-        int count = Refusal.within(1, Integer.MAX_VALUE, "count", sample.getCount());
-        LabelMap labels =
-                LabelsCodec.decode(sample.getHeight(), sample.getWidth(), sample.getClasses(), sample.getLabels());
-        FloatTensor image = TensorCodec.decode(sample.getImage(), 3, 1);
-        Refusal.unless(
-                image.dim(1) == labels.height() && image.dim(2) == labels.width(),
-                () -> "has an image " + image + " for " + labels);
+    @Override
+    public SyntheticSample decode(SampleMessage message) {
+        SampleOrigin origin = new SampleOrigin(
+                message.getSeed(), message.getSites(), message.getMorphed(), Fields.decode(message.getPrivacy()));
         return new SyntheticSample(
-                Refusal.version(sample.getIncarnation(), sample.getStep()),
-                Refusal.text("sample id", sample.getSample()),
-                Refusal.within(0, count - 1, "index", sample.getIndex()),
-                count,
-                labels,
-                image,
-                new SampleOrigin(
-                        sample.getSeed(),
-                        Refusal.within(1, Integer.MAX_VALUE, "sites", sample.getSites()),
-                        sample.getMorphed(),
-                        PrivacyCodec.decode(sample.getPrivacy())));
+                Fields.decode(message.getDrawnBy()),
+                Fields.name("sample id", message.getId()),
+                message.getIndex(),
+                message.getCount(),
+                pixels.labels(message.getLabels()),
+                pixels.image(message.getImage()),
+                origin);
+    }
+
+    @Override
+    public String key(SyntheticSample sample) {
+        return sample.id();
+    }
+
+    @Override
+    public long payloadBytes() {
+        return pixels.maskBytes() + pixels.imageBytes();
     }
 }

@@ -1,255 +1,193 @@
 package org.asyndgan.transport.link;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.asyndgan.core.protocol.EndOfRun;
-import org.asyndgan.core.protocol.LogLostException;
+import java.util.function.Consumer;
 import org.asyndgan.core.protocol.Rejection;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
-import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
-import org.asyndgan.core.protocol.SiteMessage;
+import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.SiteInbox;
 import org.asyndgan.core.site.SiteOutbox;
-import org.asyndgan.schemas.AvroMask;
-import org.asyndgan.schemas.AvroSyntheticBatch;
-import org.asyndgan.transport.Decoded;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.TransportException.Trouble;
 import org.asyndgan.transport.codec.DeadLetter;
-import org.asyndgan.transport.log.Announcements;
-import org.asyndgan.transport.log.Clients;
-import org.asyndgan.transport.log.DeadLetterRecords;
+import org.asyndgan.transport.codec.PositionedAnswer;
+import org.asyndgan.transport.codec.SchemaRegistry;
+import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.transport.log.LogReader;
-import org.asyndgan.transport.log.RecordSerde;
+import org.asyndgan.transport.log.LogWriter;
+import org.asyndgan.transport.log.TopicWatch;
 import org.asyndgan.transport.log.Transactions;
-import org.asyndgan.transport.topic.Topic;
-import org.asyndgan.transport.topic.Topics;
 
 /**
- * A site's ends of the topics.
+ * A site's ends of a run's topics.
  *
- * <p>Opening it fences any other worker of the site. An answer and the position after its batch are one
- * transaction of the name {@code R.site.S}, which is the consumer group too.
- *
- * <p>For one thread. After a {@link TransportException} it must be closed.
+ * <p>It uses no transaction and no consumer group. Each answer names the offset after its batch, and the site's own manifests
+ * show when a newer worker has taken over.
  */
 public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
 
-    private final LinkSettings settings;
-    private final Clients clients;
+    private final Topics topics;
     private final SiteId site;
-    private final Topic synthetic;
-    private final Topic gradients;
-    private final Topic masks;
-    private final String name;
-    private final TreeMap<Long, DeadLetter> refusable = new TreeMap<>();
     private final Resources resources = new Resources();
-    private final RecordSerde serde;
-    private final Transactions transactions;
-    private final Announcements announcements;
+    private final SchemaRegistry registry;
+    private final TopicWatch watch;
+    private final LogWriter writer;
+    private final LogReader scanner;
     private final LogReader inbox;
 
-    /**
-     * Opens the link.
-     *
-     * @throws TransportException if broker or a topic is not there, or refuses
-     */
-    public SiteLink(LinkSettings settings, SiteId site) {
-        Topics topics = settings.topics();
-        this.settings = settings;
+    /** In the order of their first manifests, so a late manifest of an older worker ends no newer one. */
+    private final List<String> sessions = new ArrayList<>();
+
+    private String ownSession = "";
+
+    public SiteLink(LinkSettings link, RunSettings run, SiteId site) {
+        this.topics = link.topics(run);
         this.site = site;
-        this.synthetic = topics.synthetic(site);
-        this.gradients = topics.gradients(site);
-        this.masks = topics.masks(site);
-        this.name = name(settings, site);
-        this.clients = Clients.of(settings);
+        String name = "site." + site;
         try {
-            serde = resources.add(new RecordSerde(settings));
-            inbox = resources.add(LogReader.of(clients, name + "-inbox", name));
-            inbox.require(topics.ofSite(site).stream().map(Topic::name).toList());
-            transactions = resources.add(new Transactions(
-                    clients,
-                    name,
-                    inbox.group(),
-                    List.of(gradients.name(), topics.dead(site).name()),
-                    List.of(synthetic.name()),
-                    masks.name()));
-            announcements = resources.add(new Announcements(clients, name + "-announcements"));
-            inbox.assign(List.of(synthetic.name()));
+            registry = resources.add(new SchemaRegistry(link.registry()));
+            watch = resources.add(new TopicWatch(link.broker(), name + "-topics", essentialTopics(topics, site)));
+            writer = resources.add(new LogWriter(link.broker(), name, topics.maxBytes()));
+            scanner = resources.add(LogReader.scanning(link.broker(), name + "-own"));
+            inbox = resources.add(LogReader.tailing(link.broker(), name + "-inbox"));
+            inbox.follow(topics.sites(site), 0);
         } catch (RuntimeException fault) {
             resources.close();
             throw fault;
         }
     }
 
-    private static String name(LinkSettings settings, SiteId site) {
-        return settings.run() + ".site." + site;
+    /** A site's topics whose loss ends a run. */
+    static List<Topic<?>> essentialTopics(Topics topics, SiteId site) {
+        return List.of(topics.sites(site), topics.masks(site), topics.synthetic(site), topics.gradients(site));
     }
 
-    /**
-     * Looks, before {@link #SiteLink(LinkSettings, SiteId)} shuts anybody out, whether a worker has the masks that its site has
-     * shared: one with other images or another state folder does not, and must not stop the one that has.
-     *
-     * @throws TransportException ADG-128 if masks are there that it has not
-     */
-    public static void requireMasks(LinkSettings settings, SiteId site, List<SharedMask> masks) {
-        Clients clients = Clients.of(settings);
-        try (RecordSerde serde = new RecordSerde(settings)) {
-            Map<String, SharedMask> there = shared(clients, serde, site);
-            Set<String> own = masks.stream().map(SharedMask::id).collect(Collectors.toSet());
-            long gone = there.keySet().stream().filter(id -> !own.contains(id)).count();
-            if (gone > 0) {
-                throw otherMasks(settings, site, there.size(), "lost " + gone);
+    @Override
+    public void share(List<SharedMask> masks) {
+        Set<SharedMask> own = new HashSet<>(masks);
+        Set<SharedMask> unsent = new LinkedHashSet<>(masks);
+        readAll(topics.masks(site), shared -> {
+            if (!own.contains(shared)) {
+                throw new TransportException(
+                        Trouble.OTHER_MASKS_SHARED,
+                        "Site " + site + " has lost or changed masks that it has shared in run "
+                                + topics.run().name()
+                                + ", so it cannot judge the images drawn from them. Restore its images and its state"
+                                + " folder, or let it join a new run.",
+                        null);
             }
-        }
-    }
-
-    /** @throws LogLostException if answered batches from this offset on, which a replay needs, are deleted */
-    @Override
-    public void startAt(long offset) {
-        long start = inbox.start(synthetic.name());
-        if (offset < start && offset < position()) {
-            throw new LogLostException(
-                    "ADG-124",
-                    "Topic " + synthetic.name() + " begins at offset " + start
-                            + ", but the snapshot of site " + site + " goes on at " + offset + " and answers up to "
-                            + position()
-                            + " have been given.");
-        }
-        refusable.clear();
-        inbox.seek(synthetic.name(), Math.max(offset, start));
-    }
-
-    @Override
-    public List<Delivery> poll() {
-        List<Delivery> deliveries = new ArrayList<>();
-        inbox.poll(record -> deliveries.add(delivery(record)));
-        return deliveries;
-    }
-
-    private Delivery delivery(ConsumerRecord<String, byte[]> record) {
-        var decoded = serde.read(synthetic, AvroSyntheticBatch.class, record, batch -> serde.codec()
-                .decode(site, batch));
-        if (decoded instanceof Decoded.Valid<SiteMessage> read) {
-            refusable.put(
-                    record.offset(),
-                    DeadLetterRecords.about(record, Optional.of(site), new Decoded.Invalid<SiteMessage>("")));
-            return read.value() instanceof EndOfRun end
-                    ? new Ended(end, record.offset())
-                    : new Drawn((SyntheticBatch) read.value(), record.offset());
-        }
-        DeadLetter letter = DeadLetterRecords.about(record, Optional.of(site), decoded);
-        refusable.put(record.offset(), letter);
-        return new Invalid(record.offset(), letter.why().reason());
-    }
-
-    @Override
-    public long position() {
-        return inbox.committed(List.of(synthetic.name())).getOrDefault(synthetic.name(), 0L);
-    }
-
-    @Override
-    public void ready(long position) {
-        transactions.ready(Map.of(synthetic.name(), position));
-    }
-
-    @Override
-    public void answer(SiteGradient gradient, long position) {
-        commit(
-                () -> serde.record(
-                        gradients, gradient.batch().toString(), serde.codec().encode(gradient)),
-                position);
-    }
-
-    @Override
-    public void refuse(Delivery record, Rejection why, long position) {
-        DeadLetter letter = refusable.get(record.offset());
-        if (letter == null) {
-            throw new IllegalStateException("Record " + record.offset() + " of " + synthetic.name()
-                    + " has been dealt with or was never handed out; only others can be refused");
-        }
-        commit(
-                () -> serde.record(
-                        settings.topics().dead(site), null, serde.codec().encode(letter.because(why))),
-                position);
-    }
-
-    private void commit(Supplier<ProducerRecord<String, byte[]>> record, long position) {
-        transactions.commit(() -> List.of(record.get()), Map.of(synthetic.name(), position));
-        refusable.headMap(position).clear();
+            unsent.remove(shared);
+        });
+        write(topics.masks(site), unsent);
     }
 
     @Override
     public void present(SiteManifest manifest) {
-        announcements.write(List.of(serde.record(
-                settings.topics().sites(site), site.slug(), serde.codec().encode(manifest))));
+        ownSession = manifest.session();
+        readAll(topics.sites(site), this::noteSession);
+        write(topics.sites(site), List.of(manifest));
+    }
+
+    private void noteSession(SiteManifest manifest) {
+        if (!sessions.contains(manifest.session())) {
+            sessions.add(manifest.session());
+        }
+        if (sessions.subList(0, sessions.size() - 1).contains(ownSession)) {
+            throw new TransportException(
+                    Trouble.WORKER_FENCED,
+                    "A newer worker of site " + site + " has joined run "
+                            + topics.run().name() + ", so this one ends. Run one worker for each site.",
+                    null);
+        }
+    }
+
+    @Override
+    public long answered() {
+        Topic<PositionedAnswer> topic = topics.gradients(site);
+        long start = scanner.start(topic);
+        for (long offset = scanner.end(topic) - 1; offset >= start; offset--) {
+            var last = scanner.at(topic, offset)
+                    .flatMap(record -> registry.read(topic, record.value()).valid());
+            if (last.isPresent()) {
+                return last.get().position();
+            }
+        }
+        return 0;
+    }
+
+    @Override
+    public void startAt(long offset) {
+        inbox.follow(topics.synthetic(site), offset);
+    }
+
+    /** Hands over one batch at most. */
+    @Override
+    public List<Delivery> poll() {
+        watch.check();
+        Topic<SyntheticBatch> batches = topics.synthetic(site);
+        List<Delivery> deliveries = new ArrayList<>();
+        var next = inbox.poll(LogReader.MOMENT, gap -> {
+            if (gap.topic().equals(batches.name()) && !isOnlyAMarker(gap)) {
+                deliveries.add(new Missed(gap.next() - 1));
+            }
+        });
+        next.filter(record -> !Transactions.isFiller(record)).ifPresent(record -> {
+            long offset = record.offset();
+            if (record.topic().equals(batches.name())) {
+                deliveries.add(registry.read(batches, record.value())
+                        .fold(batch -> new Drawn(batch, offset), reason -> new Invalid(offset, reason)));
+            } else {
+                registry.read(topics.sites(site), record.value()).valid().ifPresent(this::noteSession);
+            }
+        });
+        return deliveries;
     }
 
     /**
-     * Publishes those masks that are not in the topic yet, or, before the first batch was dealt with, are there with other
-     * labels.
-     *
-     * @throws TransportException ADG-128 if masks are there that the site no longer has, or has answered for with other labels
+     * One deleted offset is taken for a transaction's marker, unless a marker follows it. If it was the first of two batches,
+     * the answer to the second closes it.
      */
+    private boolean isOnlyAMarker(LogReader.Gap gap) {
+        Topic<SyntheticBatch> topic = topics.synthetic(site);
+        return gap.from() > 0
+                && gap.next() == gap.from() + 1
+                && (gap.next() == scanner.end(topic)
+                        || scanner.at(topic, gap.next()).isPresent());
+    }
+
+    /** A refusal also becomes a dead letter. That is written first, so a crash can repeat it but not lose it. */
     @Override
-    public void share(List<SharedMask> shared) {
-        Map<String, SharedMask> wanted = new HashMap<>();
-        shared.forEach(mask -> wanted.put(mask.id(), mask));
-        Map<String, SharedMask> there = shared(clients, serde, site);
-        long gone =
-                there.keySet().stream().filter(id -> !wanted.containsKey(id)).count();
-        long changed = there.values().stream()
-                .filter(mask -> wanted.containsKey(mask.id()) && !mask.equals(wanted.get(mask.id())))
-                .count();
-        if (gone > 0 || (changed > 0 && position() > 0)) {
-            throw otherMasks(settings, site, there.size(), gone > 0 ? "lost " + gone : "changed " + changed);
+    public void answer(SiteAnswer answer, long position) {
+        if (answer instanceof SiteRefusal refusal) {
+            var why = new Rejection(Rejection.Kind.REFUSED, refusal.reason());
+            var letter = new DeadLetter(topics.synthetic(site).name(), position - 1, Optional.of(site), why);
+            write(topics.dead(site), List.of(letter));
         }
-        announcements.write(shared.stream()
-                .filter(mask -> !mask.equals(there.get(mask.id())))
-                .map(mask -> serde.record(masks, mask.id(), serde.codec().encode(mask)))
-                .toList());
+        write(topics.gradients(site), List.of(new PositionedAnswer(answer, position)));
     }
 
-    private static TransportException otherMasks(LinkSettings settings, SiteId site, int shared, String since) {
-        return new TransportException(
-                Trouble.OTHER_MASKS_SHARED,
-                "Site " + site + " has shared " + shared + " masks in run " + settings.run() + ", of which it has "
-                        + since
-                        + " since: what is drawn from them it could not judge. Restore its images and mask-secret in its"
-                        + " state folder as they were, or let it join a new run.",
-                null);
+    private <T> void readAll(Topic<T> topic, Consumer<T> taker) {
+        scanner.scan(topic, 0, scanner.end(topic), record -> registry.read(topic, record.value())
+                .valid()
+                .ifPresent(taker));
     }
 
-    /** What lies in the site's topic; the last record of an id is the one that counts. */
-    private static Map<String, SharedMask> shared(Clients clients, RecordSerde serde, SiteId site) {
-        Topic masks = clients.settings().topics().masks(site);
-        Map<String, SharedMask> there = new HashMap<>();
-        try (LogReader reader = LogReader.of(clients, name(clients.settings(), site) + "-masks")) {
-            reader.assign(List.of(masks.name()));
-            reader.seekToStart(List.of(masks.name()));
-            reader.readToEnd(record -> {
-                var decoded = serde.read(
-                        masks, AvroMask.class, record, mask -> serde.codec().decode(site, mask));
-                if (decoded instanceof Decoded.Valid<SharedMask> read) {
-                    there.put(read.value().id(), read.value());
-                }
-            });
-        }
-        return there;
+    private <T> void write(Topic<T> topic, Collection<T> values) {
+        writer.write(values.stream().map(value -> registry.record(topic, value)), watch::check);
     }
 
     @Override

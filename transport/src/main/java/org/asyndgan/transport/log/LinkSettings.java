@@ -2,24 +2,21 @@ package org.asyndgan.transport.log;
 
 import java.util.Set;
 import java.util.TreeSet;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.RegistrySettings;
-import org.asyndgan.transport.topic.RecordSizes;
-import org.asyndgan.transport.topic.Topics;
+import org.asyndgan.transport.codec.Topics;
 
 /**
- * Where a run lives.
+ * How to reach a federation and all its runs.
  *
- * @param maxRecordBytes the largest value of a record, before compression; larger ones are neither
- *     written nor read
+ * @param federation its name F, the prefix of all its topics
  */
-public record LinkSettings(Topics topics, BrokerSettings broker, RegistrySettings registry, int maxRecordBytes) {
+public record LinkSettings(String federation, BrokerSettings broker, RegistrySettings registry) {
 
-    private static final int SMALLEST_LIMIT = 64 << 10;
-    private static final int LARGEST_LIMIT = 512 << 20;
+    public static final String DEFAULT_FEDERATION = "asyndgan";
 
-    /** What correctness hangs on, or what belongs to one client alone. */
-    private static final Set<String> OURS = Set.of(
+    private static final Set<String> RESERVED = Set.of(
             "acks",
             "allow.auto.create.topics",
             "auto.offset.reset",
@@ -27,38 +24,30 @@ public record LinkSettings(Topics topics, BrokerSettings broker, RegistrySetting
             "client.id",
             "enable.auto.commit",
             "enable.idempotence",
+            "fetch.max.wait.ms",
             "group.id",
-            "group.instance.id",
             "isolation.level",
-            "key.deserializer",
-            "key.serializer",
-            "max.partition.fetch.bytes",
             "max.poll.records",
             "max.request.size",
             "transaction.timeout.ms",
-            "transactional.id",
-            "value.deserializer",
-            "value.serializer");
+            "transactional.id");
 
     public LinkSettings {
+        Topics.requireFederationName(federation);
         Set<String> refused = new TreeSet<>(broker.client().keySet());
-        refused.retainAll(OURS);
+        refused.retainAll(RESERVED);
         if (!refused.isEmpty()) {
             throw new IllegalArgumentException("The Kafka settings " + refused
-                    + " are made by the worker itself, because exactly-once delivery hangs on them; leave them out");
-        }
-        if (maxRecordBytes < SMALLEST_LIMIT || maxRecordBytes > LARGEST_LIMIT) {
-            throw new IllegalArgumentException("Records of at most " + maxRecordBytes
-                    + " bytes cannot be; set max-record-bytes between " + SMALLEST_LIMIT + " and " + LARGEST_LIMIT);
+                    + " are made by the worker itself, because the protocol depends on them; leave them out");
         }
     }
 
-    /** The largest records where images are squares of so many pixels a side. */
-    public RecordSizes sizes(int batch, int channels, int side, int sites, int inFlight) {
-        return new RecordSizes(batch, channels, side, side, sites, inFlight);
+    /** The default federation, without encryption and authentication. */
+    public static LinkSettings plain(String brokers, String registry) {
+        return new LinkSettings(DEFAULT_FEDERATION, BrokerSettings.plain(brokers), RegistrySettings.plain(registry));
     }
 
-    public String run() {
-        return topics.run();
+    public Topics topics(RunSettings run) {
+        return new Topics(federation, run);
     }
 }

@@ -1,351 +1,246 @@
 package org.asyndgan.transport.log;
 
 import java.time.Duration;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.asyndgan.core.protocol.LogLostException;
-import org.asyndgan.transport.MonotonicClock;
-import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
+import org.asyndgan.transport.BrokerSettings;
+import org.asyndgan.transport.Faults;
+import org.asyndgan.transport.codec.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what was committed to partition 0 of some topics, by assignment.
+ * Reads the committed records of some topics, one at a time: only one is ever held uncompressed.
  *
- * <p>Every topic must be given a position before it is read. Not thread-safe.
+ * <p>Not thread-safe. Each method that asks the broker throws a {@link TransportException} if it does not answer.
  */
 public final class LogReader implements AutoCloseable {
 
+    /** How long a worker's turn waits for a record. */
+    public static final Duration MOMENT = Duration.ofMillis(20);
+
     private static final Logger LOG = LoggerFactory.getLogger(LogReader.class);
+    private static final int LONG_POLL_MILLIS = 500;
 
-    /** The only partition of each topic: its order is part of the training. */
-    static final int PARTITION = 0;
+    /** Each newly read topic waits this long for its metadata; Kafka's 100 ms would add up over hundreds of topics. */
+    private static final int RETRY_MILLIS = 10;
 
-    private static final Duration MOMENT = Duration.ofMillis(20);
-    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
-    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** Records in a row from one topic, after which the others get a turn. */
+    private static final int MAX_STREAK = 64;
 
-    /** Reading over this many records is quicker than asking for another place of the log. */
-    private static final long SHORT_WAY = 16;
+    private final BrokerSettings broker;
+    private final KafkaConsumer<String, byte[]> consumer;
+    private final Set<TopicPartition> followed = new HashSet<>();
+    private TopicPartition lastRead;
+    private int streak;
 
-    private static final String FILLER = "asyndgan.filler";
-
-    private final LinkSettings settings;
-    private final Consumer<String, byte[]> consumer;
-    private final MonotonicClock clock;
-    private final BackOff backOff;
-    private final Map<String, Long> knownEnds = new HashMap<>();
-
-    private LogReader(Clients clients, Consumer<String, byte[]> consumer) {
-        this.settings = clients.settings();
-        this.clock = clients.clock();
-        this.backOff = new BackOff(clock);
-        this.consumer = consumer;
-    }
-
-    /** A record that no reader hands over; a writer needs it only to have one in the transaction. */
-    static ProducerRecord<String, byte[]> filler(String topic) {
-        var headers = new RecordHeaders().add(FILLER, new byte[0]);
-        return new ProducerRecord<>(topic, PARTITION, FILLER, null, headers);
-    }
-
-    private static boolean isFiller(ConsumerRecord<String, byte[]> record) {
-        return record.value() == null && record.headers().lastHeader(FILLER) != null;
-    }
-
-    /** Reads many records at a time. */
-    public static LogReader of(Clients clients, String name) {
-        return new LogReader(clients, clients.consumer(name, Optional.empty(), Clients.MOST_POLLED));
-    }
-
-    /** Reads many records at a time, and knows what a group has committed. */
-    public static LogReader of(Clients clients, String name, String group) {
-        return new LogReader(clients, clients.consumer(name, Optional.of(group), Clients.MOST_POLLED));
-    }
-
-    /** Reads one record at a time, for {@link #at}. */
-    public static LogReader ofSingles(Clients clients, String name) {
-        return new LogReader(clients, clients.consumer(name, Optional.empty(), 1));
-    }
-
-    /** The group, as a writer of its offsets needs to know it; it has no members. */
-    public ConsumerGroupMetadata group() {
-        return consumer.groupMetadata();
-    }
-
-    public static TopicPartition partition(String topic) {
-        return new TopicPartition(topic, PARTITION);
-    }
-
-    /**
-     * Makes sure that topics exist.
-     *
-     * @throws TransportException if one does not, or the broker cannot be asked
-     */
-    public void require(Collection<String> topics) {
-        for (String topic : topics) {
-            List<?> partitions = ask("looking for topic " + topic, () -> consumer.partitionsFor(topic));
-            if (partitions == null || partitions.isEmpty()) {
-                throw new TransportException(
-                        Trouble.TOPIC_MISSING,
-                        "There is no topic " + topic + " at "
-                                + settings.broker().bootstrapServers()
-                                + ". Create the topics of run " + settings.run()
-                                + " first, or correct the names of run and site.",
-                        null);
-            }
+    private LogReader(BrokerSettings broker, String name, int fetchWaitMillis) {
+        Map<String, Object> properties = broker.properties(name);
+        properties.put("isolation.level", "read_committed");
+        properties.put("auto.offset.reset", "none");
+        properties.put("allow.auto.create.topics", false);
+        properties.put("max.poll.records", 1);
+        properties.put("fetch.max.wait.ms", fetchWaitMillis);
+        if (fetchWaitMillis == 0) {
+            properties.putIfAbsent("retry.backoff.ms", RETRY_MILLIS);
         }
+        this.broker = broker;
+        this.consumer = ask(
+                "connecting",
+                () -> new KafkaConsumer<>(properties, new StringDeserializer(), new ByteArrayDeserializer()));
+    }
+
+    /** For {@link #poll}: the broker holds a request until a record arrives. */
+    public static LogReader tailing(BrokerSettings broker, String name) {
+        return new LogReader(broker, name, LONG_POLL_MILLIS);
+    }
+
+    /** For {@link #scan} and {@link #at}: the broker answers at once, so a change of topic waits for no earlier request. */
+    public static LogReader scanning(BrokerSettings broker, String name) {
+        return new LogReader(broker, name, 0);
     }
 
     /** Names of all topics that this client may describe. */
-    public Set<String> topics() {
+    public Set<String> existing() {
         return ask("listing the topics", consumer::listTopics).keySet();
     }
 
-    /** Reads these topics from now on; those that were read before keep their positions. */
-    public void assign(Collection<String> topics) {
-        consumer.assign(topics.stream().map(LogReader::partition).toList());
+    /** @throws TransportException ADG-106 if the topic does not exist, ADG-108 if this client may not know */
+    public void require(Topic<?> topic) {
+        if (!exists(topic)) {
+            throw TopicWatch.missing(topic.name());
+        }
     }
 
-    public void seekToStart(Collection<String> topics) {
-        List<TopicPartition> partitions =
-                topics.stream().map(LogReader::partition).toList();
-        ask("looking for the start of its topics", () -> consumer.beginningOffsets(partitions))
-                .forEach(consumer::seek);
-    }
-
-    public void seek(String topic, long offset) {
-        consumer.seek(partition(topic), offset);
+    public boolean exists(Topic<?> topic) {
+        return !ask("describing topic " + topic.name(), () -> consumer.partitionsFor(topic.name()))
+                .isEmpty();
     }
 
     /** First offset that a topic still holds. */
-    public long start(String topic) {
-        return ask("looking for the start of " + topic, () -> consumer.beginningOffsets(Set.of(partition(topic))))
-                .get(partition(topic));
+    public long start(Topic<?> topic) {
+        return start(topic.partition());
     }
 
-    /** Offset after the last committed record of a topic. */
-    public long end(String topic) {
-        return ask("looking for the end of " + topic, () -> consumer.endOffsets(Set.of(partition(topic))))
-                .get(partition(topic));
+    private long start(TopicPartition partition) {
+        return ask("reading " + partition.topic(), () -> consumer.beginningOffsets(Set.of(partition)))
+                .get(partition);
     }
 
-    /** Next offset that will be read of a topic. */
-    public long position(String topic) {
-        return position(partition(topic));
+    /** Offset after all that is committed to a topic. */
+    public long end(Topic<?> topic) {
+        TopicPartition partition = topic.partition();
+        return ask("reading " + topic.name(), () -> consumer.endOffsets(Set.of(partition)))
+                .get(partition);
     }
 
-    private long position(TopicPartition partition) {
-        return ask("reading " + partition.topic(), () -> consumer.position(partition));
+    /** Reads a topic from an offset on, beside those that are followed already. */
+    public void follow(Topic<?> topic, long offset) {
+        if (followed.add(topic.partition())) {
+            consumer.assign(followed);
+        }
+        consumer.seek(topic.partition(), offset);
+        consumer.resume(Set.of(topic.partition()));
     }
 
-    /** Next offset that will be read, of every topic assigned. */
-    public Map<String, Long> positions() {
-        Map<String, Long> positions = new HashMap<>();
-        consumer.assignment().forEach(partition -> positions.put(partition.topic(), position(partition)));
-        return positions;
+    /** Hands over nothing more of a topic, not even what is fetched. A taker may call it to end a scan. */
+    public void unfollow(Topic<?> topic) {
+        if (followed.remove(topic.partition())) {
+            consumer.assign(followed);
+        }
     }
 
-    /** Offsets that the group has committed; a topic without one is missing. */
-    public Map<String, Long> committed(Collection<String> topics) {
-        Set<TopicPartition> partitions =
-                Set.copyOf(topics.stream().map(LogReader::partition).toList());
-        Map<String, Long> offsets = new HashMap<>();
-        ask("looking for its committed offsets", () -> consumer.committed(partitions))
-                .forEach((partition, committed) -> {
-                    if (committed != null) {
-                        offsets.put(partition.topic(), committed.offset());
-                    }
-                });
-        return offsets;
+    /** The next record of any followed topic, if one arrives in time. Deleted records are skipped. */
+    public Optional<ConsumerRecord<String, byte[]>> poll(Duration wait) {
+        return poll(wait, gap -> LOG.debug("Skipped deleted records {}", gap));
     }
 
     /**
-     * Hands over what has arrived; waits a moment if nothing has.
+     * The next record of any followed topic, if one arrives in time.
      *
-     * <p>Where the registry cannot be reached the records stay where they are and are handed over when it can be
-     * again; it is asked less and less often.
+     * @param gaps takes each range of deleted records, before the record that follows it is returned
+     * @throws LogLostException if a topic ends before the offset up to which it was read
      */
-    public void poll(Taker taker) {
-        if (backOff.isWaiting()) {
-            waitAMoment();
-            return;
+    public Optional<ConsumerRecord<String, byte[]>> poll(Duration wait, Consumer<Gap> gaps) {
+        Optional<ConsumerRecord<String, byte[]>> other = Optional.empty();
+        if (streak >= MAX_STREAK && followed.size() > 1 && followed.contains(lastRead)) {
+            // Kafka drains all that it has fetched of one topic first, which may be a million records.
+            Set<TopicPartition> busy = new HashSet<>(Set.of(lastRead));
+            streak = 0;
+            consumer.pause(busy);
+            other = fetch(Duration.ZERO, gaps);
+            busy.retainAll(followed);
+            consumer.resume(busy);
         }
-        ConsumerRecords<String, byte[]> records = fetch();
+        return other.or(() -> fetch(wait, gaps));
+    }
+
+    /** Hands over the records from offset {@code from} up to {@code end}, which the topic must have reached. */
+    public void scan(Topic<?> topic, long from, long end, Consumer<ConsumerRecord<String, byte[]>> taker) {
+        follow(topic, from);
         try {
-            handOver(records, taker);
-            backOff.succeeded();
-        } catch (TransportException fault) {
-            if (!fault.isRetriable()) {
-                throw fault;
-            }
-            if (backOff.failed()) {
-                LOG.warn(
-                        "Reading waits for the schema registry registry=[{}] cause={}",
-                        settings.registry(),
-                        fault.getMessage());
-            }
-        }
-    }
-
-    /** Keeps the connections going and hands over nothing. */
-    private void waitAMoment() {
-        Set<TopicPartition> all = consumer.assignment();
-        consumer.pause(all);
-        fetch();
-        consumer.resume(all);
-    }
-
-    /** Hands records over one by one; where that fails, the rest will be read again. */
-    private void handOver(ConsumerRecords<String, byte[]> records, Taker taker) {
-        Map<TopicPartition, Long> rest = new HashMap<>();
-        TransportException failure = null;
-        for (ConsumerRecord<String, byte[]> record : records) {
-            try {
-                if (failure == null) {
-                    if (!isFiller(record)) {
-                        taker.take(record);
-                    }
-                    continue;
+            readUpTo(topic, end, record -> {
+                if (record.offset() < end) {
+                    taker.accept(record);
                 }
-            } catch (TransportException fault) {
-                failure = fault;
-            }
-            rest.putIfAbsent(partition(record.topic()), record.offset());
-        }
-        rest.forEach(consumer::seek);
-        if (failure != null) {
-            throw failure;
+            });
+        } finally {
+            unfollow(topic);
         }
     }
 
     /**
-     * Hands over everything from the present positions to the present ends, and waits for all of it.
+     * The record at an offset below the topic's end; empty if it is deleted, aborted or a transaction's marker.
      *
-     * @throws TransportException if the broker or the registry stops answering
+     * <p>What was fetched of other topics is kept for later calls.
      */
-    public void readToEnd(Taker taker) {
-        Map<TopicPartition, Long> ends =
-                ask("looking for the ends of its topics", () -> consumer.endOffsets(consumer.assignment()));
-        long progressAt = clock.nanoTime();
-        while (ends.entrySet().stream().anyMatch(end -> position(end.getKey()) < end.getValue())) {
-            Map<String, Long> before = positions();
-            handOver(fetch(), taker);
-            progressAt = requireProgress(
-                    !before.equals(positions()), progressAt, ends.keySet().toString());
+    public Optional<ConsumerRecord<String, byte[]>> at(Topic<?> topic, long offset) {
+        if (!followed.contains(topic.partition()) || position(topic) != offset) {
+            follow(topic, offset);
+        }
+        List<ConsumerRecord<String, byte[]>> read = new ArrayList<>();
+        consumer.resume(Set.of(topic.partition()));
+        readUpTo(topic, offset + 1, read::add);
+        consumer.pause(Set.of(topic.partition()));
+        return read.stream().filter(record -> record.offset() == offset).findFirst();
+    }
+
+    /** Reads on in the only followed topic, at least up to an offset that it has reached. Deleted records are skipped. */
+    public void readUpTo(Topic<?> topic, long end, Consumer<ConsumerRecord<String, byte[]>> taker) {
+        long advancedAt = System.nanoTime();
+        long last = -1;
+        while (followed.contains(topic.partition()) && position(topic) < end) {
+            if (position(topic) != last) {
+                last = position(topic);
+                advancedAt = System.nanoTime();
+            } else if (System.nanoTime() - advancedAt > 2 * broker.timeout().toNanos()) {
+                throw Faults.of(new NetworkException("no record came"), broker, "reading " + topic.name());
+            }
+            fetch(MOMENT, gap -> {}).ifPresent(taker);
         }
     }
 
-    /**
-     * The record at an offset of an assigned topic, whichever was read before; nothing if it is not there (any more).
-     * Only for a reader of one record at a time.
-     *
-     * @throws TransportException if the broker stops answering
-     */
-    public Optional<ConsumerRecord<String, byte[]>> at(String topic, long offset) {
-        TopicPartition partition = partition(topic);
-        if (offset >= knownEnds.getOrDefault(topic, 0L)) {
-            knownEnds.put(topic, end(topic));
-        }
-        if (offset >= knownEnds.get(topic)) {
-            return Optional.empty();
-        }
-        consumer.pause(consumer.assignment());
-        consumer.resume(Set.of(partition));
-        long from = position(partition);
-        if (from > offset || from < offset - SHORT_WAY) {
-            consumer.seek(partition, offset);
-        }
-        long progressAt = clock.nanoTime();
-        while (position(partition) <= offset) {
-            ConsumerRecords<String, byte[]> records = fetch();
-            for (ConsumerRecord<String, byte[]> record : records) {
-                if (record.offset() == offset) {
-                    return Optional.of(record);
-                }
+    private long position(Topic<?> topic) {
+        return ask("reading records", () -> consumer.position(topic.partition()));
+    }
+
+    private Optional<ConsumerRecord<String, byte[]>> fetch(Duration wait, Consumer<Gap> gaps) {
+        try {
+            ConsumerRecords<String, byte[]> records = consumer.poll(wait);
+            if (!records.isEmpty()) {
+                TopicPartition partition = records.partitions().iterator().next();
+                streak = partition.equals(lastRead) ? streak + 1 : 1;
+                lastRead = partition;
+                return Optional.of(records.iterator().next());
             }
-            progressAt = requireProgress(!records.isEmpty(), progressAt, topic);
+        } catch (OffsetOutOfRangeException outside) {
+            outside.offsetOutOfRangePartitions()
+                    .forEach((partition, offset) -> gaps.accept(skipGap(partition, offset)));
+        } catch (KafkaException fault) {
+            throw Faults.of(fault, broker, "reading records");
         }
+        streak = 0;
         return Optional.empty();
     }
 
-    private long requireProgress(boolean made, long since, String what) {
-        long now = clock.nanoTime();
-        if (made) {
-            return now;
-        }
-        if (now - since > STALL_NANOS) {
-            throw new TransportException(
-                    Trouble.BROKER_UNREACHABLE,
-                    "The broker at " + settings.broker().bootstrapServers() + " has sent nothing of " + what + " for "
-                            + TimeUnit.NANOSECONDS.toSeconds(STALL_NANOS)
-                            + " s, though there is more to read. Start it; the worker goes on from its snapshot.",
-                    null);
-        }
-        return since;
-    }
-
-    private ConsumerRecords<String, byte[]> fetch() {
-        try {
-            return ask("reading its topics", () -> consumer.poll(MOMENT));
-        } catch (TransportException fault) {
-            if (fault.getCause() instanceof OffsetOutOfRangeException outside) {
-                outside.offsetOutOfRangePartitions().forEach(this::skipWhatWasDeleted);
-                return ConsumerRecords.empty();
-            }
-            throw fault;
-        }
-    }
-
-    /** Records that were deleted before they were read are lost; a log that ends before its reader is another one. */
-    private void skipWhatWasDeleted(TopicPartition partition, long offset) {
-        long start = start(partition.topic());
+    private Gap skipGap(TopicPartition partition, long offset) {
+        long start = start(partition);
         if (offset > start) {
             throw new LogLostException(
                     "ADG-124",
-                    "Topic " + partition.topic() + " ends before offset " + offset
-                            + ", up to which it has been read: it was deleted and made again, or its newest records were lost."
-                            + " Start a new run under another name.");
+                    "Topic " + partition.topic() + " ends before offset " + offset + ", up to which it has been read:"
+                            + " it was deleted and made again, or has lost its newest records. Begin a new run.");
         }
-        LOG.warn("Records were deleted before they were read topic={} from={} to={}", partition.topic(), offset, start);
         consumer.seek(partition, start);
+        return new Gap(partition.topic(), offset, start);
     }
 
-    private <T> T ask(String doing, Supplier<T> question) {
-        try {
-            return question.get();
-        } catch (KafkaException fault) {
-            throw Faults.of(fault, settings, doing);
-        }
+    private <T> T ask(String doing, Supplier<T> request) {
+        return Faults.call(request, broker, doing);
     }
 
     @Override
     public void close() {
-        consumer.close(CloseOptions.timeout(CLOSE_LIMIT));
+        consumer.close(CloseOptions.timeout(MOMENT));
     }
 
-    /** Deals with one record. */
-    @FunctionalInterface
-    public interface Taker {
-
-        /** @throws TransportException that is retriable to be given the record again later */
-        void take(ConsumerRecord<String, byte[]> record);
-    }
+    /** The offsets from {@code from} to {@code next - 1} were deleted before they were read. */
+    public record Gap(String topic, long from, long next) {}
 }

@@ -1,9 +1,7 @@
 /**
- * Topics as logs: records read by position, written in transactions, decoded and encoded.
+ * Creates topics, reads them by offset, and writes them with or without a transaction. No consumer group is used.
  *
- * <p>Knows Kafka's clients and no port of core. {@link org.asyndgan.transport.log.LogReader} reads what was committed,
- * {@link org.asyndgan.transport.log.Transactions} writes records and positions together or not at all, {@link
- * org.asyndgan.transport.log.RecordSerde} turns values into records and back. What Kafka throws leaves as a {@link
+ * <p>This package knows Kafka's clients and no port of core. What Kafka throws leaves it as a {@link
  * org.asyndgan.transport.TransportException}.
  */
 package org.asyndgan.transport.log;

@@ -1,7 +1,6 @@
 package org.asyndgan.transport.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
@@ -9,46 +8,42 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.FloatRange;
 import net.jqwik.api.constraints.Size;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.nn.tensor.FloatTensor;
-import org.asyndgan.schemas.AvroTensor;
-import org.asyndgan.transport.schema.TrustedMessages;
+import org.asyndgan.core.protocol.SiteReport;
+import org.asyndgan.schemas.TensorField;
 import org.junit.jupiter.api.Test;
 
 class GradientBytesTest {
 
     private static final SiteId MERCY = new SiteId("mercy");
 
-    static {
-        // As a RunCodec does: a tensor is copied here.
-        TrustedMessages.trust();
-    }
-
     @Property
-    void loseLessThanAStepOfTheirMap(@ForAll @Size(12) List<@FloatRange(min = -3e30f, max = 3e30f) Float> elements)
-            throws Refusal {
-        FloatTensor gradient = tensor(elements, 2, 3, 1, 2);
+    void loseLessThanAStepOfTheirMap(@ForAll @Size(24) List<@FloatRange(min = -3e30f, max = 3e30f) Float> elements) {
+        FloatTensor gradient = tensor(elements, 2, 3, 2, 2);
 
-        AvroTensor written = GradientBytes.encode(gradient, batch(7));
-        FloatTensor read = GradientBytes.decode(written);
+        TensorField written = encode(gradient, batch(7));
+        FloatTensor read = decode(written);
 
         assertThat(read.shape()).isEqualTo(gradient.shape());
         assertThat(written.getFactors()).hasSize(6);
         for (int i = 0; i < gradient.size(); i++) {
-            double step = written.getFactors().get(i / 2);
+            double step = written.getFactors().get(i / 4);
             assertThat((double) read.at(i)).isCloseTo(gradient.at(i), within(step * (1 + 1e-6)));
         }
     }
 
     @Test
-    void areRightInTheMean() throws Refusal {
+    void areRightInTheMean() {
         FloatTensor gradient = FloatTensor.adopt(new float[] {127, 0.25f, -0.7f, 3.5f}, 1, 1, 2, 2);
         double[] sums = new double[4];
         int batches = 10_000;
 
         for (int sequence = 0; sequence < batches; sequence++) {
-            FloatTensor read = GradientBytes.decode(GradientBytes.encode(gradient, batch(sequence)));
+            FloatTensor read = decode(encode(gradient, batch(sequence)));
             for (int i = 0; i < 4; i++) {
                 sums[i] += read.at(i);
             }
@@ -64,22 +59,21 @@ class GradientBytesTest {
     void areTheSameForTheSameBatch() {
         FloatTensor gradient = FloatTensor.adopt(new float[] {1, 0.3f, 0.2f, 0.1f}, 1, 1, 2, 2);
 
-        assertThat(GradientBytes.encode(gradient, batch(4))).isEqualTo(GradientBytes.encode(gradient, batch(4)));
+        assertThat(encode(gradient, batch(4))).isEqualTo(encode(gradient, batch(4)));
     }
 
     @Test
-    void ofAMapOfZerosAreZeros() throws Refusal {
+    void ofAMapOfZerosAreZeros() {
         FloatTensor nothing = FloatTensor.adopt(new float[4], 1, 1, 2, 2);
 
-        assertThat(GradientBytes.decode(GradientBytes.encode(nothing, batch(0))))
-                .isEqualTo(nothing);
+        assertThat(decode(encode(nothing, batch(0)))).isEqualTo(nothing);
     }
 
     @Test
-    void keepWhatIsNotANumberApart() throws Refusal {
+    void keepWhatIsNotANumberApart() {
         FloatTensor broken = FloatTensor.adopt(new float[] {Float.NaN, Float.NEGATIVE_INFINITY, -127, 127}, 1, 1, 2, 2);
 
-        FloatTensor read = GradientBytes.decode(GradientBytes.encode(broken, batch(0)));
+        FloatTensor read = decode(encode(broken, batch(0)));
 
         assertThat(read.at(0)).isNaN();
         assertThat(read.at(1)).isNaN();
@@ -88,35 +82,21 @@ class GradientBytesTest {
     }
 
     @Test
-    void reachAsFarAsFloats() throws Refusal {
+    void reachAsFarAsFloats() {
         FloatTensor largest = FloatTensor.adopt(new float[] {Float.MAX_VALUE, -Float.MAX_VALUE, 0, 0}, 1, 1, 2, 2);
 
-        FloatTensor read = GradientBytes.decode(GradientBytes.encode(largest, batch(0)));
+        FloatTensor read = decode(encode(largest, batch(0)));
 
         assertThat(read).isEqualTo(largest);
     }
 
-    @Test
-    void areRefusedWithFactorsThatFitNoGradient() {
-        AvroTensor written = GradientBytes.encode(FloatTensor.adopt(new float[] {1, 2}, 1, 2, 1, 1), batch(0));
-
-        assertRefused(written, List.of(1.0), "has 1 factors for 2 maps");
-        assertRefused(written, List.of(1.0, -1.0), "has a gradient with factor -1.0, which is not a size in 32 bits");
-        assertRefused(
-                written, List.of(Double.NaN, 1.0), "has a gradient with factor NaN, which is not a size in 32 bits");
-        assertRefused(written, List.of(1e40, 1.0), "has a gradient with factor 1.0E40, which is not a size in 32 bits");
-        double tooLarge = Math.nextUp((double) Float.MAX_VALUE / 127);
-        assertRefused(
-                written,
-                List.of(tooLarge, 1.0),
-                "has a gradient with factor " + tooLarge + ", which is not a size in 32 bits");
+    private static TensorField encode(FloatTensor gradient, BatchId batch) {
+        return PixelCodec.encode(
+                new SiteGradient(batch, GeneratorVersion.INITIAL, gradient, new SiteReport(0, 0, 0, 0, 0, 0)));
     }
 
-    private static void assertRefused(AvroTensor written, List<Double> factors, String why) {
-        AvroTensor other = AvroTensor.newBuilder(written).setFactors(factors).build();
-        assertThatThrownBy(() -> GradientBytes.decode(other))
-                .isInstanceOf(Refusal.class)
-                .hasMessage(why);
+    private static FloatTensor decode(TensorField tensor) {
+        return new PixelCodec(tensor.getShape().get(0), tensor.getShape().get(1), 2, 2).gradient(tensor);
     }
 
     private static BatchId batch(long sequence) {

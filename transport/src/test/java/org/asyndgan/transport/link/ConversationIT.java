@@ -3,11 +3,15 @@ package org.asyndgan.transport.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.asyndgan.transport.link.TestRun.MERCY;
+import static org.asyndgan.transport.link.TestRun.SETTINGS;
+import static org.asyndgan.transport.link.TestRun.SITES;
 import static org.asyndgan.transport.link.TestRun.ST_MARY;
+import static org.asyndgan.transport.link.TestRun.arrivals;
 import static org.asyndgan.transport.link.TestRun.atLeast;
 import static org.asyndgan.transport.link.TestRun.batch;
-import static org.asyndgan.transport.link.TestRun.few;
 import static org.asyndgan.transport.link.TestRun.fold;
+import static org.asyndgan.transport.link.TestRun.garbage;
+import static org.asyndgan.transport.link.TestRun.gathered;
 import static org.asyndgan.transport.link.TestRun.gradient;
 import static org.asyndgan.transport.link.TestRun.manifest;
 import static org.asyndgan.transport.link.TestRun.mask;
@@ -17,17 +21,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.asyndgan.core.generator.Arrival;
-import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.SiteInbox;
-import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.log.LogReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Everybody says what is to be said in a run, and is heard. */
+/** Each party reads what the others write. */
 class ConversationIT {
 
     private final TestRun run = new TestRun();
@@ -41,208 +44,117 @@ class ConversationIT {
     void goesFromTheFirstManifestToTheReleasedSamples() {
         SiteLink site = run.site(MERCY);
         site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 1)));
-        site.present(manifest(MERCY, 0));
+        site.present(manifest(MERCY, "a"));
 
         GeneratorLink generator = run.generator();
-        assertThat(generator.gather())
-                .containsExactlyInAnyOrder(
-                        new Arrival.Presented(manifest(MERCY, 0), 0),
-                        new Arrival.Shared(mask(MERCY, "m1", 0), 0),
-                        new Arrival.Shared(mask(MERCY, "m2", 1), 1));
+        assertThat(gathered(generator))
+                .containsExactly(
+                        new Arrival.Presented(MERCY, manifest(MERCY, "a"), 0),
+                        new Arrival.Shared(MERCY, mask(MERCY, "m1", 0), 0),
+                        new Arrival.Shared(MERCY, mask(MERCY, "m2", 1), 1));
         assertThat(generator.replay(0, record -> {})).isZero();
         generator.startAt(Map.of());
-        long first = generator.commit(fold(0, Map.of()), List.of(batch(MERCY, 0), batch(MERCY, 1)));
-        assertThat(first).isEqualTo(1);
+        assertThat(generator.commit(fold(0), List.of(batch(MERCY, 0), batch(ST_MARY, 0), batch(MERCY, 1))))
+                .isOne();
 
         site.startAt(0);
-        List<SiteInbox.Delivery> batches = atLeast(2, site::poll);
-        assertThat(batches)
+        assertThat(atLeast(2, site::poll))
                 .containsExactly(new SiteInbox.Drawn(batch(MERCY, 0), 0), new SiteInbox.Drawn(batch(MERCY, 1), 1));
         site.answer(gradient(MERCY, 0), 1);
         site.answer(gradient(MERCY, 1), 2);
-        site.present(manifest(MERCY, 1));
-        assertThat(site.position()).isEqualTo(2);
+        site.present(manifest(MERCY, "a"));
 
-        // Each answer is followed by the mark of its transaction's end, at offsets 1 and 3.
-        assertThat(atLeast(3, generator::poll))
+        assertThat(arrivals(3, generator))
                 .containsExactlyInAnyOrder(
-                        new Arrival.Presented(manifest(MERCY, 1), 1),
-                        new Arrival.Answer(gradient(MERCY, 0), 0),
-                        new Arrival.Answer(gradient(MERCY, 1), 2));
-        FoldRecord folded = fold(1, Map.of(MERCY, 3L));
-        long second = generator.commit(folded, List.of());
-        run.settle();
+                        new Arrival.Presented(MERCY, manifest(MERCY, "a"), 1),
+                        new Arrival.Answered(MERCY, gradient(MERCY, 0), 0),
+                        new Arrival.Answered(MERCY, gradient(MERCY, 1), 1));
+        long second = generator.commit(fold(1), List.of());
 
-        List<FoldRecord> replayed = new ArrayList<>();
-        assertThat(generator.replay(0, replayed::add)).isGreaterThanOrEqualTo(second);
-        assertThat(replayed).containsExactly(fold(0, Map.of()), folded);
-        assertThat(generator.read(MERCY, 2)).isEqualTo(gradient(MERCY, 1));
-        assertThat(generator.read(MERCY, 0)).isEqualTo(gradient(MERCY, 0));
+        JournalReader auditor = run.open(new JournalReader(run.link, SETTINGS));
+        assertThat(run.replayed(auditor, 0)).containsExactly(fold(0), fold(1));
+        assertThat(auditor.replay(0, record -> {})).isEqualTo(second);
+        assertThat(auditor.read(MERCY, 1)).isEqualTo(gradient(MERCY, 1));
+        assertThat(auditor.read(MERCY, 0)).isEqualTo(gradient(MERCY, 0));
+        List<Object> firsts = new ArrayList<>();
+        auditor.masks(MERCY, 1, (mask, offset) -> firsts.add(mask));
+        auditor.answers(MERCY, 1, (answer, offset) -> firsts.add(answer));
+        assertThat(firsts).containsExactly(mask(MERCY, "m1", 0), gradient(MERCY, 0));
 
+        generator.release(List.of(sample(0, 2)));
+        SampleLink trainer = run.open(new SampleLink(run.link, SETTINGS));
+        assertThat(trainer.readToEnd()).containsExactly(sample(0, 2));
         generator.release(List.of(sample(0, 2), sample(1, 2)));
-        assertThat(atLeast(2, run.open(new SampleLink(run.settings))::poll))
-                .containsExactly(sample(0, 2), sample(1, 2));
+        assertThat(atLeast(2, trainer::poll)).containsExactly(sample(0, 2), sample(1, 2));
+        assertThat(run.groupsAndTransactionalIds()).containsExactly(run.topics.transactionalId());
     }
 
     @Test
-    void keepsEachSitesTopicsApart() {
-        GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-        generator.commit(fold(0, Map.of()), List.of(batch(MERCY, 0), batch(ST_MARY, 0)));
-
-        SiteLink stMary = run.site(ST_MARY);
-        stMary.startAt(0);
-        assertThat(atLeast(1, stMary::poll)).containsExactly(new SiteInbox.Drawn(batch(ST_MARY, 0), 0));
-    }
-
-    @Test
-    void sharesOnlyWhatIsNotThereAlready() {
+    void aSiteSharesEachMaskOnceAndIsRefusedIfItHasLostOrChangedOne() {
+        SharedMask first = mask(MERCY, "m1", 0);
+        SharedMask second = mask(MERCY, "m2", 0);
         SiteLink site = run.site(MERCY);
-        site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 0)));
-        run.settle();
-        site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 1), mask(MERCY, "m3", 0)));
-        run.settle();
-        site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 1), mask(MERCY, "m3", 0)));
+        site.share(List.of(first));
+        site.share(List.of(first, second));
+        site.present(manifest(MERCY, "right"));
 
-        List<SharedMask> shared = run.generator().gather().stream()
-                .map(arrival -> ((Arrival.Shared) arrival).mask())
-                .toList();
-        assertThat(shared)
-                .containsExactly(
-                        mask(MERCY, "m1", 0), mask(MERCY, "m2", 0), mask(MERCY, "m2", 1), mask(MERCY, "m3", 0));
-    }
-
-    /** As when somebody tries a kit on a second machine: it has another state folder, and so other ids. */
-    @Test
-    void aSiteWithOtherMasksIsRefusedBeforeItShutsOutTheRightOne() {
-        SiteLink right = run.site(MERCY);
-        right.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 0)));
-        run.settle();
-
-        assertThatThrownBy(() -> SiteLink.requireMasks(run.settings, MERCY, List.of(mask(MERCY, "m1", 0))))
-                .isInstanceOf(TransportException.class)
-                .hasMessageContaining("of which it has lost 1 since")
-                .hasMessageEndingWith("(ADG-128)");
-        SiteLink.requireMasks(
-                run.settings, MERCY, List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 0), mask(MERCY, "m3", 0)));
-
-        GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-        generator.commit(fold(0, Map.of()), List.of(batch(MERCY, 0)));
-        right.startAt(0);
-        atLeast(1, right::poll);
-        right.answer(gradient(MERCY, 0), 1);
-        assertThat(right.position()).isEqualTo(1);
-    }
-
-    /** The generator goes on drawing from those it joined with; the site could not judge what comes of them. */
-    @Test
-    void refusesASiteThatHasLostOrChangedTheMasksThatItShared() {
-        SiteLink site = run.site(MERCY);
-        site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 0)));
-        run.settle();
-
-        assertThatThrownBy(() -> site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m3", 0))))
-                .isInstanceOf(TransportException.class)
-                .hasMessageContaining(
-                        "has shared 2 masks in run " + run.settings.run() + ", of which it has lost 1 since")
-                .hasMessageEndingWith("(ADG-128)");
-
-        GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-        generator.commit(fold(0, Map.of()), List.of(batch(MERCY, 0)));
-        site.startAt(0);
-        atLeast(1, site::poll);
-        site.answer(gradient(MERCY, 0), 1);
-
-        assertThatThrownBy(() -> site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 1))))
-                .hasMessageContaining("of which it has changed 1 since");
-        site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 0), mask(MERCY, "m3", 0)));
-    }
-
-    @Test
-    void tellsASiteThatTheRunIsOver() {
-        GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-        generator.commit(fold(0, Map.of()), List.of(TestRun.endOfRun(MERCY, 7)));
-
-        SiteLink site = run.site(MERCY);
-        site.startAt(0);
-        assertThat(atLeast(1, site::poll)).containsExactly(new SiteInbox.Ended(TestRun.endOfRun(MERCY, 7), 0));
-    }
-
-    @Test
-    void releasesTwiceWithoutHarm() {
-        GeneratorLink generator = run.generator();
-        generator.release(List.of(sample(0, 2), sample(1, 2)));
-        generator.release(List.of(sample(0, 2), sample(1, 2)));
-
-        var collector = new org.asyndgan.core.segmentation.ReleaseCollector();
-        assertThat(atLeast(4, run.open(new SampleLink(run.settings))::poll).stream()
-                        .map(collector::add)
-                        .flatMap(java.util.Optional::stream))
-                .singleElement()
-                .satisfies(release -> assertThat(release).hasSize(2));
-    }
-
-    @Test
-    void showsItsEvents() {
-        RunEvent event = new RunEvent(
-                "generator", Instant.ofEpochMilli(1234), "stepped", 3, Map.of("stepsPerSecond", 2.5), Map.of("a", "b"));
-        EventOutbox outbox = run.open(new EventOutbox(run.settings, run.topics.events(), "generator"));
-        outbox.emit(event);
-        outbox.close();
-
-        EventInbox inbox = run.open(new EventInbox(run.settings, List.of(MERCY)));
-        assertThat(atLeast(1, inbox::poll)).containsExactly(event);
-        assertThat(outbox.lost()).isZero();
-        outbox.emit(event);
-        assertThat(outbox.lost()).isOne();
-        assertThat(few(inbox::poll)).isEmpty();
-    }
-
-    @Test
-    void showsWhatEachSiteTellsOfItselfAndNotOfOthers() {
-        RunEvent own = answered("site/mercy");
-        for (RunEvent event : List.of(own, answered("site/st-mary"), answered("generator"))) {
-            EventOutbox outbox = run.open(new EventOutbox(run.settings, run.topics.events(MERCY), "site-mercy"));
-            outbox.emit(event);
-            outbox.close();
+        for (var other : List.of(List.of(first, mask(MERCY, "m3", 0)), List.of(first, mask(MERCY, "m2", 1)))) {
+            assertThatThrownBy(() -> run.site(MERCY).share(other))
+                    .hasMessage(
+                            "Site mercy has lost or changed masks that it has shared in run tiny, so it cannot judge the"
+                                    + " images drawn from them. Restore its images and its state folder, or let it join a new run."
+                                    + " (ADG-128)");
         }
 
-        EventInbox inbox = run.open(new EventInbox(run.settings, List.of(MERCY, ST_MARY)));
-        assertThat(atLeast(1, inbox::poll)).containsExactly(own);
-        assertThat(few(inbox::poll)).isEmpty();
+        site.present(manifest(MERCY, "right"));
+        assertThat(gathered(run.generator()))
+                .filteredOn(Arrival.Shared.class::isInstance)
+                .containsExactly(new Arrival.Shared(MERCY, first, 0), new Arrival.Shared(MERCY, second, 1));
     }
 
-    private static RunEvent answered(String source) {
-        return new RunEvent(source, Instant.ofEpochMilli(1234), "answered", 3, Map.of(), Map.of());
+    /** Following all topics at once would make each record cost time for each site. */
+    @Test
+    void aStartReadsTheTopicsOfManySitesOneAfterTheOther() {
+        List<SiteId> sites =
+                IntStream.range(0, 12).mapToObj(i -> new SiteId("s" + i)).toList();
+        RunAdmin.open(run.link, SETTINGS, sites);
+        List<Arrival> expected = new ArrayList<>();
+        for (SiteId site : sites) {
+            List<SharedMask> masks = IntStream.range(0, 100)
+                    .mapToObj(i -> mask(site, "m" + i, 0))
+                    .toList();
+            run.write(run.topics.masks(site), masks);
+            IntStream.range(0, masks.size()).forEach(i -> expected.add(new Arrival.Shared(site, masks.get(i), i)));
+        }
+
+        GeneratorLink generator = run.open(new GeneratorLink(run.link, SETTINGS, sites));
+
+        assertThat(gathered(generator)).isEqualTo(expected);
     }
 
     @Test
-    void tellsToolsHowFarItHasRead() throws Exception {
-        SiteLink site = run.site(MERCY);
-        site.present(manifest(MERCY, 0));
-        site.answer(gradient(MERCY, 0), 0);
-        GeneratorLink generator = run.generator();
-        generator.gather();
-        generator.startAt(Map.of());
-        atLeast(1, generator::poll);
-        generator.commit(fold(0, Map.of()), List.of());
+    void watchersSeeTheCentresEventsAndWhatEachSiteTellsOfItself() {
+        LossyOutbox<RunEvent> centre = run.open(LossyOutbox.events(run.link, SETTINGS));
+        centre.send(event("generator", 1));
+        run.write(run.topics.events(MERCY), null, garbage());
+        run.write(run.topics.events(MERCY), List.of(event("site/st-mary", 2), event("generator", 3)));
+        run.open(LossyOutbox.events(run.link, SETTINGS, MERCY)).send(event("site/mercy", 4));
 
-        Map<String, Object> client =
-                Map.of("bootstrap.servers", run.settings.broker().bootstrapServers());
-        try (var admin = org.apache.kafka.clients.admin.Admin.create(client)) {
-            var offsets = admin.listConsumerGroupOffsets(run.topics.run() + ".generator")
-                    .partitionsToOffsetAndMetadata()
-                    .get();
-            assertThat(offsets.get(LogReader.partition(run.topics.sites(MERCY).name()))
-                            .offset())
-                    .isEqualTo(1);
-            assertThat(offsets.get(LogReader.partition(
-                                    run.topics.gradients(MERCY).name()))
-                            .offset())
-                    .isBetween(1L, 2L);
-        }
+        assertThat(atLeast(2, run.open(RunTail.events(run.link, SETTINGS, SITES))::poll))
+                .containsExactlyInAnyOrder(event("generator", 1), event("site/mercy", 4));
+
+        centre.send(event("generator", 5));
+        centre.close();
+        assertThat(centre.lost()).isZero();
+        centre.send(event("generator", 6));
+        assertThat(centre.lost()).isOne();
+        run.generator().commit(fold(0), List.of());
+        assertThat(atLeast(3, run.open(RunTail.all(run.link, SETTINGS, List.of()))::poll))
+                .containsExactlyInAnyOrder(fold(0), event("generator", 1), event("generator", 5));
+    }
+
+    private static RunEvent event(String source, long step) {
+        return new RunEvent(
+                source, Instant.ofEpochMilli(1234), "answered", step, Map.of("loss", 2.5), Map.of("a", "b"));
     }
 }

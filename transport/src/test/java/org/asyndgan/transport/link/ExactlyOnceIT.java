@@ -1,30 +1,34 @@
 package org.asyndgan.transport.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.asyndgan.transport.link.TestRun.MERCY;
+import static org.asyndgan.transport.link.TestRun.SETTINGS;
+import static org.asyndgan.transport.link.TestRun.ST_MARY;
 import static org.asyndgan.transport.link.TestRun.atLeast;
 import static org.asyndgan.transport.link.TestRun.batch;
-import static org.asyndgan.transport.link.TestRun.few;
 import static org.asyndgan.transport.link.TestRun.fold;
+import static org.asyndgan.transport.link.TestRun.garbage;
+import static org.asyndgan.transport.link.TestRun.gathered;
 import static org.asyndgan.transport.link.TestRun.gradient;
 import static org.asyndgan.transport.link.TestRun.manifest;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.core.generator.Arrival;
-import org.asyndgan.core.protocol.FoldRecord;
-import org.asyndgan.core.protocol.LogLostException;
-import org.asyndgan.core.protocol.ReplayException;
+import java.util.Optional;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.SiteInbox;
-import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.log.Clients;
-import org.asyndgan.transport.log.RecordSerde;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a worker writes is there as a whole or not at all, and only from one worker of a name. */
+/** A step is written whole or not at all, and only the newest worker of a name goes on. */
 class ExactlyOnceIT {
 
     private final TestRun run = new TestRun();
@@ -35,22 +39,21 @@ class ExactlyOnceIT {
     }
 
     @Test
-    void aWriterThatDiesInTheMiddleLeavesNothing() {
-        GeneratorLink before = run.generator();
-        before.startAt(Map.of());
-        long position = before.commit(fold(0, Map.of()), List.of(batch(MERCY, 0)));
-        dieInTheMiddleOfACommit();
+    void aGeneratorThatDiesInACommitLeavesNothing() throws Exception {
+        long position = run.generator().commit(fold(0), List.of(batch(MERCY, 0)));
+        Map<String, Object> properties = run.link.broker().properties("dying");
+        properties.put("transactional.id", run.topics.transactionalId());
+        var dying = run.open(new KafkaProducer<>(properties, new StringSerializer(), new ByteArraySerializer()));
+        dying.initTransactions();
+        dying.beginTransaction();
+        dying.send(run.registry.record(run.topics.journal(), fold(5))).get();
+        dying.send(run.registry.record(run.topics.synthetic(MERCY), batch(MERCY, 99)))
+                .get();
 
         GeneratorLink after = run.generator();
-        List<FoldRecord> replayed = new ArrayList<>();
-        after.replay(0, replayed::add);
-        assertThat(replayed).containsExactly(fold(0, Map.of()));
-        after.startAt(Map.of());
-        after.commit(fold(1, Map.of()), List.of(batch(MERCY, 1)));
-        run.settle();
-        replayed.clear();
-        after.replay(position, replayed::add);
-        assertThat(replayed).containsExactly(fold(1, Map.of()));
+        assertThat(run.replayed(after, 0)).containsExactly(fold(0));
+        after.commit(fold(1), List.of(batch(MERCY, 1)));
+        assertThat(run.replayed(after, position)).containsExactly(fold(1));
 
         SiteLink site = run.site(MERCY);
         site.startAt(0);
@@ -59,243 +62,86 @@ class ExactlyOnceIT {
                 .containsExactly(batch(MERCY, 0), batch(MERCY, 1));
     }
 
-    /** As the generator, writes a record and a batch, flushes both to the broker and never ends the transaction. */
-    private void dieInTheMiddleOfACommit() {
-        var serde = run.open(new RecordSerde(run.settings));
-        var producer = run.open(Clients.of(run.settings).transactional(run.topics.run() + ".generator"));
-        producer.initTransactions();
-        producer.beginTransaction();
-        var sent = producer.send(
-                serde.record(run.topics.journal(), "1", serde.codec().encode(fold(99, Map.of()))));
-        var alsoSent = producer.send(
-                serde.record(run.topics.synthetic(MERCY), "b", serde.codec().encode(batch(MERCY, 99))));
-        producer.flush();
-        assertThat(sent).isDone();
-        assertThat(alsoSent).isDone();
-    }
-
     @Test
-    void aSiteGoesOnAtItsLastAnswer() {
-        GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-        generator.commit(fold(0, Map.of()), List.of(batch(MERCY, 0), batch(MERCY, 1), batch(MERCY, 2)));
+    void aSiteGoesOnAfterItsLastReadableAnswer() {
+        run.generator().commit(fold(0), List.of(batch(MERCY, 0), batch(MERCY, 1), batch(MERCY, 2)));
         SiteLink before = run.site(MERCY);
-        assertThat(before.position()).isZero();
-        before.startAt(0);
-        atLeast(3, before::poll);
+        assertThat(before.answered()).isZero();
         before.answer(gradient(MERCY, 0), 1);
+        before.answer(gradient(MERCY, 1), 2);
+        run.write(run.topics.gradients(MERCY), null, garbage());
 
         SiteLink after = run.site(MERCY);
-        assertThat(after.position()).isEqualTo(1);
-        after.startAt(after.position());
-        assertThat(atLeast(2, after::poll))
-                .extracting(SiteInbox.Delivery::offset)
-                .containsExactly(1L, 2L);
+        after.startAt(after.answered());
+
+        assertThat(atLeast(1, after::poll)).containsExactly(new SiteInbox.Drawn(batch(MERCY, 2), 2));
     }
 
     @Test
-    void aWriteThatIsTooLargeLeavesNothing() {
-        var tooLarge = org.asyndgan.nn.tensor.FloatTensor.zeros(1, 1, 2048, 1024);
-        var huge = new org.asyndgan.core.protocol.SyntheticBatch(
-                new org.asyndgan.core.protocol.BatchId(MERCY, 1),
-                TestRun.START,
-                List.of(new org.asyndgan.core.protocol.MaskUse("m1", 0)),
-                tooLarge);
+    void aRecordLargerThanTheRunFileAllowsLeavesNothing() {
+        SyntheticBatch sound = batch(MERCY, 0);
+        FloatTensor huge = FloatTensor.zeros(1, 1, 1024, 1024);
+        var batches = List.of(sound, new SyntheticBatch(sound.id(), sound.drawnBy(), sound.masks(), huge));
+        var answer = new SiteGradient(
+                sound.id(), sound.drawnBy(), huge, gradient(MERCY, 0).report());
         GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-
-        assertThatThrownBy(() -> generator.commit(fold(0, Map.of()), List.of(batch(MERCY, 0), huge)))
-                .isInstanceOf(TransportException.class)
-                .hasMessageMatching(
-                        "A record for " + run.topics.synthetic(MERCY).name()
-                                + " has 20972\\d\\d bytes, over the limit of 1048576\\. Lower the batch size, or raise"
-                                + " max-record-bytes and the topic's max\\.message\\.bytes\\. \\(ADG-122\\)");
-
         SiteLink site = run.site(MERCY);
-        site.startAt(0);
-        assertThat(few(site::poll)).isEmpty();
-        assertThat(generator.replay(0, record -> {
-                    throw new AssertionError("There is a record: " + record);
-                }))
-                .isZero();
+
+        assertThatThrownBy(() -> generator.commit(fold(0), batches)).hasMessageEndingWith("(ADG-122)");
+        assertThatThrownBy(() -> site.answer(answer, 1)).hasMessageEndingWith("(ADG-122)");
+
+        assertThat(run.replayed(generator, 0)).isEmpty();
+        assertThat(site.answered()).isZero();
     }
 
     @Test
-    void aPositionThatWasReadiedCountsWithItsAnswerOrNever() {
-        SiteLink dying = run.site(MERCY);
-        dying.answer(gradient(MERCY, 0), 1);
-        dying.ready(2);
-
-        SiteLink site = run.site(MERCY);
-        assertThat(site.position()).isEqualTo(1);
-        site.ready(2);
-        site.answer(gradient(MERCY, 1), 2);
-        site.ready(3);
-        site.answer(gradient(MERCY, 2), 4);
-
-        assertThat(run.site(MERCY).position()).isEqualTo(4);
-        GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-        assertThat(atLeast(3, generator::poll))
-                .extracting(arrival -> ((Arrival.Answer) arrival).gradient())
-                .containsExactly(gradient(MERCY, 0), gradient(MERCY, 1), gradient(MERCY, 2));
-    }
-
-    /** The broker takes note of the position while the answer is made. */
-    @Test
-    void anAnswerThatIsTooLargeLeavesThePositionWhereItWas() {
-        SiteLink site = run.site(MERCY);
-        site.answer(gradient(MERCY, 0), 1);
-        var tooLarge = new org.asyndgan.core.protocol.SiteGradient(
-                new org.asyndgan.core.protocol.BatchId(MERCY, 1),
-                TestRun.START,
-                org.asyndgan.nn.tensor.FloatTensor.zeros(1, 1, 2048, 1024),
-                gradient(MERCY, 1).report());
-
-        assertThatThrownBy(() -> site.answer(tooLarge, 2))
-                .isInstanceOf(TransportException.class)
-                .hasMessageEndingWith("(ADG-122)");
-
-        assertThat(run.site(MERCY).position()).isEqualTo(1);
-        GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-        assertThat(few(generator::poll)).hasSize(1);
-    }
-
-    @Test
-    void aSecondGeneratorShutsOutTheFirst() {
+    void aSecondGeneratorFencesTheFirst() {
         GeneratorLink first = run.generator();
-        first.startAt(Map.of());
-        first.commit(fold(0, Map.of()), List.of());
+        first.commit(fold(0), List.of());
         GeneratorLink second = run.generator();
-        second.startAt(Map.of());
+        String id = run.topics.transactionalId();
 
-        assertThatThrownBy(() -> first.commit(fold(1, Map.of()), List.of()))
-                .isInstanceOf(TransportException.class)
-                // The first request that the broker refuses is that for the positions, where the write has some.
-                .hasMessageMatching("The Kafka broker at "
-                        + run.settings.broker().bootstrapServers()
-                        + " shut this worker out while it was (writing|committing a write) as " + run.topics.run()
-                        + "\\.generator: another one has started under the same name in run " + run.topics.run()
-                        + ", or this machine stood still for minutes\\. Stop one of the two, or start this one again if"
-                        + " there is no other; nothing was written twice\\. \\(ADG-121\\)");
-        assertThatThrownBy(() -> first.commit(fold(1, Map.of()), List.of()))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessage("An earlier write of " + run.topics.run()
-                        + ".generator failed; close this link and open another one");
-        second.commit(fold(1, Map.of()), List.of());
-        run.settle();
-        List<FoldRecord> replayed = new ArrayList<>();
-        second.replay(0, replayed::add);
-        assertThat(replayed).containsExactly(fold(0, Map.of()), fold(1, Map.of()));
+        assertThatThrownBy(() -> first.commit(fold(1), List.of()))
+                .hasMessage(
+                        "A request to the Kafka broker at " + run.link.broker().bootstrapServers()
+                                + " failed while committing as " + id
+                                + ". Another generator has taken over the run, or this machine"
+                                + " was suspended for minutes. Start this one again only if there is no other. (ADG-121)");
+        assertThatThrownBy(() -> first.commit(fold(1), List.of()))
+                .hasMessage("An earlier write of " + id + " failed; close this link and open another one");
+        second.commit(fold(1), List.of());
+        assertThat(run.replayed(second, 0)).containsExactly(fold(0), fold(1));
     }
 
     @Test
-    void aSecondSiteOfANameShutsOutTheFirst() {
-        SiteLink first = run.site(MERCY);
-        run.site(MERCY);
+    void aNewerSessionOfASiteEndsTheOlderWhichCannotMakeItLeave() {
+        String message =
+                "A newer worker of site mercy has joined run tiny, so this one ends. Run one worker for each site. (ADG-121)";
+        SiteManifest leaving = manifest(MERCY, "old").with(SiteManifest.Presence.LEFT, Optional.empty());
+        SiteLink older = run.site(MERCY);
+        older.present(manifest(MERCY, "old"));
+        SiteLink newer = run.site(MERCY);
+        newer.present(manifest(MERCY, "new"));
 
-        assertThatThrownBy(() -> first.answer(gradient(MERCY, 0), 1))
-                .isInstanceOf(TransportException.class)
-                .hasMessageEndingWith("(ADG-121)");
+        assertThatThrownBy(() -> atLeast(1, older::poll)).hasMessage(message);
+        assertThatThrownBy(() -> run.site(MERCY).present(leaving)).hasMessage(message);
+        assertThat(gathered(run.generator())).hasSize(2);
+
+        run.write(run.topics.sites(MERCY), List.of(leaving));
+        assertThatCode(() -> newer.present(manifest(MERCY, "new")))
+                .as("after a late manifest")
+                .doesNotThrowAnyException();
     }
 
     @Test
-    void aDyingSiteDoesNotHideTheManifestsOfOthers() {
-        var serde = run.open(new RecordSerde(run.settings));
-        var dying = run.open(Clients.of(run.settings).transactional(run.topics.run() + ".site.mercy"));
-        dying.initTransactions();
-        dying.beginTransaction();
-        var sent = dying.send(
-                serde.record(run.topics.gradients(MERCY), "k", serde.codec().encode(gradient(MERCY, 0))));
-        dying.flush();
-        assertThat(sent).isDone();
+    void aSiteThatTheGeneratorWasNotToldOfIsAWrongSettingAndNoLostLog() {
+        run.generator().commit(fold(1), List.of());
+        GeneratorLink other = run.open(new GeneratorLink(run.link, SETTINGS, List.of(ST_MARY)));
+        String message =
+                "Site mercy has taken part in run tiny, but --sites names only [st-mary]. Name it there, and also"
+                        + " with --without if the run is to go on without it. (ADG-127)";
 
-        run.site(TestRun.ST_MARY).present(manifest(TestRun.ST_MARY, 0));
-        assertThat(run.generator().gather()).containsExactly(new Arrival.Presented(manifest(TestRun.ST_MARY, 0), 0));
-    }
-
-    @Test
-    void theJournalSaysWhenItNoLongerReachesBack() {
-        GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-        generator.commit(fold(0, Map.of()), List.of());
-        long second = generator.commit(fold(1, Map.of()), List.of());
-        run.settle();
-        run.deleteRecordsBefore(run.topics.journal(), 2);
-        String topic = run.topics.journal().name();
-
-        assertThatThrownBy(() -> generator.replay(0, record -> {}))
-                .isInstanceOf(LogLostException.class)
-                .hasMessage("Topic " + topic + " holds offsets 2 to 4, but the snapshot goes on at 0. (ADG-124)");
-        assertThatThrownBy(() -> generator.replay(77, record -> {}))
-                .isInstanceOf(ReplayException.class)
-                .hasMessage("Topic " + topic + " ends at offset 4, but the snapshot goes on at 77: the state folder or"
-                        + " the topics are those of another run, or the topics have lost their end. Put the ones that"
-                        + " belong together, or take the newest snapshots out of the state folder. (ADG-307)");
-        assertThat(generator.replay(second, record -> {
-                    throw new AssertionError("There is a record: " + record);
-                }))
-                .isEqualTo(4);
-    }
-
-    @Test
-    void aGradientThatIsGoneIsSaidToBeLost() {
-        SiteLink site = run.site(MERCY);
-        for (int i = 0; i < 30; i++) {
-            site.answer(gradient(MERCY, i), i + 1);
-        }
-        GeneratorLink generator = run.generator();
-        assertThat(generator.read(MERCY, 58)).isEqualTo(gradient(MERCY, 29));
-        assertThat(generator.read(MERCY, 4)).isEqualTo(gradient(MERCY, 2));
-        run.deleteRecordsBefore(run.topics.gradients(MERCY), 10);
-
-        String topic = run.topics.gradients(MERCY).name();
-        assertThatThrownBy(() -> run.generator().read(MERCY, 4))
-                .isInstanceOf(LogLostException.class)
-                .hasMessage("Topic " + topic + " no longer holds the gradient at offset 4, which the journal names."
-                        + " (ADG-124)");
-        assertThatThrownBy(() -> generator.read(MERCY, 1000)).isInstanceOf(LogLostException.class);
-        // At 5 lies the mark of a transaction, no record.
-        assertThatThrownBy(() -> generator.read(MERCY, 11)).isInstanceOf(LogLostException.class);
-        assertThat(generator.read(MERCY, 12)).isEqualTo(gradient(MERCY, 6));
-    }
-
-    /** Lost would mean a new incarnation, and all steps since the snapshot with it. */
-    @Test
-    void aSiteThatTheGeneratorWasNotToldOfIsASettingToMendAndNoLostLog() {
-        run.site(TestRun.ST_MARY).answer(gradient(TestRun.ST_MARY, 0), 1);
-        GeneratorLink ofMercyAlone = run.open(new GeneratorLink(run.settings, List.of(MERCY)));
-        String said = "The journal of run " + run.topics.run() + " names site st-mary, but the setting sites names only"
-                + " [mercy]. Name all sites that have ever taken part; nothing was changed. (ADG-127)";
-
-        assertThatThrownBy(() -> ofMercyAlone.read(TestRun.ST_MARY, 0))
-                .isInstanceOf(TransportException.class)
-                .hasMessage(said);
-        assertThatThrownBy(() -> ofMercyAlone.startAt(Map.of(MERCY, 0L, TestRun.ST_MARY, 1L)))
-                .isInstanceOf(TransportException.class)
-                .hasMessage(said);
-    }
-
-    @Test
-    void aSiteWhoseBatchesAreGoneSaysSoOnlyIfItNeedsThem() {
-        GeneratorLink generator = run.generator();
-        generator.startAt(Map.of());
-        generator.commit(fold(0, Map.of()), List.of(batch(MERCY, 0), batch(MERCY, 1), batch(MERCY, 2)));
-        SiteLink site = run.site(MERCY);
-        site.startAt(0);
-        atLeast(3, site::poll);
-        site.answer(gradient(MERCY, 0), 1);
-        run.deleteRecordsBefore(run.topics.synthetic(MERCY), 2);
-
-        assertThatThrownBy(() -> site.startAt(0))
-                .isInstanceOf(LogLostException.class)
-                .hasMessage("Topic " + run.topics.synthetic(MERCY).name()
-                        + " begins at offset 2, but the snapshot of site mercy goes on at 0 and answers up to 1 have been"
-                        + " given. (ADG-124)");
-        site.startAt(1);
-        assertThat(atLeast(1, site::poll))
-                .extracting(SiteInbox.Delivery::offset)
-                .containsExactly(2L);
+        assertThatThrownBy(() -> run.replayed(other, 0)).hasMessage(message);
+        assertThatThrownBy(() -> other.startAt(Map.of(MERCY, 1L))).hasMessage(message);
     }
 }

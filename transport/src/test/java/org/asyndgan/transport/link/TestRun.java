@@ -1,30 +1,35 @@
 package org.asyndgan.transport.link;
 
-import java.nio.ByteBuffer;
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Predicate;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringSerializer;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.generator.Arrival;
+import org.asyndgan.core.generator.RunLog;
 import org.asyndgan.core.protocol.BatchId;
-import org.asyndgan.core.protocol.EndOfRun;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
@@ -34,227 +39,217 @@ import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.tensor.FloatTensor;
+import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.SharedStack;
 import org.asyndgan.transport.codec.DeadLetter;
+import org.asyndgan.transport.codec.SchemaRegistry;
+import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
-import org.asyndgan.transport.log.LogReader;
-import org.asyndgan.transport.log.RecordSerde;
-import org.asyndgan.transport.schema.SchemaProvisioner;
-import org.asyndgan.transport.schema.SchemaRegistry;
-import org.asyndgan.transport.topic.RecordSizes;
-import org.asyndgan.transport.topic.Topic;
-import org.asyndgan.transport.topic.TopicProvisioner;
-import org.asyndgan.transport.topic.TopicSettings;
-import org.asyndgan.transport.topic.Topics;
+import org.asyndgan.transport.log.LogWriter;
 
-/** A run of two sites with topics and schemas of its own on the shared broker; closes what was opened for it. */
+/** An opened run in a federation of its own on the shared broker. It closes what was opened for it. */
 final class TestRun implements AutoCloseable {
 
     static final SiteId MERCY = new SiteId("mercy");
     static final SiteId ST_MARY = new SiteId("st-mary");
-    static final GeneratorVersion START = GeneratorVersion.INITIAL;
+    static final List<SiteId> SITES = List.of(MERCY, ST_MARY);
+    static final int SIZE = 16;
+    static final RunSettings SETTINGS = RunSettings.DEFAULT.with(Map.of(
+            "name", "tiny",
+            "mode", "SYNC",
+            "steps", 6,
+            "image.size", SIZE,
+            "generator.width", 4,
+            "generator.blocks", 1,
+            "discriminator.width", 4,
+            "discriminator.layers", 1));
 
-    private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final Duration SETTLES = Duration.ofSeconds(5);
+    private static final GeneratorVersion START = GeneratorVersion.INITIAL;
+    private static final AtomicInteger FEDERATIONS = new AtomicInteger();
 
-    final Topics topics =
-            new Topics("t" + Long.toHexString(ThreadLocalRandom.current().nextLong()));
-    final LinkSettings settings = new LinkSettings(topics, SharedStack.broker(), SharedStack.registry(), 1 << 20);
+    final LinkSettings link = newFederation();
+    final Topics topics = link.topics(SETTINGS);
     private final Resources opened = new Resources();
-    private final Admin admin = opened.add(
-            Admin.create(Map.of("bootstrap.servers", settings.broker().bootstrapServers())));
+    final SchemaRegistry registry = opened.add(new SchemaRegistry(link.registry()));
+    private final Admin admin = opened.add(link.broker().admin("test"));
+    private final LogWriter writer = opened.add(new LogWriter(link.broker(), "stranger", 32 << 20));
 
     TestRun() {
-        List<Topic> all = topics.all(List.of(MERCY, ST_MARY));
-        try (var provisioner = new TopicProvisioner(settings.broker());
-                var registry = new SchemaRegistry(settings.registry())) {
-            provisioner.provision(all, TopicSettings.replicated(1), new RecordSizes(2, 1, 4, 4, 2, 4));
-            new SchemaProvisioner(registry).provision(all);
-        }
+        RunAdmin.open(link, SETTINGS, SITES);
+    }
+
+    static LinkSettings newFederation() {
+        return new LinkSettings("link" + FEDERATIONS.incrementAndGet(), SharedStack.broker(), SharedStack.registry());
     }
 
     GeneratorLink generator() {
-        settle();
-        return opened.add(new GeneratorLink(settings, List.of(MERCY, ST_MARY)));
+        return open(new GeneratorLink(link, SETTINGS, SITES));
     }
 
     SiteLink site(SiteId site) {
-        settle();
-        return opened.add(new SiteLink(settings, site));
+        return open(new SiteLink(link, SETTINGS, site));
     }
 
-    <T extends AutoCloseable> T open(T link) {
-        return opened.add(link);
+    <T extends AutoCloseable> T open(T resource) {
+        return opened.add(resource);
     }
 
-    /** What polls bring until enough has come, at least one poll more than needed to see what should not come. */
-    static <T> List<T> until(Supplier<List<T>> poll, Predicate<List<T>> enough) {
-        List<T> all = new ArrayList<>();
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (!enough.test(all)) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("Within " + LIMIT.toSeconds() + " s only this came: " + all);
-            }
-            all.addAll(poll.get());
+    /** Repeats an action until a condition holds, or the test is interrupted as hanging. */
+    static void until(BooleanSupplier isDone, Runnable action) {
+        while (!isDone.getAsBoolean()) {
+            assertThat(Thread.currentThread().isInterrupted()).isFalse();
+            action.run();
         }
+    }
+
+    /** Polls until enough has come, and once more to see what should not come. */
+    static <T> List<T> atLeast(int count, Supplier<List<T>> poll) {
+        List<T> all = new ArrayList<>();
+        until(() -> all.size() >= count, () -> all.addAll(poll.get()));
         all.addAll(poll.get());
         return all;
     }
 
-    static <T> List<T> atLeast(int count, Supplier<List<T>> poll) {
-        return until(poll, all -> all.size() >= count);
+    static List<Arrival> arrivals(int count, GeneratorLink generator) {
+        return atLeast(count, () -> taken(generator::poll));
     }
 
-    /** What comes within some polls, where nothing should. */
-    static <T> List<T> few(Supplier<List<T>> poll) {
+    static List<Arrival> gathered(GeneratorLink generator) {
+        return taken(generator::gather);
+    }
+
+    List<FoldRecord> replayed(RunLog log, long position) {
+        settle();
+        return taken(taker -> log.replay(position, taker));
+    }
+
+    static <T> List<T> taken(Consumer<Consumer<T>> source) {
         List<T> all = new ArrayList<>();
-        for (int i = 0; i < 25; i++) {
-            all.addAll(poll.get());
-        }
+        source.accept(all::add);
         return all;
     }
 
+    DeadLetters deadLetters(int most) {
+        return DeadLetters.newest(link, Optional.empty(), most);
+    }
+
     List<DeadLetter> deadLetters() {
+        return deadLetters(100).entries().stream().map(RunTail.Entry::value).toList();
+    }
+
+    <T> void write(Topic<T> topic, List<T> values) {
+        writer.write(values.stream().map(value -> registry.record(topic, value)));
+    }
+
+    void write(Topic<?> topic, String key, byte[] value) {
+        flood(topic, key, value, 1);
+    }
+
+    void flood(Topic<?> topic, String key, byte[] value, int times) {
+        writer.write(Collections.nCopies(times, new ProducerRecord<>(topic.name(), key, value)).stream());
+    }
+
+    /** Waits for the markers of all transactions: a commit returns before the broker has written them. */
+    void settle() {
+        for (Topic<?> topic : List.of(topics.journal(), topics.synthetic(MERCY), topics.synthetic(ST_MARY))) {
+            until(
+                    () -> end(topic, IsolationLevel.READ_COMMITTED) == end(topic, IsolationLevel.READ_UNCOMMITTED),
+                    Thread::yield);
+        }
+    }
+
+    private long end(Topic<?> topic, IsolationLevel isolation) {
+        var ends = admin.listOffsets(Map.of(topic.partition(), OffsetSpec.latest()), new ListOffsetsOptions(isolation));
+        return await(ends.partitionResult(topic.partition())).offset();
+    }
+
+    /** Moves a topic's start, as retention does. */
+    void deleteBefore(Topic<?> topic, long offset) {
         settle();
-        return DeadLetters.newest(settings, 100).entries().stream()
-                .map(DeadLetters.Entry::letter)
+        await(admin.deleteRecords(Map.of(topic.partition(), RecordsToDelete.beforeOffset(offset)))
+                .all());
+    }
+
+    void deleteAllRecords(Topic<?> topic) {
+        deleteBefore(topic, -1);
+    }
+
+    void deleteTopic(Topic<?> topic) {
+        await(admin.deleteTopics(List.of(topic.name())).all());
+        until(() -> !await(admin.listTopics().names()).contains(topic.name()), Thread::yield);
+    }
+
+    List<String> groupsAndTransactionalIds() {
+        return Stream.concat(
+                        await(admin.listGroups().all()).stream().map(GroupListing::groupId),
+                        await(admin.listTransactions().all()).stream()
+                                .map(TransactionListing::transactionalId)
+                                .filter(id -> id.startsWith(link.federation() + ".")))
                 .toList();
     }
 
-    /** Any bytes, written by none of our own code. */
-    void write(Topic topic, String key, byte[] value) {
-        Map<String, Object> client =
-                Map.of("bootstrap.servers", settings.broker().bootstrapServers());
-        try (var producer = new KafkaProducer<>(client, new StringSerializer(), new ByteArraySerializer())) {
-            producer.send(new ProducerRecord<>(topic.name(), 0, key, value)).get();
-        } catch (Exception failed) {
-            throw new IllegalStateException(failed);
-        }
+    private <T> T await(Future<T> result) {
+        return Faults.await(result, link.broker(), "testing");
     }
 
-    /**
-     * Waits until readers see what has been committed: a commit returns before the broker has marked its end in each
-     * topic. What a dead writer left open ends the wait after a moment.
-     */
-    void settle() {
-        long deadline = System.nanoTime() + SETTLES.toNanos();
-        while (!ends(IsolationLevel.READ_COMMITTED).equals(ends(IsolationLevel.READ_UNCOMMITTED))
-                && System.nanoTime() < deadline) {
-            Thread.onSpinWait();
-        }
-    }
-
-    private Map<TopicPartition, Long> ends(IsolationLevel isolation) {
-        Map<TopicPartition, OffsetSpec> newest = new HashMap<>();
-        topics.all(List.of(MERCY, ST_MARY))
-                .forEach(topic -> newest.put(LogReader.partition(topic.name()), OffsetSpec.latest()));
-        try {
-            Map<TopicPartition, Long> ends = new HashMap<>();
-            admin.listOffsets(newest, new ListOffsetsOptions(isolation))
-                    .all()
-                    .get()
-                    .forEach((partition, end) -> ends.put(partition, end.offset()));
-            return ends;
-        } catch (Exception failed) {
-            throw new IllegalStateException(failed);
-        }
-    }
-
-    /** As retention does it. */
-    void deleteRecordsBefore(Topic topic, long offset) {
-        try {
-            admin.deleteRecords(Map.of(LogReader.partition(topic.name()), RecordsToDelete.beforeOffset(offset)))
-                    .all()
-                    .get();
-        } catch (Exception failed) {
-            throw new IllegalStateException(failed);
-        }
-    }
-
-    /** The bytes of a value as a link of another run or site would write them. */
-    static byte[] bytes(LinkSettings writer, Topic topic, Object value) {
-        try (var serde = new RecordSerde(writer)) {
-            var message = value instanceof SiteGradient gradient
-                    ? serde.codec().encode(gradient)
-                    : serde.codec().encode((SyntheticBatch) value);
-            return serde.record(topic, null, message).value();
-        }
-    }
-
-    static SiteManifest manifest(SiteId site, long heartbeat) {
-        return new SiteManifest(
-                site, "session", SiteManifest.Presence.JOINED, 10, 2, 4, 4, 1, 2, "divided by 255", heartbeat);
+    static SiteManifest manifest(SiteId site, String session) {
+        return new SiteManifest(site, session, SiteManifest.Presence.JOINED, 2, 2, false, Optional.empty());
     }
 
     static SharedMask mask(SiteId site, String id, int seed) {
-        byte[] labels = new byte[16];
-        for (int i = 0; i < labels.length; i++) {
-            labels[i] = (byte) ((i + seed) % 2);
-        }
-        return new SharedMask(site, id, LabelMap.adopt(4, 4, 2, labels));
+        byte[] labels = new byte[SIZE * SIZE];
+        Arrays.fill(labels, 0, 40 + seed, (byte) 1);
+        return new SharedMask(site, id, LabelMap.adopt(SIZE, SIZE, 2, labels));
     }
 
-    /** Images whose values come through 8 bits unchanged. */
-    static SyntheticBatch batch(SiteId site, long sequence) {
-        float[] pixels = new float[32];
-        for (int i = 0; i < pixels.length; i++) {
-            pixels[i] = (i + sequence) % 2 == 0 ? 1 : -1;
-        }
-        return new SyntheticBatch(
-                new BatchId(site, sequence),
-                START,
-                List.of(new MaskUse("m1", 0), new MaskUse("m2", 5)),
-                FloatTensor.adopt(pixels, 2, 1, 4, 4));
-    }
-
-    static EndOfRun endOfRun(SiteId site, long sequence) {
-        return new EndOfRun(new BatchId(site, sequence), START);
-    }
-
-    /** A gradient that comes through 16 bits unchanged. */
-    /** Its elements are whole steps of their map's largest, 127, so that one byte holds each of them exactly. */
-    static SiteGradient gradient(SiteId site, long sequence) {
-        float[] values = new float[32];
+    /** Values of ± the amplitude, which 8 bits hold exactly. */
+    static FloatTensor stripes(float amplitude, int... shape) {
+        float[] values = new float[SIZE * SIZE];
         for (int i = 0; i < values.length; i++) {
-            values[i] = (i % 16 == 0 ? 127 : i - 16) * 0x1p-20f;
+            values[i] = i % 2 == 0 ? amplitude : -amplitude;
         }
+        return FloatTensor.adopt(values, shape);
+    }
+
+    static SyntheticBatch batch(SiteId site, long sequence) {
+        return new SyntheticBatch(
+                new BatchId(site, sequence), START, List.of(new MaskUse("m1", 0)), stripes(1, 1, 1, SIZE, SIZE));
+    }
+
+    static SiteGradient gradient(SiteId site, long sequence) {
         return new SiteGradient(
                 new BatchId(site, sequence),
                 START,
-                FloatTensor.adopt(values, 2, 1, 4, 4),
+                stripes(127 * 0x1p-20f, 1, 1, SIZE, SIZE),
                 new SiteReport(0.7, 0.6, 0.5, 0.4, sequence + 1, 12));
     }
 
-    static FoldRecord fold(long step, Map<SiteId, Long> positions, FoldRecord.Drop... drops) {
+    static FoldRecord fold(long step) {
         return new FoldRecord(
                 new GeneratorVersion(1, step),
                 List.of(new FoldRecord.Fold(new BatchId(MERCY, step), 0, step, 0.5, step, 3.5)),
-                List.of(drops),
+                List.of(),
                 List.of(),
                 List.of(new BatchId(MERCY, step + 1)),
-                positions,
-                2e-4,
-                0xFFFF_FFFFL - step,
-                false);
+                Map.of(MERCY, step),
+                0xFFFF_FFFFL - step);
     }
 
     static SyntheticSample sample(int index, int count) {
-        float[] pixels = new float[16];
-        java.util.Arrays.fill(pixels, 1);
         return new SyntheticSample(
                 START,
                 "sample-" + index,
                 index,
                 count,
                 mask(MERCY, "m", index).labels(),
-                FloatTensor.adopt(pixels, 1, 4, 4),
+                stripes(1, 1, SIZE, SIZE),
                 new SampleOrigin(1, 2, false, Optional.empty()));
     }
 
     static byte[] garbage() {
-        return ByteBuffer.allocate(12).putInt(0xCAFEBABE).putLong(-1).array();
+        return new byte[] {7, 7, 7, 7, 7, 7};
     }
 
     @Override

@@ -4,28 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.localstack.LocalBroker;
 import org.asyndgan.transport.BrokerSettings;
-import org.asyndgan.transport.RegistrySettings;
 import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.topic.Topics;
+import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.codec.Topics;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,15 +64,15 @@ class HangingTransactionsIT {
 
             Writer forgotten = hanging.get(1);
             // The broker may have ended it in one of its topics before the stop.
-            Set<String> open = forgotten.openTopics();
+            List<TopicPartition> open = forgotten.open(admin);
             forgotten.makesTheBrokerForget();
             assertThatThrownBy(forgotten::checkAll)
                     .isInstanceOf(TransportException.class)
-                    .hasMessage("A transaction of " + forgotten.name + " hangs in the topics " + open
-                            + ", and the broker no longer knows whether it was to count. Let an"
-                            + " administrator end it with kafka-transactions.sh abort, then start this worker again."
-                            + " (ADG-126)");
+                    .hasMessage("A transaction of " + forgotten.name + " hangs in " + open
+                            + ", and the broker no longer knows its outcome. End it with kafka-transactions.sh abort, then"
+                            + " start the generator again. (ADG-126)");
             writers.stream().filter(writer -> writer != forgotten).forEach(Writer::checkAll);
+            assertThat(hanging.get(0).open(admin)).isEmpty();
         }
     }
 
@@ -100,65 +98,52 @@ class HangingTransactionsIT {
 
     private static void makeTopics(Admin admin, List<Writer> writers) throws Exception {
         admin.createTopics(writers.stream()
-                        .flatMap(writer -> Stream.of(writer.left, writer.right, writer.noted, writer.spare))
+                        .flatMap(writer -> writer.topics.stream().map(Topic::name))
                         .map(topic -> new NewTopic(topic, Optional.of(1), Optional.empty()))
                         .toList())
                 .all()
                 .get();
     }
 
-    /** Writes 0, 1, 2, ... to each of two topics, and notes the next number as position in a third one. */
+    /** Writes the same numbers to two topics. */
     private static final class Writer {
 
-        private final LinkSettings settings;
+        private final BrokerSettings broker;
         private final String name;
-        private final String left;
-        private final String right;
-        private final String noted;
-        private final String spare;
+        private final List<Topic<?>> topics;
+        private final List<TopicPartition> partitions;
+        private final List<String> committed = new ArrayList<>();
+        private long next;
 
         Writer(String address, String name) {
-            this.settings = new LinkSettings(
-                    new Topics("run"),
-                    new BrokerSettings(address, Duration.ofSeconds(15), Map.of("delivery.timeout.ms", "30000")),
-                    new RegistrySettings("http://127.0.0.1:1", Duration.ofSeconds(1), Map.of()),
-                    1 << 20);
+            Topics all = new Topics(name, RunSettings.DEFAULT);
+            this.broker = BrokerSettings.plain(address);
             this.name = name;
-            this.left = name + ".left";
-            this.right = name + ".right";
-            this.noted = name + ".noted";
-            this.spare = name + ".spare";
+            this.topics = List.of(all.journal(), all.samples());
+            this.partitions = topics.stream().map(Topic::partition).toList();
         }
 
         void work(Phaser atWork) {
-            try (LogReader reader = LogReader.of(Clients.of(settings), name, name);
-                    Transactions transactions = open(reader)) {
-                for (long next = position(reader); ; next++) {
-                    transactions.commit(List.of(record(left, next), record(right, next)), Map.of(noted, next + 1));
+            try (var transactions = new Transactions(broker, name, 1, partitions)) {
+                while (true) {
+                    commitNext(transactions);
                     atWork.arriveAndAwaitAdvance();
                 }
             } catch (TransportException brokerStopped) {
-                // Whether the write counts shows when the name is taken over.
+                // Whether the write counts shows when the id is taken over.
             } finally {
                 atWork.arriveAndDeregister();
             }
         }
 
-        private Transactions open(LogReader reader) {
-            return new Transactions(
-                    Clients.of(settings), name, reader.group(), List.of(left, right), List.of(noted), spare);
-        }
-
-        private long position(LogReader reader) {
-            return reader.committed(List.of(noted)).getOrDefault(noted, 0L);
-        }
-
-        private static ProducerRecord<String, byte[]> record(String topic, long number) {
-            return new ProducerRecord<>(
-                    topic,
-                    LogReader.PARTITION,
-                    "number",
-                    ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        private void commitNext(Transactions transactions) {
+            String number = Long.toString(next++);
+            transactions.commit(
+                    topics.stream()
+                            .map(topic -> new ProducerRecord<>(topic.name(), number, new byte[1]))
+                            .toList(),
+                    () -> {});
+            committed.add(number);
         }
 
         /** Whether a transaction is open that the broker takes for ended. */
@@ -167,43 +152,36 @@ class HangingTransactionsIT {
                     .description(name)
                     .get()
                     .state();
-            return state == TransactionState.COMPLETE_COMMIT && !openTopics().isEmpty();
+            return state == TransactionState.COMPLETE_COMMIT && !open(admin).isEmpty();
         }
 
-        Set<String> openTopics() {
-            try (var hanging =
-                    new HangingTransactions(Clients.of(settings), name, name, List.of(left, right), List.of(noted))) {
-                return hanging.openTopics();
-            }
+        List<TopicPartition> open(Admin admin) {
+            return Transactions.openAmong(partitions, admin, broker);
         }
 
         void makesTheBrokerForget() {
-            try (var producer = Clients.of(settings).transactional(name)) {
+            try (var producer = LogWriter.producer(broker, Transactions.properties(broker, name, 1))) {
                 producer.initTransactions();
             }
         }
 
-        /** After all that has happened, every number is there once, in both topics, and the position says so. */
+        /** Once the id is taken over, each committed number can be read, and each number is in both topics or in none. */
         void checkAll() {
-            try (LogReader reader = LogReader.of(Clients.of(settings), name, name);
-                    Transactions transactions = open(reader)) {
-                long next = position(reader);
-                transactions.commit(List.of(record(left, next), record(right, next)), Map.of(noted, next + 1));
-
-                List<Long> expected = LongStream.rangeClosed(0, next).boxed().toList();
-                assertThat(numbers(left)).isEqualTo(expected);
-                assertThat(numbers(right)).isEqualTo(expected);
-            }
+            new Transactions(broker, name, 1, partitions).close();
+            assertThat(numbers(topics.get(0)))
+                    .containsAll(committed)
+                    .doesNotHaveDuplicates()
+                    .isEqualTo(numbers(topics.get(1)));
         }
 
-        private List<Long> numbers(String topic) {
-            try (LogReader reader = LogReader.of(Clients.of(settings), name + "-check")) {
-                reader.assign(List.of(topic));
-                reader.seekToStart(List.of(topic));
-                List<Long> numbers = new ArrayList<>();
-                reader.readToEnd(
-                        record -> numbers.add(ByteBuffer.wrap(record.value()).getLong()));
-                return numbers;
+        private List<String> numbers(Topic<?> topic) {
+            try (LogReader reader = LogReader.scanning(broker, name)) {
+                List<ConsumerRecord<String, byte[]>> all = new ArrayList<>();
+                reader.scan(topic, 0, reader.end(topic), all::add);
+                return all.stream()
+                        .filter(record -> !Transactions.isFiller(record))
+                        .map(ConsumerRecord::key)
+                        .toList();
             }
         }
     }

@@ -15,8 +15,7 @@ import org.asyndgan.worker.setting.HttpProperties;
 /**
  * Answers only requests for an IP address, localhost or a name in the settings.
  *
- * <p>A web page from elsewhere may have its own name mean this machine (DNS rebinding), and the browser then lets it read what
- * is served here. It cannot have the browser ask for another name, and an address has none.
+ * <p>This prevents DNS rebinding, in which a foreign page points its own host name at this machine.
  */
 @ServerFilter(Filter.MATCH_ALL_PATTERN)
 final class AllowedHosts {

@@ -13,7 +13,7 @@ public final class PageFiles {
     private static final String UPLOT = "vendor/uplot-1.6.32/";
     private static final String SHARED_FOLDER = "/org/asyndgan/worker/page/";
 
-    /** Looks and components of all pages, the report's too. */
+    /** Styles and scripts of all pages, the report's too. */
     static final Set<String> SHARED = Set.of(
             "look.css",
             "page.css",
@@ -39,7 +39,7 @@ public final class PageFiles {
         this.own = Set.copyOf(own);
     }
 
-    /** The file, or that there is none. */
+    /** The file, or 404. */
     public HttpResponse<byte[]> of(String name) {
         if (own.contains(name)) {
             return answer(name, owner.getResourceAsStream(folder + name));

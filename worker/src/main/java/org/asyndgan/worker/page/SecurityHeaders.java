@@ -5,7 +5,7 @@ import io.micronaut.http.annotation.Filter;
 import io.micronaut.http.annotation.ResponseFilter;
 import io.micronaut.http.annotation.ServerFilter;
 
-/** Nothing but this server's own scripts, styles and images takes part in a page. */
+/** Sets a content security policy that allows only this server's scripts, styles and images. */
 @ServerFilter(Filter.MATCH_ALL_PATTERN)
 final class SecurityHeaders {
 

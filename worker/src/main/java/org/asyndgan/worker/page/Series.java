@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public final class Series {
 
-    private static final int MOST_NOT_FINITE = 100;
+    private static final int MAX_NOT_FINITE = 100;
 
     private final int buckets;
     private final int mostNames;
@@ -60,7 +60,7 @@ public final class Series {
             columns.put(bucket, kept);
         } else {
             List<Long> steps = notFinite.computeIfAbsent(name, unused -> new ArrayList<>());
-            if (steps.size() < MOST_NOT_FINITE) {
+            if (steps.size() < MAX_NOT_FINITE) {
                 steps.add(step);
             }
         }
@@ -134,7 +134,7 @@ public final class Series {
         }
         Table grid = table(List.of(""));
         List<Long> steps =
-                bad.stream().sorted().distinct().limit(MOST_NOT_FINITE).toList();
+                bad.stream().sorted().distinct().limit(MAX_NOT_FINITE).toList();
         return new Table(
                 grid.width(), grid.steps(), grid.times(), Map.of(kind + " of all sites", all.copy(used, steps)));
     }

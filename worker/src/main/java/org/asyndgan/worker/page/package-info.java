@@ -1,7 +1,6 @@
 /**
- * What pages of workers are made of: files that all of them share, drawings of masks and images, series, security headers.
+ * The parts that all web pages share: static files, PNG rendering, time series and security filters.
  *
- * <p>A worker has a page only where a controller of its own serves one; looks and components come from {@code
- * org/asyndgan/worker/page} among the resources, and from there alone.
+ * <p>Each page has a controller in its own module. Shared styles and scripts are the resources of this package.
  */
 package org.asyndgan.worker.page;

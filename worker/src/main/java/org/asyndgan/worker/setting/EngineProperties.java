@@ -4,7 +4,7 @@ import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.core.bind.annotation.Bindable;
 
 /**
- * Who computes the networks of a worker. Part of what makes a run repeatable to the bit.
+ * The compute backend of a worker. A replay needs the same one.
  *
  * @param backend {@code nd4j}, or {@code torch} where its module is on the class path
  * @param device {@code cpu} or {@code cuda}; of torch alone

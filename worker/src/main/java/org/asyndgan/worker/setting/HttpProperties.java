@@ -10,7 +10,6 @@ import java.util.List;
  * Where {@code /health}, {@code /prometheus} and a worker's page are served.
  *
  * @param host to bind to
- * @param port 0 takes a free one and logs it
  * @param allowedHosts names that requests may ask for beside localhost and IP addresses, such as {@code
  *     generator} where Prometheus scrapes {@code generator:8080}
  * @param linger how long a worker that has done its work goes on serving, for its last numbers to be fetched
@@ -18,7 +17,9 @@ import java.util.List;
 @ConfigurationProperties(HttpProperties.PREFIX)
 public record HttpProperties(
         @Bindable(defaultValue = "127.0.0.1") String host,
-        @Bindable(defaultValue = "0") int port,
+        @Flag(name = "http-port", value = "Port of /health, /prometheus and the page; 0 takes a free one.")
+                @Bindable(defaultValue = "0")
+                int port,
         @Nullable List<String> allowedHosts,
         @Bindable(defaultValue = "0s") Duration linger) {
 

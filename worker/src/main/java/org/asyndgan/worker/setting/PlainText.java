@@ -5,25 +5,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** What may travel unencrypted: nothing that leaves this machine, unless a setting allows it. */
-public final class PlainText {
+/** Refuses unencrypted connections to other machines. */
+final class PlainText {
 
     private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "::1", "[::1]");
     private static final String REMEDY = " Use the start-up kit that ./asyndgan provision made, or, in a network that"
-            + " nobody else reaches, set %s.";
+            + " nobody else reaches, set asyndgan.link.dangerously-allow-plain-text=true.";
 
     private PlainText() {}
 
     /**
-     * Insists that brokers and registry are on this machine or spoken to over TLS.
+     * Checks that brokers and registry are on this machine or spoken to over TLS.
      *
      * @param brokers host:port, several separated by commas
      * @param kafka settings of Kafka's clients
      * @param registry URLs, several separated by commas
-     * @param leave the setting that would allow plain text, for the message
      * @throws SettingsException ADG-660 if one is not
      */
-    public static void refuse(String brokers, Map<String, String> kafka, String registry, String leave) {
+    static void refuse(String brokers, Map<String, String> kafka, String registry) {
         String protocol = kafka.getOrDefault("security.protocol", "PLAINTEXT");
         if (!isEncrypted(protocol)) {
             for (String broker : brokers.split(",", -1)) {
@@ -31,7 +30,7 @@ public final class PlainText {
                     throw SettingsException.unprotected(
                             "The broker " + broker.strip() + " is on another machine, and with security.protocol="
                                     + protocol + " everybody on the way could read and change masks, images and"
-                                    + " gradients." + REMEDY.formatted(leave));
+                                    + " gradients." + REMEDY);
                 }
             }
         }
@@ -40,7 +39,7 @@ public final class PlainText {
                 throw SettingsException.unprotected(
                         "The schema registry " + SettingsLine.withoutUser(url.strip()) + " is on another machine, and"
                                 + " without https everybody on the way could change what it answers."
-                                + REMEDY.formatted(leave));
+                                + REMEDY);
             }
         }
     }

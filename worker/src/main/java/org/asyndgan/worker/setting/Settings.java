@@ -12,6 +12,7 @@ import io.micronaut.core.type.Argument;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,70 +20,90 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.asyndgan.core.checkpoint.TrainingIdentity;
+import org.asyndgan.nn.backend.Engine;
 
-/** The settings that a worker was started with, from flags, environment and files. */
-public final class Settings {
+/** A worker's Micronaut application and its settings: flags win over the environment, that over files, those over the kit. */
+public final class Settings implements AutoCloseable {
 
-    private static final int OVER_ALL_OTHERS = 1000;
+    private static final int FLAGS_ORDER = 1000;
+    private static final int KIT_ORDER = -1000;
 
     private final ApplicationContext context;
+    private final Set<Record> bound = new LinkedHashSet<>();
 
-    public Settings(ApplicationContext context) {
+    Settings(ApplicationContext context) {
         this.context = context;
     }
 
     /**
-     * Binds the settings under the prefix of a properties record.
+     * Starts the application, without its HTTP server.
      *
-     * @throws SettingsException if one is missing, unreadable, out of its range or not known
+     * @param kind of worker, such as {@code site}: the Micronaut environment, which selects the beans of its page
+     * @throws SettingsException if a flag or the kit sets something outside {@code asyndgan.}, which could make the
+     *     HTTP server hand out files
+     */
+    public static Settings open(String kind, WorkerArguments arguments) {
+        arguments.kit().keySet().forEach(Settings::requireOurs);
+        arguments.flags().keySet().forEach(Settings::requireOurs);
+        return new Settings(ApplicationContext.builder(kind)
+                .deduceEnvironment(false)
+                .banner(false)
+                .propertySources(
+                        PropertySource.of("flags", arguments.flags(), FLAGS_ORDER),
+                        PropertySource.of("kit", arguments.kit(), KIT_ORDER))
+                .start());
+    }
+
+    /** Binds one record for a command that is no worker. */
+    public static <T extends Record> T bind(Map<String, Object> flags, Class<T> type) {
+        try (Settings settings = open("command", WorkerArguments.of(flags))) {
+            return settings.bind(type);
+        }
+    }
+
+    /**
+     * Binds a {@code @ConfigurationProperties} record.
+     *
+     * @throws SettingsException if a setting under its prefix is unknown, unreadable or out of range
      */
     public <T extends Record> T bind(Class<T> type) {
         String prefix = prefixOf(type);
         requireKnown(prefix, type);
-        requireReadable(prefix, type);
+        requireReadable(type);
         try {
-            return context.getBean(type);
+            T properties = context.getBean(type);
+            bound.add(properties);
+            return properties;
         } catch (BeanInstantiationException e) {
             throw refusal(prefix, e);
         }
     }
 
-    /** A bean of the application that the worker fills and others read, such as what its page shows. */
     public <T> T bean(Class<T> type) {
         return context.getBean(type);
     }
 
-    /**
-     * What settings are bound from: application.yml, the environment, system properties.
-     *
-     * @param properties that win over all others
-     */
-    public static ApplicationContext contextOf(Map<String, Object> properties) {
-        return ApplicationContext.builder()
-                .deduceEnvironment(false)
-                .banner(false)
-                .propertySources(PropertySource.of("given", properties, OVER_ALL_OTHERS))
-                .start();
+    /** All settings bound so far as {@code name=value}, without secrets. */
+    public String line() {
+        return SettingsLine.of(bound.toArray(Record[]::new));
     }
 
-    /**
-     * Binds the settings of a command that is no worker, on top of the environment and system properties.
-     *
-     * @param properties that win over all others
-     * @throws SettingsException as {@link #bind(Class)}
-     */
-    public static <T extends Record> T bind(Map<String, Object> properties, Class<T> type) {
-        try (ApplicationContext context = contextOf(properties)) {
-            return new Settings(context).bind(type);
+    /** Chooses engine and threads for the process. Call it before a network is opened. */
+    public void useEngine() {
+        EngineProperties engine = bind(EngineProperties.class);
+        Engine.use(engine.backend(), engine.device());
+        int threads = bind(WorkerProperties.class).threads();
+        if (threads > 0) {
+            Engine.useThreads(threads);
         }
     }
 
-    /**
-     * Makes settings of the core out of bound ones, naming the prefix where the core refuses them.
-     *
-     * @throws SettingsException if the values cannot be or contradict each other
-     */
+    @Override
+    public void close() {
+        context.close();
+    }
+
+    /** Converts settings to other values; an {@link IllegalArgumentException} becomes ADG-503, which names the prefix. */
     public static <T> T mapped(String prefix, Supplier<T> mapping) {
         try {
             return mapping.get();
@@ -91,26 +112,16 @@ public final class Settings {
         }
     }
 
-    /**
-     * Adds the bound settings of a record to a training's identity.
-     *
-     * @param without components that its state does not depend on; whatever is added to the record later belongs to the
-     *     identity unless it is named here
-     */
-    public static TrainingIdentity identify(TrainingIdentity training, Record bound, Set<String> without) {
-        TrainingIdentity all = training;
-        for (RecordComponent component : bound.getClass().getRecordComponents()) {
-            if (!without.contains(component.getName())) {
-                try {
-                    all = all.with(
-                            prefixOf(bound.getClass()) + "." + NameUtils.hyphenate(component.getName()),
-                            component.getAccessor().invoke(bound));
-                } catch (ReflectiveOperationException impossible) {
-                    throw new IllegalStateException(impossible);
-                }
-            }
+    /** The full name of a setting, such as {@code asyndgan.link.registry-client}. */
+    public static String nameOf(RecordComponent setting) {
+        return prefixOf(setting.getDeclaringRecord()) + "." + NameUtils.hyphenate(setting.getName());
+    }
+
+    private static void requireOurs(String name) {
+        if (!name.startsWith(WorkerProperties.PREFIX + ".")) {
+            throw SettingsException.refused("A flag or the kit sets " + name
+                    + ", but only names that begin with \"asyndgan.\" are allowed; remove it");
         }
-        return all;
     }
 
     private static RuntimeException refusal(String prefix, RuntimeException failure) {
@@ -159,11 +170,13 @@ public final class Settings {
                 continue;
             }
             for (String key : source) {
-                String name = key.startsWith(prefix + ".") ? first(key.substring(prefix.length() + 1)) : "";
+                String name = key.startsWith(prefix + ".")
+                        ? key.substring(prefix.length() + 1).split("[.\\[]", 2)[0]
+                        : "";
                 boolean isGroup = key.length() > prefix.length() + 1 + name.length();
                 if (!name.isEmpty()
                         && !known.contains(NameUtils.hyphenate(name))
-                        && !(isGroup && prefix.equals(ProcessProperties.PREFIX))) {
+                        && !(isGroup && prefix.equals(WorkerProperties.PREFIX))) {
                     throw SettingsException.unknown(prefix + "." + name, String.join(", ", known));
                 }
             }
@@ -171,9 +184,9 @@ public final class Settings {
     }
 
     /** Binding itself takes the default, without a word, in place of a value that it cannot read. */
-    private void requireReadable(String prefix, Class<?> type) {
+    private void requireReadable(Class<?> type) {
         for (RecordComponent component : type.getRecordComponents()) {
-            String name = prefix + "." + NameUtils.hyphenate(component.getName());
+            String name = nameOf(component);
             if (!Map.class.isAssignableFrom(component.getType())) {
                 ArgumentConversionContext<?> reading = ConversionContext.of(Argument.of(component.getGenericType()));
                 context.getEnvironment().getProperty(name, reading);
@@ -183,13 +196,5 @@ public final class Settings {
                 });
             }
         }
-    }
-
-    private static String first(String name) {
-        int end = 0;
-        while (end < name.length() && name.charAt(end) != '.' && name.charAt(end) != '[') {
-            end++;
-        }
-        return name.substring(0, end);
     }
 }

@@ -1,7 +1,7 @@
 package org.asyndgan.worker.setting;
 
 import java.io.Serial;
-import org.asyndgan.failure.CodedException;
+import org.asyndgan.base.CodedException;
 
 /** A setting is missing, unreadable or contradicts another; the message names it. */
 public final class SettingsException extends CodedException {

@@ -1,7 +1,5 @@
 package org.asyndgan.worker.setting;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.core.naming.NameUtils;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -13,13 +11,13 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.asyndgan.failure.PrintedUrl;
+import org.asyndgan.base.PrintedUrl;
 
 /** Writes bound settings in one line, every value that may be a secret replaced by stars. */
 public final class SettingsLine {
 
-    private static final Pattern SECRET = Pattern.compile(
-            "password|secret|jaas|token|credential|user\\.info|mask-seed|\\.key$", Pattern.CASE_INSENSITIVE);
+    private static final Pattern SECRET =
+            Pattern.compile("password|secret|jaas|token|credential|user\\.info|\\.key$", Pattern.CASE_INSENSITIVE);
     private static final String STARS = "***";
 
     private SettingsLine() {}
@@ -35,11 +33,8 @@ public final class SettingsLine {
     public static Map<String, String> entries(Record... properties) {
         Map<String, String> entries = new LinkedHashMap<>();
         for (Record record : properties) {
-            String prefix = record.getClass()
-                    .getAnnotation(ConfigurationProperties.class)
-                    .value();
             for (RecordComponent component : record.getClass().getRecordComponents()) {
-                add(entries, prefix + "." + NameUtils.hyphenate(component.getName()), valueOf(component, record));
+                add(entries, Settings.nameOf(component), valueOf(component, record));
             }
         }
         return entries;

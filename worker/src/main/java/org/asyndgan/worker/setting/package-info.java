@@ -1,8 +1,7 @@
 /**
- * What a worker is told: settings from flags, environment and files, bound to records, checked before anything connects.
+ * A party's own settings, which never stand in the run file.
  *
- * <p>{@link org.asyndgan.worker.setting.Settings} binds them; every refusal is a {@link
- * org.asyndgan.worker.setting.SettingsException}. Settings that all workers share are here, those of one worker in
- * its module.
+ * <p>Each is a component of a {@code @ConfigurationProperties} record, with its type, default and help text. {@link
+ * org.asyndgan.worker.setting.Settings} binds the records, and the command line makes its flags from them.
  */
 package org.asyndgan.worker.setting;

@@ -5,7 +5,7 @@ import { smooth } from './format.js';
 /** Okabe and Ito's colours, those that stand out on black and on white. */
 const colours = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9', '#8c8c8c'];
 
-/** A hole in a line is shown if it is wider than this, pixels: a step that folded nothing of a site is none. */
+/** Gaps narrower than this many pixels are bridged, because not every step has a value for every site. */
 const leastGap = 24;
 
 const gaps = (plot, index, from, to, holes) => holes.filter(([left, right]) => right - left > leastGap * devicePixelRatio);
@@ -80,7 +80,7 @@ export class Chart {
     this.place.setAttribute('aria-label', `${this.label}: ${shown.join(', ') || 'nothing yet'}`);
   }
 
-  /** The bands' edges need no line of the legend; a click on one that is left shows it alone. */
+  /** Hides the bands' edges from the legend. A click on an entry shows its series alone. */
   tidy(plot) {
     plot.root.querySelectorAll('.u-legend .u-series').forEach((row, i) => {
       if (i > 0 && / (min|max|smoothed)$/.test(plot.series[i].label)) row.style.display = 'none';

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LinkPropertiesTest {
 
     private static final Map<String, Object> LEAST = Map.of(
-            "asyndgan.link.run", "nuclei",
             "asyndgan.link.brokers", "broker-1:9092,broker-2:9092",
             "asyndgan.link.registry", "http://registry:8081",
             "asyndgan.link.dangerously-allow-plain-text", "true");
@@ -27,12 +26,11 @@ class LinkPropertiesTest {
     void takesDefaultsForAllThatNeedNotBeGiven() {
         LinkSettings link = bound(Map.of()).settings();
 
-        assertThat(link.topics().run()).isEqualTo("nuclei");
+        assertThat(link.federation()).isEqualTo("asyndgan");
         assertThat(link.broker().bootstrapServers()).isEqualTo("broker-1:9092,broker-2:9092");
         assertThat(link.broker().client()).isEmpty();
         assertThat(link.broker().timeout()).isEqualTo(Duration.ofSeconds(15));
         assertThat(link.registry().url()).isEqualTo("http://registry:8081");
-        assertThat(link.maxRecordBytes()).isEqualTo(16 << 20);
     }
 
     @Test
@@ -52,12 +50,11 @@ class LinkPropertiesTest {
     @Test
     void canBeGivenByTheEnvironmentAlone() {
         Map<String, Object> environment = Map.of(
-                "ASYNDGAN_LINK_RUN", "nuclei",
+                "ASYNDGAN_LINK_FEDERATION", "nuclei",
                 "ASYNDGAN_LINK_BROKERS", "broker:9093",
                 "ASYNDGAN_LINK_REGISTRY", "https://registry:8443",
                 "ASYNDGAN_LINK_KAFKA_SECURITY_PROTOCOL", "SASL_SSL",
-                "ASYNDGAN_LINK_KAFKA_SASL_JAAS_CONFIG", "x",
-                "ASYNDGAN_LINK_MAX_RECORD_BYTES", "65536");
+                "ASYNDGAN_LINK_KAFKA_SASL_JAAS_CONFIG", "x");
 
         LinkSettings link;
         try (ApplicationContext context = ApplicationContext.builder()
@@ -67,8 +64,7 @@ class LinkPropertiesTest {
             link = new Settings(context).bind(LinkProperties.class).settings();
         }
 
-        assertThat(link.topics().run()).isEqualTo("nuclei");
-        assertThat(link.maxRecordBytes()).isEqualTo(65536);
+        assertThat(link.federation()).isEqualTo("nuclei");
         assertThat(link.broker().client())
                 .containsExactlyInAnyOrderEntriesOf(Map.of("security.protocol", "SASL_SSL", "sasl.jaas.config", "x"));
     }
@@ -104,28 +100,18 @@ class LinkPropertiesTest {
                 "asyndgan.link.registry-client.basic.auth.user.info", "me:hidden"));
 
         assertThat(SettingsLine.of(properties))
-                .isEqualTo("asyndgan.link.run=nuclei asyndgan.link.brokers=broker-1:9092,broker-2:9092"
+                .isEqualTo("asyndgan.link.federation=asyndgan asyndgan.link.brokers=broker-1:9092,broker-2:9092"
                         + " asyndgan.link.registry=https://***@registry:8081"
                         + " asyndgan.link.kafka.sasl.jaas.config=***"
                         + " asyndgan.link.kafka.security.protocol=SASL_SSL"
                         + " asyndgan.link.kafka.ssl.keystore.key=***"
                         + " asyndgan.link.kafka.ssl.keystore.password=***"
                         + " asyndgan.link.registry-client.basic.auth.user.info=***"
-                        + " asyndgan.link.max-record-bytes=16777216 asyndgan.link.broker-timeout=15s"
-                        + " asyndgan.link.registry-timeout=10s"
                         + " asyndgan.link.dangerously-allow-plain-text=true");
     }
 
     @Nested
     class Refuses {
-
-        @Test
-        void aRunWithoutAName() {
-            assertThatThrownBy(() -> bound(Map.of("asyndgan.link.run", "")).settings())
-                    .isInstanceOf(SettingsException.class)
-                    .hasMessage("Setting asyndgan.link.run is missing; set it to a name for the run, the same for all"
-                            + " its workers. (ADG-501)");
-        }
 
         @ParameterizedTest
         @ValueSource(strings = {"plaintext", "sasl_plaintext", "SASL_PLAINTEXT ", "Plaintext"})
@@ -158,10 +144,10 @@ class LinkPropertiesTest {
 
         @Test
         void aNameThatIsNoTopicName() {
-            assertThatThrownBy(
-                            () -> bound(Map.of("asyndgan.link.run", "My Run")).settings())
-                    .hasMessage("Under asyndgan.link: \"My Run\" cannot name a run: use lower-case letters, digits,"
-                            + " '-' and '_', at most 100, starting with a letter or digit. (ADG-503)");
+            assertThatThrownBy(() ->
+                            bound(Map.of("asyndgan.link.federation", "My Run")).settings())
+                    .hasMessageStartingWith("Under asyndgan.link: \"My Run\" cannot name a federation")
+                    .hasMessageEndingWith("(ADG-503)");
         }
 
         @Test
@@ -194,21 +180,21 @@ class LinkPropertiesTest {
             assertThatThrownBy(() -> bound(Map.of("asyndgan.link.kafka.isolation.level", "read_uncommitted"))
                             .settings())
                     .hasMessage("Under asyndgan.link: The Kafka settings [isolation.level] are made by the worker"
-                            + " itself, because exactly-once delivery hangs on them; leave them out. (ADG-503)");
+                            + " itself, because the protocol depends on them; leave them out. (ADG-503)");
         }
 
         @Test
         void aSettingThatThereIsNot() {
             assertThatThrownBy(() -> bound(Map.of("asyndgan.link.broker", "localhost:9092")))
-                    .hasMessage("There is no setting asyndgan.link.broker. Those under its prefix are broker-timeout,"
-                            + " brokers, dangerously-allow-plain-text, kafka,"
-                            + " max-record-bytes, registry, registry-client, registry-timeout, run. (ADG-504)");
+                    .hasMessage("There is no setting asyndgan.link.broker. Those under its prefix are"
+                            + " brokers, dangerously-allow-plain-text, federation, kafka,"
+                            + " registry, registry-client. (ADG-504)");
         }
 
         @Test
         void aTimeThatIsNone() {
-            assertThatThrownBy(() -> bound(Map.of("asyndgan.link.broker-timeout", "soon")))
-                    .hasMessage("Setting asyndgan.link.broker-timeout is \"soon\", which is not a duration such as 30s"
+            assertThatThrownBy(() -> Settings.bind(Map.of("asyndgan.http.linger", "soon"), HttpProperties.class))
+                    .hasMessage("Setting asyndgan.http.linger is \"soon\", which is not a duration such as 30s"
                             + " or 5m. (ADG-502)");
         }
     }

@@ -1,0 +1,57 @@
+package org.asyndgan.bench;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.asyndgan.command.run.ManagedWorkers;
+
+/**
+ * One interruption of a worker or of the broker.
+ *
+ * @param step from which on it is due; the trainer's steps are counted on from the generator's last
+ * @param delay after that step, so that kills meet all phases of a step
+ * @param isGraceful SIGTERM instead of SIGKILL: the worker saves a snapshot, from which later kills recover
+ */
+record Kill(String victim, long step, Duration delay, boolean isGraceful) {
+
+    static final String BROKER = "broker";
+
+    /** No kill is due in the last steps, so that each finds its victim alive. */
+    static final int QUIET_STEPS = 60;
+
+    private static final int MAX_DELAY_MILLIS = 100;
+
+    static Kill sigkill(String victim, long step) {
+        return new Kill(victim, step, Duration.ZERO, false);
+    }
+
+    static Kill sigterm(String victim, long step) {
+        return new Kill(victim, step, Duration.ZERO, true);
+    }
+
+    /** Draws at least 2 kills, by ascending step. One in six is graceful. The last two meet the trainer while it trains. */
+    static List<Kill> draw(SplittableRandom random, int count, long steps) {
+        List<String> victims = new ArrayList<>(List.of(BROKER));
+        victims.addAll(Collections.nCopies(5, ManagedWorkers.GENERATOR));
+        TinyRun.SITES.forEach(site -> victims.addAll(Collections.nCopies(3, "site-" + site)));
+        List<Kill> kills = new ArrayList<>();
+        for (long step :
+                random.longs(count - 2L, 1, steps - QUIET_STEPS).sorted().toArray()) {
+            String victim = victims.get(random.nextInt(victims.size()));
+            kills.add(new Kill(
+                    victim, step, Duration.ofMillis(random.nextInt(MAX_DELAY_MILLIS)), random.nextInt(6) == 0));
+        }
+        kills.add(sigterm(ManagedWorkers.SEGMENTER, steps + 1));
+        kills.add(sigkill(ManagedWorkers.SEGMENTER, steps + TinyRun.SEGMENTATION_STEPS / 3));
+        return kills;
+    }
+
+    String kind() {
+        if (victim.equals(BROKER)) {
+            return "broker restart";
+        }
+        return isGraceful ? "SIGTERM" : "SIGKILL";
+    }
+}

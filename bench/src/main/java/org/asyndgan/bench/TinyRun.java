@@ -1,0 +1,62 @@
+package org.asyndgan.bench;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.run.ManagedWorkers;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.localstack.LocalStack;
+
+/**
+ * Runs that take seconds: two sites with squares on noise, and the smallest networks.
+ *
+ * @param root folder for images and runs
+ * @param properties of the workers by full name, such as {@code asyndgan.engine.backend}
+ */
+record TinyRun(Path root, RunSettings settings, Map<String, String> properties) {
+
+    /** Most of these workers' processor time is their start. */
+    static final List<String> JAVA = List.of("-Xmx256m", "-Xms128m", "-XX:TieredStopAtLevel=1");
+
+    static final List<String> SITES = List.of("east", "west");
+    static final long SEGMENTATION_STEPS = 300;
+
+    static TinyRun of(Path root, String name, FoldMode mode, long steps) {
+        RunSettings settings = RunSettings.DEFAULT
+                .with(Map.of("name", name, "mode", mode, "steps", steps, "batchSize", 2, "image.size", 16))
+                .with(Map.of("generator.width", 4, "generator.blocks", 1, "generator.dropout", 0.5))
+                .with(Map.of("discriminator.width", 4, "discriminator.layers", 1))
+                .with(Map.of("segmentation.steps", SEGMENTATION_STEPS, "segmentation.batchSize", 2))
+                .with(Map.of("segmentation.width", 4, "segmentation.depth", 2));
+        return new TinyRun(root, settings, Map.of());
+    }
+
+    TinyRun with(String path, Object value) {
+        return new TinyRun(root, settings.with(path, value), properties);
+    }
+
+    TinyRun withProperties(Map<String, String> others) {
+        return new TinyRun(root, settings, others);
+    }
+
+    Path runs() {
+        return root.resolve("runs");
+    }
+
+    /** The run's folder, once {@link #workers} has made it. */
+    RunFolder folder() {
+        return RunFolder.existing(runs(), settings.name());
+    }
+
+    /** Draws the images and opens the run. No worker is started yet. */
+    ManagedWorkers workers(LocalStack stack) {
+        Path images = root.resolve("images");
+        for (int i = 0; i < SITES.size(); i++) {
+            Squares.draw(images.resolve(SITES.get(i)), 32, 10 * (i + 1), new SplittableRandom(i));
+        }
+        return new ManagedWorkers(stack, settings, images, RunFolder.create(runs(), settings.name()), properties, JAVA);
+    }
+}

@@ -1,0 +1,141 @@
+package org.asyndgan.bench;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import org.asyndgan.command.plan.RunException;
+import org.asyndgan.command.run.LocalReplay;
+import org.asyndgan.command.run.ManagedWorkers;
+import org.asyndgan.core.generator.RunAudit;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.transport.link.JournalReader;
+import org.asyndgan.transport.link.RunTail;
+import org.asyndgan.worker.StopSignal;
+
+/** One run with kills, followed by the audit and the replay of its journal. */
+final class Trial {
+
+    private static final Duration MAX_STANDSTILL = Duration.ofMinutes(5);
+    private static final Pattern REPLAYED = Pattern.compile("Started .*replayed=(\\d+)");
+
+    private final LocalStack stack;
+    private final TinyRun run;
+    private final ManagedWorkers workers;
+    private final StopSignal stop;
+    private final MemoryGrowth memory = new MemoryGrowth();
+    private final Map<String, Integer> kills = new TreeMap<>();
+    private int missed;
+
+    /** As {@link Kill#step} counts. */
+    private long step;
+
+    private Trial(LocalStack stack, TinyRun run, ManagedWorkers workers, StopSignal stop) {
+        this.stack = stack;
+        this.run = run;
+        this.workers = workers;
+        this.stop = stop;
+    }
+
+    /** @throws RunException if a worker failed by itself, the run stood still, or a stop was requested */
+    static TrialResult run(LocalStack stack, TinyRun run, List<Kill> plan, StopSignal stop) throws IOException {
+        try (ManagedWorkers workers = run.workers(stack);
+                RunTail<RunEvent> events = workers.events()) {
+            Trial trial = new Trial(stack, run, workers, stop);
+            workers.startAll();
+            for (Kill kill : plan) {
+                trial.awaitStep(kill.step(), events);
+                stop.await(kill.delay());
+                trial.strike(kill);
+            }
+            trial.awaitStep(Long.MAX_VALUE, events);
+            return trial.result();
+        }
+    }
+
+    /** Returns early if all workers are done. */
+    private void awaitStep(long wanted, RunTail<RunEvent> events) {
+        long lastEvent = System.nanoTime();
+        while (step < wanted && !workers.isDone()) {
+            for (RunEvent event : events.poll()) {
+                lastEvent = System.nanoTime();
+                if (event.type().equals("stepped")) {
+                    step = Math.max(step, event.step());
+                } else if (event.type().equals("trained")) {
+                    step = run.settings().steps()
+                            + event.values().get("segmentationStep").longValue();
+                }
+            }
+            if (step > 0 && step < run.settings().steps()) {
+                workers.roles().forEach(role -> memory.sample(role, workers.pid(role)));
+            }
+            workers.requireHealthy();
+            if (stop.isRequested()) {
+                throw new RunException("ADG-321", "The soak was stopped before its end.");
+            }
+            if (System.nanoTime() - lastEvent > MAX_STANDSTILL.toNanos()) {
+                throw new RunException(
+                        "ADG-323",
+                        "The run has stood still at step " + step + " for " + MAX_STANDSTILL.toMinutes()
+                                + " minutes. Read the logs in " + run.folder().path() + ".");
+            }
+        }
+    }
+
+    private void strike(Kill kill) {
+        String victim = kill.victim();
+        if (victim.equals(Kill.BROKER)) {
+            stack.broker().stop();
+            stack.broker().start();
+        } else if (!workers.isAlive(victim)) {
+            missed++;
+            return;
+        } else if (kill.isGraceful()) {
+            workers.stop(victim);
+            workers.start(victim);
+        } else {
+            workers.kill(victim);
+            workers.start(victim);
+        }
+        kills.merge(kill.kind(), 1, Integer::sum);
+    }
+
+    private TrialResult result() throws IOException {
+        LongSummaryStatistics replays = new LongSummaryStatistics();
+        for (String role : workers.roles()) {
+            REPLAYED.matcher(Files.readString(run.folder().log(role)))
+                    .results()
+                    .skip(1)
+                    .forEach(start -> replays.accept(Long.parseLong(start.group(1))));
+        }
+        try (JournalReader log = new JournalReader(workers.link(), run.settings())) {
+            return new TrialResult(
+                    kills,
+                    missed,
+                    replays.getCount(),
+                    replays.getSum(),
+                    RunAudit.of(run.settings(), log),
+                    LocalReplay.of(run.runs(), run.settings().name()).isEqual(stack),
+                    networkChecksum(),
+                    memory.leaks());
+        }
+    }
+
+    /** CRC-32C of the U-Net's file without its header, which names the run. */
+    private long networkChecksum() throws IOException {
+        Path network = run.folder().stateOf(ManagedWorkers.SEGMENTER).resolve("network.safetensors");
+        ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(network)).order(ByteOrder.LITTLE_ENDIAN);
+        CRC32C crc = new CRC32C();
+        crc.update(file.position(Long.BYTES + Math.toIntExact(file.getLong(0))));
+        return crc.getValue();
+    }
+}

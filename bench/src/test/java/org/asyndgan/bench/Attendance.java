@@ -1,0 +1,104 @@
+package org.asyndgan.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.run.ManagedWorkers;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.transport.link.RunTail;
+
+/** Watches the workers from outside as a person would: by events, logs and HTTP. */
+final class Attendance implements AutoCloseable {
+
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    private final ManagedWorkers workers;
+    private final RunFolder folder;
+    private final RunTail<RunEvent> events;
+    private long step;
+
+    Attendance(ManagedWorkers workers, RunFolder folder) {
+        this.workers = workers;
+        this.folder = folder;
+        this.events = workers.events();
+    }
+
+    long step() {
+        return step;
+    }
+
+    /** Waits until the run has come so far. */
+    void untilStep(long step) {
+        until("step " + step, () -> step() >= step);
+    }
+
+    void until(String what, BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertThat(Thread.interrupted())
+                    .as("the test timed out waiting for %s at step %d", what, step)
+                    .isFalse();
+            workers.requireHealthy();
+            look();
+        }
+    }
+
+    /** Takes in the events that have come. */
+    void look() {
+        events.poll().stream().filter(event -> event.type().equals("stepped")).forEach(event -> step = event.step());
+    }
+
+    String log(String role) {
+        try {
+            return Files.readString(folder.log(role));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** How often a worker's log says something. */
+    int count(String role, String what) {
+        return log(role).split(java.util.regex.Pattern.quote(what), -1).length - 1;
+    }
+
+    /** What a worker answers at a path; its status first. */
+    String get(String role, String path) {
+        URI at = workers.endpoint(role).orElseThrow().resolve(path);
+        try {
+            HttpResponse<String> answer = HTTP.send(
+                    HttpRequest.newBuilder(at).timeout(Duration.ofSeconds(20)).build(),
+                    HttpResponse.BodyHandlers.ofString());
+            return answer.statusCode() + " " + answer.body();
+        } catch (IOException away) {
+            throw new UncheckedIOException(away);
+        } catch (InterruptedException interrupted) {
+            throw new IllegalStateException(interrupted);
+        }
+    }
+
+    /** Names of the snapshots in a worker's folder, the oldest first. */
+    static java.util.List<String> snapshots(Path state) {
+        try (var files = Files.list(state)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("snapshot-\\d+\\.safetensors"))
+                    .sorted()
+                    .toList();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    @Override
+    public void close() {
+        events.close();
+    }
+}

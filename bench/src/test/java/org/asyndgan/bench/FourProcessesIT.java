@@ -1,0 +1,105 @@
+package org.asyndgan.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.run.Launcher;
+import org.asyndgan.command.run.ManagedWorkers;
+import org.asyndgan.command.run.WorkerProcess;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.localstack.LocalStack;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Generator, two sites and the segmentation trainer as four processes against one broker. */
+@Tag("long")
+class FourProcessesIT {
+
+    private static final String EAST = "site-east";
+
+    private static final long STEPS = 80;
+
+    @TempDir
+    Path root;
+
+    @Test
+    void trainStopGoOnReleaseAndScore() throws IOException {
+        TinyRun run = TinyRun.of(root, "four", FoldMode.SYNC, STEPS).with("segmentation.steps", 10);
+        try (LocalStack stack = LocalStack.open(root.resolve("stack"));
+                ManagedWorkers workers = run.workers(stack);
+                Attendance attendance = new Attendance(workers, run.folder())) {
+            RunFolder folder = run.folder();
+            workers.startAll();
+            attendance.untilStep(5);
+
+            // The sync run waits for this site, however long the checks take.
+            assertThat(workers.stop(EAST)).isZero();
+            servesHealthAndMetrics(workers, attendance);
+            refusesAGeneratorWithAnotherSeed(stack, folder, attendance);
+            workers.start(EAST);
+            attendance.untilStep(attendance.step() + 5);
+
+            assertThat(workers.stop(ManagedWorkers.GENERATOR))
+                    .as("exit code of a generator that was not fenced")
+                    .isZero();
+            assertThat(Attendance.snapshots(folder.stateOf(ManagedWorkers.GENERATOR)))
+                    .isNotEmpty();
+            assertThat(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("score.json"))
+                    .doesNotExist();
+            workers.start(ManagedWorkers.GENERATOR);
+            attendance.until("score", workers::isDone);
+
+            assertThat(attendance.step()).isEqualTo(STEPS);
+            assertThat(UNetScore.read(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("score.json"))
+                            .dice())
+                    .isBetween(0.0, 1.0);
+            for (String role : List.of(EAST, ManagedWorkers.GENERATOR)) {
+                assertThat(attendance.count(role, "replayed=0"))
+                        .as("SIGTERM saved all of " + role)
+                        .isEqualTo(2);
+            }
+            assertThat(folder.stateOf(ManagedWorkers.SEGMENTER).resolve("network.safetensors"))
+                    .exists();
+        }
+    }
+
+    private void refusesAGeneratorWithAnotherSeed(LocalStack stack, RunFolder folder, Attendance attendance) {
+        WorkerProcess second = new Launcher(folder, TinyRun.JAVA)
+                .start(
+                        "second",
+                        List.of(
+                                "generator",
+                                "--run=four",
+                                "--seed=2",
+                                "--state=" + root.resolve("elsewhere"),
+                                "--brokers=" + stack.broker().bootstrapServers(),
+                                "--registry=" + stack.registry().url()));
+        attendance.until("end of the second generator", () -> !second.isAlive());
+
+        assertThatThrownBy(second::requireHealthy).hasMessageContainingAll("seed", "(ADG-505)");
+    }
+
+    private static void servesHealthAndMetrics(ManagedWorkers workers, Attendance attendance) {
+        for (String role : List.of(ManagedWorkers.GENERATOR, "site-west", ManagedWorkers.SEGMENTER)) {
+            attendance.until(
+                    "health of " + role,
+                    () -> workers.endpoint(role).isPresent()
+                            && !attendance.get(role, "/health").matches(".*(UNKNOWN|DOWN).*"));
+            assertThat(attendance.get(role, "/health"))
+                    .startsWith("200 ")
+                    .contains("\"broker\":{\"name\":\"asyndgan\",\"status\":\"UP\"")
+                    .contains("\"registry\":{\"name\":\"asyndgan\",\"status\":\"UP\"");
+        }
+        assertThat(attendance.get(ManagedWorkers.GENERATOR, "/prometheus")).contains("asyndgan_generator_steps_total");
+        assertThat(attendance.get("site-west", "/prometheus")).contains("asyndgan_site_answers_total{site=\"west\"");
+        attendance.until(
+                "the trainer's wait",
+                () -> attendance.get(ManagedWorkers.SEGMENTER, "/health").contains("release"));
+    }
+}

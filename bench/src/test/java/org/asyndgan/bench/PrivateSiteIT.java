@@ -1,0 +1,61 @@
+package org.asyndgan.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.Map;
+import org.asyndgan.command.Asyndgan;
+import org.asyndgan.command.run.ManagedWorkers;
+import org.asyndgan.core.generator.RunAudit;
+import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.transport.link.JournalReader;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A site under differential privacy as a process that is killed. In sync mode it answers one batch a step. */
+@Tag("long")
+@Timeout(900)
+class PrivateSiteIT {
+
+    private static final String EAST = "site-east";
+    private static final long STEPS = 100;
+
+    @Test
+    void aKilledSiteReplaysItsStepsAndPaysForEachOnce(@TempDir Path root) {
+        TinyRun run = TinyRun.of(root, "killed", FoldMode.SYNC, STEPS)
+                .with("segmentation.steps", 1)
+                .withProperties(Map.of("asyndgan.site.privacy-batch", "2", "asyndgan.site.privacy-epsilon", "8"));
+        try (LocalStack stack = LocalStack.open(root.resolve("stack"));
+                ManagedWorkers workers = run.workers(stack);
+                Attendance attendance = new Attendance(workers, run.folder())) {
+            workers.startAll();
+            attendance.untilStep(3);
+            workers.kill(EAST);
+            workers.start(EAST);
+            attendance.until("end", workers::isDone);
+
+            assertThat(attendance.log(EAST)).containsPattern("replayed=[1-9]");
+            try (JournalReader log = new JournalReader(workers.link(), run.settings())) {
+                RunAudit audit = RunAudit.of(run.settings(), log);
+                assertThat(audit.steps()).isEqualTo(STEPS);
+                assertThat(audit.lost()).isZero();
+                assertThat(audit.foldedTwice()).isZero();
+            }
+        }
+
+        // What the kill left of a block of 16 stays charged.
+        Path ledger = run.runs().resolve("ledgers/images-east");
+        LedgerBook book = LedgerBook.read(ledger);
+        assertThat(book.steps() - book.unnamed()).isEqualTo(STEPS);
+        assertThat(book.unnamed()).isLessThanOrEqualTo(16);
+        StringWriter out = new StringWriter();
+        Asyndgan.commandLine().setOut(new PrintWriter(out, true)).execute("privacy", "ledger", ledger.toString());
+        assertThat(out.toString()).contains("by image").containsPattern("killed +[\\d.]+ +0\\.25\\d* +" + book.steps());
+    }
+}

@@ -1,0 +1,114 @@
+package org.asyndgan.command;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.command.plan.LocalSettings;
+import org.asyndgan.command.plan.RunException;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.core.checkpoint.Snapshot;
+import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.discriminator.worker.SiteSecret;
+import org.asyndgan.experiment.ResultFolder;
+import org.asyndgan.experiment.audit.AuditedSite;
+import org.asyndgan.experiment.audit.PrivacyAudit;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.nn.network.Network;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan privacy audit}. */
+@Command(
+        name = "audit",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Runs membership inference attacks on a run of demo or train. They use the released images, the masks,"
+                    + " the sites' answers and the discriminators.",
+            "Writes audit.html and audit.json into the run's folder. A failed attack proves nothing."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  ./asyndgan privacy audit --run demo")
+public final class AuditCommand implements Runnable {
+
+    private static final int FEWEST_MEMBERS = 4;
+    private static final int FEWEST_OTHERS = 2;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--run", required = true, paramLabel = "NAME", description = "Name of the run.")
+    private String name;
+
+    @Option(names = "--runs", paramLabel = "DIR", description = "Folder of the runs (${DEFAULT-VALUE}).")
+    private Path runs = Path.of("runs");
+
+    @Override
+    public void run() {
+        LogFile.anywhere();
+        RunFolder folder = RunFolder.existing(runs, name);
+        LocalData data = LocalData.of(folder.local(), folder);
+        PrintWriter out = spec.commandLine().getOut();
+        List<PrivacyAudit> audits = new ArrayList<>();
+        for (SiteFolder site : data.sites()) {
+            SiteDataset images = data.load(site, folder.run());
+            if (images.trainSize() >= FEWEST_MEMBERS && images.testPairs().size() >= FEWEST_OTHERS) {
+                PrivacyAudit audit = attack(folder, images, site.patientOfEach(Split.TRAIN));
+                out.println(site.name());
+                out.println(audit.membershipTable().markdown());
+                out.println(audit.otherTable().markdown());
+                audits.add(audit);
+            }
+        }
+        if (audits.isEmpty()) {
+            throw new RunException(
+                    "ADG-325",
+                    "No site of run " + name + " has the " + FEWEST_MEMBERS + " training and " + FEWEST_OTHERS
+                            + " held-out images that an audit needs. Mark more pairs \"test\" in the manifest's column"
+                            + " split and train again.");
+        }
+        ResultFolder results = new ResultFolder(folder.path());
+        results.writeJson("audit.json", audits.stream().collect(Collectors.toMap(PrivacyAudit::site, audit -> audit)));
+        out.println("Read " + results.writeText("audit.html", PrivacyAudit.page(name, audits)));
+    }
+
+    private PrivacyAudit attack(RunFolder folder, SiteDataset images, List<String> patients) {
+        LocalSettings local = folder.local();
+        // The audit adds no noise, so a D with differential privacy must learn nothing more from real images.
+        RunSettings run = local.hasDifferentialPrivacy()
+                ? folder.run().with("discriminator.learningRate", Double.MIN_NORMAL)
+                : folder.run();
+        String source = local.properties().getOrDefault("asyndgan.site.mask-source", MaskSource.OWN.name());
+        MaskSource masks = MaskSource.valueOf(source.toUpperCase(Locale.ROOT));
+        byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
+        try (Network generator = CentralGenerator.network(run);
+                LocalSite site = LocalSite.of(run, images, masks, secret, Optional.empty())) {
+            generator.parameters().assign(snapshot(folder.stateOf("generator")).tensor(Snapshot.AVERAGE));
+            site.network()
+                    .parameters()
+                    .assign(snapshot(folder.stateOf("site-" + images.site())).tensor(Snapshot.WEIGHTS));
+            return PrivacyAudit.of(new AuditedSite(run, images, images.testPairs(), patients, masks, site), generator);
+        }
+    }
+
+    private Snapshot<Object> snapshot(Path state) {
+        return SnapshotFolder.newestIn(state, spec.commandLine().getErr()::println)
+                .orElseThrow(() -> new RunException("ADG-615", state + " holds no snapshot. Let the run finish first."))
+                .read(Object.class);
+    }
+}

@@ -1,0 +1,50 @@
+package org.asyndgan.command;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.asyndgan.federation.Kit;
+import org.asyndgan.transport.log.LinkSettings;
+import org.asyndgan.worker.setting.LinkProperties;
+import org.asyndgan.worker.setting.Settings;
+import picocli.CommandLine.Option;
+
+/** Options that locate a federation's brokers and registry, for commands other than workers. */
+public final class ClusterOptions {
+
+    @Option(names = "--brokers", paramLabel = "HOST:PORT,...", description = "Kafka brokers.")
+    private String brokers;
+
+    @Option(names = "--registry", paramLabel = "URL", description = "Schema registry.")
+    private String registry;
+
+    @Option(names = "--federation", paramLabel = "NAME", description = "The federation (the kit's, else asyndgan).")
+    private String federation;
+
+    @Option(
+            names = "--kafka",
+            paramLabel = "SETTING=VALUE",
+            description = "Any setting of Kafka's client, such as security.protocol=SSL; may be repeated.")
+    private Map<String, String> kafka = new LinkedHashMap<>();
+
+    /** The connection settings. Flags override the kit, which may be null. */
+    public LinkSettings link(Path kit) {
+        Map<String, Object> settings = new TreeMap<>(kit == null ? Map.of() : Kit.settings(kit));
+        put(settings, "federation", federation);
+        put(settings, "brokers", brokers);
+        put(settings, "registry", registry);
+        kafka.forEach((name, value) -> put(settings, "kafka." + name, value));
+        return Settings.bind(settings, LinkProperties.class).settings();
+    }
+
+    private static void put(Map<String, Object> settings, String name, String value) {
+        if (value != null) {
+            settings.put("asyndgan.link." + name, value);
+        }
+    }
+
+    public boolean isGiven() {
+        return federation != null || brokers != null || registry != null || !kafka.isEmpty();
+    }
+}

@@ -1,0 +1,102 @@
+package org.asyndgan.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.command.plan.RunException;
+import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.command.report.SyntheticFolder;
+import org.asyndgan.command.run.ReleasedSamples;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.transport.link.RunCatalog;
+import org.asyndgan.transport.log.LinkSettings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan dataset}: the synthetic data set of a federation as files. */
+@Command(
+        name = "dataset",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Writes a run's synthetic images and masks as an nnU-Net v2 data set, with a data card.",
+            "demo and train write theirs by themselves, into runs/RUN/synthetic."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic")
+public final class DatasetCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--kit", paramLabel = "DIR", description = "The segmentation trainer's kit.")
+    private Path kit;
+
+    @Option(names = "--run", paramLabel = "NAME", description = "The run; by default the newest.")
+    private Optional<String> name = Optional.empty();
+
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "New folder for the data set.")
+    private Path out;
+
+    @Option(
+            names = "--scores",
+            paramLabel = "FILE",
+            description = "The trainer's score.json, for the data card; by default that in state/RUN/segmenter.")
+    private Path scores;
+
+    @Override
+    public Integer call() {
+        LogFile.anywhere();
+        SyntheticFolder folder = new SyntheticFolder(out.toAbsolutePath().normalize());
+        if (folder.exists()) {
+            say(folder.path() + " holds a data set already; nothing was changed.");
+            return 0;
+        }
+        LinkSettings link = cluster.link(kit);
+        RunSettings run;
+        try (RunCatalog runs = new RunCatalog(link)) {
+            run = runs.require(name).settings();
+        }
+        List<SyntheticSample> samples = ReleasedSamples.read(link, run);
+        folder.write(samples, run.name(), scores(run), List.of());
+        say(samples.size() + " synthetic images with their masks are in " + folder.path()
+                + "; to train nnU-Net on them:");
+        say(folder.nnUNet(run.name()));
+        return 0;
+    }
+
+    private List<UNetScore> scores(RunSettings run) {
+        Path file = scores != null
+                ? scores
+                : Path.of("state", run.name(), SegmentationTrainer.NAME, SegmentationTrainer.SCORE_FILE);
+        if (scores == null && !Files.exists(file)) {
+            return List.of();
+        }
+        try {
+            return List.of(UNetScore.read(file));
+        } catch (IOException unreadable) {
+            throw new RunException(
+                    "ADG-707",
+                    "The score in " + file + " cannot be read: " + FileTrouble.reason(unreadable)
+                            + ". Name the score.json that ./asyndgan segment has written.",
+                    unreadable);
+        }
+    }
+
+    private void say(String line) {
+        spec.commandLine().getOut().println(line);
+    }
+}

@@ -1,0 +1,142 @@
+package org.asyndgan.command;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.transport.codec.DeadLetter;
+import org.asyndgan.transport.link.DeadLetters;
+import org.asyndgan.transport.link.RunTail;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan dead-letters}: the records of a run that were refused, and why. */
+@Command(
+        name = "dead-letters",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Prints the newest records that a run's workers refused: when, which record of which site, the kind of"
+                    + " refusal, and why.",
+            "RUN is a run of demo or train on this machine that has ended. For a federation, give the operator's folder."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./asyndgan dead-letters demo",
+            "  ./asyndgan dead-letters --run nuclei --kit federation/operator --json"
+        })
+public final class DeadLettersCommand implements Callable<Integer> {
+
+    private static final int LONGEST_REASON = 300;
+    private static final String ROW = "%-24s  %-36s  %-12s  %-17s  %s%n";
+    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private final LocalRunOption local = new LocalRunOption();
+
+    @Option(names = "--run", paramLabel = "NAME", description = "A run of the federation (the newest).")
+    private String run;
+
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Option(
+            names = "--kit",
+            paramLabel = "DIR",
+            description = "The folder operator/ that provision made; parties may not read dead letters.")
+    private Path kit;
+
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number to print (${DEFAULT-VALUE}).")
+    private int limit = 100;
+
+    @Option(names = "--json", description = "Prints JSON.")
+    private boolean isJson;
+
+    @Override
+    public Integer call() throws JsonProcessingException {
+        LogFile.anywhere();
+        if (local.isGiven() == (run != null || kit != null || cluster.isGiven())) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Name either a RUN on this machine or, with --kit or --brokers and --registry, a federation.");
+        }
+        if (limit < 1) {
+            throw new ParameterException(spec.commandLine(), "--limit " + limit + " must be 1 or more.");
+        }
+        print(local.isGiven() ? ofLocalRun() : DeadLetters.newest(cluster.link(kit), Optional.ofNullable(run), limit));
+        return 0;
+    }
+
+    private DeadLetters ofLocalRun() {
+        try (LocalStack stack =
+                LocalStack.open(RunFolder.existing(local.runs(), local.name()).path())) {
+            return DeadLetters.newest(RunFolder.link(stack), Optional.empty(), limit);
+        }
+    }
+
+    private void print(DeadLetters found) throws JsonProcessingException {
+        PrintWriter out = spec.commandLine().getOut();
+        if (isJson) {
+            out.println(JSON.writeValueAsString(
+                    found.entries().stream().map(DeadLettersCommand::fields).toList()));
+        } else {
+            printTable(found, out);
+        }
+        out.flush();
+    }
+
+    private static void printTable(DeadLetters found, PrintWriter out) {
+        if (found.entries().isEmpty()) {
+            out.println("No record was refused.");
+        } else {
+            out.printf(ROW, "when", "record", "site", "kind", "reason: the record ...");
+        }
+        for (RunTail.Entry<DeadLetter> entry : found.entries()) {
+            DeadLetter letter = entry.value();
+            out.printf(
+                    ROW,
+                    entry.at(),
+                    printable(letter.topic()) + " @ " + letter.offset(),
+                    letter.site().map(SiteId::slug).orElse("-"),
+                    letter.why().kind().label(),
+                    printable(letter.why().reason()));
+        }
+        if (found.invalid() > 0) {
+            out.println(found.invalid() + " more records in the dead-letter topics cannot be decoded.");
+        }
+    }
+
+    /** Removes control characters: a site writes its own dead letters, so their text is untrusted. */
+    private static String printable(String text) {
+        String line = text.replaceAll("[\\p{Cntrl}\\p{Cf}]", "?");
+        return line.length() <= LONGEST_REASON ? line : line.substring(0, LONGEST_REASON) + "…";
+    }
+
+    private static Map<String, Object> fields(RunTail.Entry<DeadLetter> entry) {
+        DeadLetter letter = entry.value();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("at", entry.at().toString());
+        fields.put("topic", letter.topic());
+        fields.put("offset", letter.offset());
+        fields.put("site", letter.site().map(SiteId::slug).orElse(null));
+        fields.put("kind", letter.why().kind().label());
+        fields.put("reason", letter.why().reason());
+        return fields;
+    }
+}

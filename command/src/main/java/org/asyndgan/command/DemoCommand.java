@@ -1,0 +1,45 @@
+package org.asyndgan.command;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.concurrent.Callable;
+import org.asyndgan.command.plan.RunFolder;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code asyndgan demo}: the whole pipeline on the sample images. */
+@Command(
+        name = "demo",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Runs the whole pipeline on the sample images of nuclei. It takes a few minutes on two cores.",
+            "It starts Kafka, a schema registry, a generator, four sites and a segmentation trainer. The synthetic"
+                    + " data set and a report go to runs/demo."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  ./asyndgan demo --steps 1000")
+public final class DemoCommand implements Callable<Integer> {
+
+    /** Where the demo differs from {@code train}: a short run, and the discriminators that suit nuclei. */
+    private static final Map<String, Object> SHORT_RUN =
+            Map.of("image.size", 64, "steps", 800, "discriminator.kind", "SEGMENTING_PATCH", "segmentation.steps", 150);
+
+    @Mixin
+    private final LocalOptions options = new LocalOptions();
+
+    @Mixin
+    private final RunFlags flags = LocalOptions.runFlags(LocalOptions.DEFAULTS.with(SHORT_RUN));
+
+    @Override
+    public Integer call() {
+        Map<String, Object> given = new HashMap<>(options.resume ? Map.of() : SHORT_RUN);
+        Path runs = options.runs;
+        given.put("name", options.resume ? RunFolder.newestName(runs, "demo") : RunFolder.freeName(runs, "demo"));
+        given.putAll(flags.given());
+        Path samples = Path.of(System.getProperty("org.asyndgan.home", "."), "samples", "nuclei");
+        return options.execute(given, samples, OptionalDouble.empty());
+    }
+}

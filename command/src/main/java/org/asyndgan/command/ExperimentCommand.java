@@ -1,0 +1,161 @@
+package org.asyndgan.command;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.command.plan.RunForecast;
+import org.asyndgan.command.plan.StepTimes;
+import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.command.progress.Screen;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.DiscriminatorAugmentation;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.experiment.Comparison;
+import org.asyndgan.experiment.Experiment;
+import org.asyndgan.experiment.ExperimentSettings;
+import org.asyndgan.experiment.ResultFolder;
+import org.asyndgan.experiment.ScoreTable;
+import org.asyndgan.experiment.TrainingSet;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.volume.SliceCache;
+import org.asyndgan.nn.backend.Engine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code asyndgan experiment}: the paper's comparison on a folder of real images. */
+@Command(
+        name = "experiment",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Trains the same U-Net on real images, on synthetic ones and on both, and scores each on held-out real images.",
+            "It runs in this process, without Kafka. Finished GANs and U-Nets are kept in --out, so the command can be"
+                    + " repeated with more training sets or seeds. An interrupted training begins anew."
+        },
+        footerHeading = "%nExample:%n",
+        footer = {
+            "  ./asyndgan experiment --data /data/brain --out runs/brain --target 255 --seeds 3 \\",
+            "      --train-on real-all,real-sites,asyndgan,asyndgan+real-sites"
+        })
+public final class ExperimentCommand implements Runnable {
+
+    private static final String AUGMENTED = "discriminator.augmented";
+    private static final RunSettings DEFAULTS =
+            RunSettings.DEFAULT.with(Map.of("mode", FoldMode.SYNC, "steps", 4000, "segmentation.steps", 1200));
+
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with the sites' folders.")
+    private Path data;
+
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder of the results.")
+    private Path out;
+
+    @Option(
+            names = "--train-on",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "Training sets to compare: real-all, real-SITE, syn-all (one GAN of the pooled images), asyndgan,"
+                            + " asyndgan+real-SITE. Write sites for SITE to get one for each site (all).")
+    private List<String> trainOn = List.of("all");
+
+    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds, from --seed on (${DEFAULT-VALUE}).")
+    private int seeds = 1;
+
+    @Option(names = "--sites", paramLabel = "SITE", split = ",", description = "Sites that train (all that can).")
+    private List<String> sites = List.of();
+
+    @Option(names = "--tuning", description = "Scores on every fifth training patient instead of the test patients.")
+    private boolean tuning;
+
+    @Option(names = "--target", paramLabel = "N", split = ",", description = "Label values to score (all above 0).")
+    private List<Integer> target = List.of();
+
+    @Option(
+            names = "--least-object",
+            paramLabel = "N",
+            description = "Minimum pixels of an object in object Dice and AJI (0).")
+    private int leastObject;
+
+    @Option(names = "--mask-source", paramLabel = "KIND", description = "Masks that sites share: OWN, MORPHED (OWN).")
+    private MaskSource maskSource = MaskSource.OWN;
+
+    @Option(
+            names = "--privacy-epsilon",
+            paramLabel = "E",
+            description = "Differential privacy of AsynDGAN's discriminators, by patient if the manifest names them.")
+    private Optional<Double> epsilon = Optional.empty();
+
+    @Option(names = "--threads", paramLabel = "N", description = "Compute threads; results depend on their number (1).")
+    private int threads = 1;
+
+    @Mixin
+    private final DoubtOption doubts = new DoubtOption();
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Mixin
+    private final RunFlags flags = new RunFlags(DEFAULTS, "name", "mode", "quorum", "deadline", "maxLag")
+            .showing("as in the data", "image.channels", "image.labels")
+            .showing("if they see each image 40 times", AUGMENTED);
+
+    @Override
+    public void run() {
+        // A run file may say otherwise, but the GANs compare only if each step folds all sites.
+        RunSettings given = flags.settings().with(Map.of("mode", FoldMode.SYNC, "quorum", 0));
+        List<Long> allSeeds = Experiment.seeds(given, seeds);
+        LogFile.at(out.resolve("experiment.log"));
+        Engine.useThreads(threads);
+        try (Screen screen = Screen.open()) {
+            screen.stage("Reading the images in " + data);
+            ExperimentSettings settings = settings(given, screen);
+            List<TrainingSet> sets = TrainingSet.named(trainOn, settings.sites());
+            ResultFolder folder = new ResultFolder(out);
+            Experiment experiment = new Experiment(settings, allSeeds, folder);
+            Map<String, String> described = settings.describe();
+            described.put("label-map", labels.rules().toString());
+            described.put("tuning", Boolean.toString(tuning));
+            folder.requireSettings(described);
+            screen.note(settings.realPairs() + " training pairs of " + String.join(", ", settings.sites()));
+            Comparison.requireMemory(settings, sets);
+            screen.note(forecast(settings));
+            ScoreTable scores = experiment.run(sets, screen);
+            screen.stage("Done: " + out.resolve("report.html"));
+            scores.table().markdown().lines().forEach(screen::note);
+        }
+    }
+
+    /** The data decide labels, channels and the discriminators' augmentation, unless those are given. */
+    private ExperimentSettings settings(RunSettings given, Screen screen) {
+        Path slices = SliceCache.of(
+                data, out.resolve("slices"), report -> report.lines().forEach(screen::note));
+        DatasetFolder all = DatasetFolder.open(slices).with(labels.mapping());
+        DatasetFolder files = tuning ? all.forTuning() : all;
+        DatasetSummary summary = DatasetSummary.of(files);
+        RunSettings run = withDefault(given, "image.labels", summary.classes().values());
+        run = withDefault(run, "image.channels", summary.channels());
+        var settings = new ExperimentSettings(run, files, sites, target, leastObject, maskSource, epsilon);
+        screen.show(Inspection.of(files, summary), doubts.areAccepted());
+        double timesSeen =
+                (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realPairs();
+        return settings.with(
+                withDefault(run, AUGMENTED, epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen)));
+    }
+
+    private static String forecast(ExperimentSettings settings) {
+        RunSettings run = settings.run();
+        RunForecast forecast =
+                new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1);
+        return "Expected on one thread: about " + RunForecast.time(run.steps() * forecast.step(run)) + " a GAN and "
+                + RunForecast.time(forecast.segmentation(run)) + " a U-Net";
+    }
+
+    private RunSettings withDefault(RunSettings run, String path, Object value) {
+        return flags.isGiven(path) ? run : run.with(path, value);
+    }
+}

@@ -1,0 +1,137 @@
+package org.asyndgan.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.Seed;
+import org.asyndgan.base.WholeFile;
+import org.asyndgan.command.plan.RunException;
+import org.asyndgan.core.checkpoint.NetworkFile;
+import org.asyndgan.core.checkpoint.Snapshot;
+import org.asyndgan.core.checkpoint.SnapshotFile;
+import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.SiteCode;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan export}: a worker's trained weights for PyTorch and others. */
+@Command(
+        name = "export",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Writes the weights of a generator, a site's discriminator or a segmentation network as safetensors,",
+            "under the names and in the layouts of the reference code's PyTorch modules."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  ./asyndgan export --state state/nuclei/generator --out generator.safetensors")
+public final class ExportCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--state",
+            required = true,
+            paramLabel = "DIR",
+            description = "One worker's folder of one run, such as state/RUN/generator; its newest snapshot is taken.")
+    private Path state;
+
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "File to write.")
+    private Path out;
+
+    @Option(
+            names = "--average",
+            description = "Exports the moving average of a generator's weights, which draws the release.")
+    private boolean average;
+
+    @Option(names = "--overwrite", description = "Replaces an existing file.")
+    private boolean overwrite;
+
+    @Override
+    public void run() {
+        if (Files.exists(out) && !overwrite) {
+            throw new RunException(
+                    "ADG-614",
+                    out + " is there already. Name another file with --out, or add --overwrite to replace it.");
+        }
+        Path uNet = state.resolve(SegmentationTrainer.NETWORK_FILE);
+        try {
+            if (Files.exists(uNet)) {
+                requireNoAverage("segmentation trainer");
+                WholeFile.write(out, file -> Files.copy(uNet, file, StandardCopyOption.REPLACE_EXISTING));
+                spec.commandLine().getOut().println("Wrote the segmentation network to " + out + ".");
+            } else {
+                write(newestSnapshot());
+            }
+        } catch (IOException e) {
+            throw new RunException(
+                    "ADG-614", out + " could not be written (" + FileTrouble.reason(e) + "). Give another --out.", e);
+        }
+    }
+
+    private void requireNoAverage(String whose) {
+        if (average) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--average needs a generator, and " + state + " is the state folder of a " + whose
+                            + ", which keeps no average of its weights; leave it out.");
+        }
+    }
+
+    private SnapshotFile newestSnapshot() {
+        return SnapshotFolder.newestIn(state, spec.commandLine().getErr()::println)
+                .filter(file -> !file.identity().role().equals(SegmentationTrainer.NAME))
+                .orElseThrow(() -> new RunException(
+                        "ADG-615",
+                        state + " holds no snapshot of a generator or a site, and no finished U-Net. Name one worker's"
+                                + " folder of one run, such as state/RUN/generator, after it has trained."));
+    }
+
+    private void write(SnapshotFile file) throws IOException {
+        RunSettings run = file.identity().run();
+        Snapshot<JsonNode> snapshot = file.read(JsonNode.class);
+        boolean isGenerator = file.identity().role().equals("generator");
+        Map<String, String> metadata = new TreeMap<>();
+        if (isGenerator) {
+            // The generator's input needs the code of the site whose images it shall imitate.
+            SiteCode codes = new SiteCode(new Seed(run.seed()), run.generator().siteCode());
+            snapshot.state()
+                    .requiredAt("/run/members")
+                    .fieldNames()
+                    .forEachRemaining(
+                            site -> metadata.put("site-code." + site, Arrays.toString(codes.of(new SiteId(site)))));
+        } else {
+            requireNoAverage("site");
+        }
+        String step = snapshot.state()
+                .requiredAt(isGenerator ? "/run/version/step" : "/steps")
+                .asText();
+        metadata.put("step", step);
+        String name = isGenerator ? "generator" : "discriminator";
+        try (Network network = isGenerator
+                ? CentralGenerator.network(run)
+                : run.discriminatorNetwork().open(0)) {
+            network.parameters().assign(snapshot.tensor(average ? Snapshot.AVERAGE : Snapshot.WEIGHTS));
+            NetworkFile.write(out, name, run, network.parameters(), metadata);
+            spec.commandLine()
+                    .getOut()
+                    .println("Wrote the " + name + " of step " + step + " ("
+                            + network.parameters().count() + " parameters) to " + out + ".");
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package org.asyndgan.command;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.volume.SliceCache;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan inspect}: checks and summarises a data set. */
+@Command(
+        name = "inspect",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Reads every image of a folder and prints what would be used: sites, numbers, sizes, classes, intensities,"
+                    + " the split, and what looks wrong.",
+            "The exit code is 1 if the folder is unusable."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  ./asyndgan inspect --data /data/brain")
+public final class InspectCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with the sites' folders.")
+    private Path data;
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Override
+    public Integer call() throws IOException {
+        PrintWriter out = spec.commandLine().getOut();
+        Path slices = Files.createTempDirectory("asyndgan-slices-");
+        Inspection inspection;
+        try {
+            inspection = Inspection.of(
+                    SliceCache.of(data, slices, report -> report.lines().forEach(out::println)), labels.mapping());
+        } finally {
+            FolderTree.remove(slices);
+        }
+        inspection.all().forEach(out::println);
+        if (!inspection.seriousDoubts().isEmpty()) {
+            out.println("train and experiment stop at this, unless told --accept-doubts.");
+        }
+        out.flush();
+        return inspection.isUsable() ? 0 : 1;
+    }
+}

@@ -1,0 +1,124 @@
+package org.asyndgan.command;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalDouble;
+import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.command.plan.LocalSettings;
+import org.asyndgan.command.plan.RunDisk;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.plan.RunMemory;
+import org.asyndgan.command.plan.RunPlan;
+import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.command.progress.Screen;
+import org.asyndgan.command.run.LivePage;
+import org.asyndgan.command.run.LocalRun;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.RunSettings;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that {@code demo} and {@code train} share, and the start of their run. */
+final class LocalOptions {
+
+    static final RunSettings DEFAULTS = RunSettings.DEFAULT.with("mode", FoldMode.SYNC);
+
+    @Option(names = "--runs", paramLabel = "DIR", description = "Folder for the run's folder (${DEFAULT-VALUE}).")
+    Path runs = Path.of("runs");
+
+    @Option(names = "--resume", description = "Continues an interrupted run with the settings that it began with.")
+    boolean resume;
+
+    @Option(names = "--no-baselines", description = "Leaves out the U-Nets on real images.")
+    private boolean noBaselines;
+
+    @Option(
+            names = "--privacy-epsilon",
+            paramLabel = "E",
+            description = "Trains every discriminator under differential privacy with this budget.")
+    private Double privacyEpsilon;
+
+    @Option(
+            names = "--set",
+            paramLabel = "SETTING=VALUE",
+            description = "A worker's own setting by its full name, such as asyndgan.site.mask-source=morphed.")
+    Map<String, String> properties = new LinkedHashMap<>();
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Mixin
+    private final DoubtOption doubts = new DoubtOption();
+
+    @Mixin
+    private final LivePage page = new LivePage();
+
+    static RunFlags runFlags(RunSettings defaults) {
+        return new RunFlags(defaults)
+                .showing("by the data", "image.channels", "image.labels", "image.symmetry", "discriminator.augmented");
+    }
+
+    /**
+     * Begins or resumes a run, and returns the exit code.
+     *
+     * @param given run settings by path, with the name; {@link RunPlan} chooses some of the others
+     */
+    int execute(Map<String, Object> given, Path data, OptionalDouble hours) {
+        LogFile.anywhere();
+        page.requireConsistent();
+        RunSettings asked = DEFAULTS.with(given);
+        RunPlan plan = new RunPlan(given.keySet(), hours, local(data));
+        RunFolder folder = resume ? RunFolder.existing(runs, asked.name()) : RunFolder.create(runs, asked.name());
+        try (Screen screen = Screen.open()) {
+            if (resume) {
+                folder.requireUnchanged(folder.run().with(given), plan.local());
+            }
+            if (Files.exists(folder.report())) {
+                screen.note("Run " + asked.name() + " is finished. Read " + folder.report());
+                return 0;
+            }
+            screen.stage("Reading the images in " + (resume ? folder.data() : data));
+            LocalData images = resume ? LocalData.of(plan.local(), folder) : prepare(asked, plan, folder, screen);
+            LogFile.at(folder.log("command"));
+            return new LocalRun(folder, images, screen, page).execute();
+        }
+    }
+
+    /** Checks all that can be checked before the start, and writes the settings. A refused run leaves no folder. */
+    private LocalData prepare(RunSettings asked, RunPlan plan, RunFolder folder, Screen screen) {
+        try {
+            LocalData data = LocalData.of(plan.local(), folder);
+            screen.note(data.describe());
+            screen.show(data.inspection(), doubts.areAccepted());
+            RunSettings run = RunFlags.checked(plan.settle(asked, data, screen::note));
+            if (plan.given().contains("image.labels")) {
+                // Fails on a label value that the run does not have.
+                data.folder().sites().forEach(site -> data.load(site, run));
+            }
+            RunMemory memory = RunMemory.of(run, data.sites().size());
+            screen.note(memory.describe());
+            memory.require();
+            RunDisk.of(run, data.sites().size(), runs).require();
+            folder.keep(run, plan.local());
+            return data;
+        } catch (RuntimeException refused) {
+            folder.discard();
+            throw refused;
+        }
+    }
+
+    private LocalSettings local(Path data) {
+        if (privacyEpsilon != null) {
+            properties.put(LocalSettings.EPSILON, privacyEpsilon.toString());
+        }
+        for (String name : properties.keySet()) {
+            if (!noBaselines && name.startsWith("asyndgan.segmenter.")) {
+                throw new IllegalArgumentException("--set " + name + " would hold for the U-Net on synthetic images"
+                        + " alone, which makes the comparison unfair; add --no-baselines");
+            }
+        }
+        return new LocalSettings(data.toString(), labels.rules(), !noBaselines, properties);
+    }
+}

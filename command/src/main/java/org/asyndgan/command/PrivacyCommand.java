@@ -1,0 +1,234 @@
+package org.asyndgan.command;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.concurrent.Callable;
+import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.privacy.PrivacyLedger;
+import org.asyndgan.core.privacy.PrivacyPlan;
+import org.asyndgan.experiment.audit.AttackCeiling;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan privacy}: budgets of differential privacy, and attacks. */
+@Command(
+        name = "privacy",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Plans a differential privacy budget, prints what was spent, or attacks a finished run.",
+        subcommands = {PrivacyCommand.PlanCommand.class, PrivacyCommand.LedgerCommand.class, AuditCommand.class})
+public final class PrivacyCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        spec.commandLine().usage(spec.commandLine().getOut());
+    }
+
+    /** {@code asyndgan privacy plan}. */
+    @Command(
+            name = "plan",
+            mixinStandardHelpOptions = true,
+            sortOptions = false,
+            description = {
+                "Prints the noise that a budget requires, and how many steps it allows with other noise.",
+                "Sigma is the noise's standard deviation over the clipping norm. A unit is what is protected: an image, or"
+                        + " a patient with all images."
+                        + " Epsilon uses zero-out adjacency: a unit's contribution is replaced by zero, and the number of"
+                        + " units is public. The plan covers one run."
+            },
+            footerHeading = "%nExample:%n",
+            footer = "  ./asyndgan privacy plan --images 500 --patients 45 --batch 8 --steps 2000 --epsilon 3")
+    static final class PlanCommand implements Callable<Integer> {
+
+        private static final double[] NOISES = {1, 2, 4, 8, 16, 32};
+
+        @Spec
+        private CommandSpec spec;
+
+        @Option(names = "--images", required = true, paramLabel = "N", description = "Training images of the site.")
+        private long images;
+
+        @Option(names = "--patients", paramLabel = "P", description = "Number of patients, if known.")
+        private Long patients;
+
+        @Option(
+                names = "--most-images",
+                paramLabel = "M",
+                description = "Maximum images of one patient (the mean, rounded up).")
+        private Long mostImages;
+
+        @Option(
+                names = "--batch",
+                required = true,
+                paramLabel = "B",
+                description = "Mean number of units drawn in a step.")
+        private long batch;
+
+        @Option(names = "--steps", required = true, paramLabel = "T", description = "Steps of the discriminator.")
+        private long steps;
+
+        @Option(names = "--epsilon", required = true, paramLabel = "E", description = "Budget.")
+        private double epsilon;
+
+        @Option(names = "--delta", paramLabel = "D", description = "Delta of the budget (${DEFAULT-VALUE}).")
+        private double delta = 1e-5;
+
+        @Override
+        public Integer call() {
+            require(images >= 1 && batch >= 1 && steps >= 1, "--images, --batch and --steps must be at least 1");
+            require(patients == null || (patients >= 1 && patients <= images), "--patients must be from 1 to --images");
+            require(
+                    mostImages == null || (mostImages >= 1 && mostImages <= images),
+                    "--most-images must be from 1 to --images");
+            require(epsilon > 0, "--epsilon must be above 0");
+            require(delta >= 1e-9 && delta < 1, "--delta must be from 1e-9 to 1, well below 1 over the units");
+            require(
+                    batch <= (patients == null ? images : patients),
+                    "--batch must be at most the number of units; a step cannot draw more than there are");
+            PrintWriter out = spec.commandLine().getOut();
+            print(out, "image", images);
+            if (patients != null) {
+                warn(out);
+                out.println();
+                print(out, "patient", patients);
+            }
+            AttackCeiling ceiling = AttackCeiling.of(epsilon, delta);
+            out.println();
+            out.printf(
+                    Locale.ROOT,
+                    "A Gaussian guarantee of epsilon %s at delta %s leaves the best attack on who took part an AUC of at most"
+                            + " %.3f,%nand finds at most %.1f %% of the units with 1 %% false alarms.%n",
+                    epsilon,
+                    delta,
+                    ceiling.auc(),
+                    100 * ceiling.truePositives(0.01));
+            out.flush();
+            return 0;
+        }
+
+        private void require(boolean isMet, String otherwise) {
+            if (!isMet) {
+                throw new ParameterException(spec.commandLine(), otherwise + ".");
+            }
+        }
+
+        private void print(PrintWriter out, String unit, long units) {
+            double rate = (double) batch / units;
+            PrivacyPlan plan = new PrivacyPlan(rate, epsilon, delta);
+            out.printf(
+                    Locale.ROOT,
+                    "Unit %s: %d units, %d a step on the average (q = %.4g), delta %s%s%n",
+                    unit,
+                    units,
+                    batch,
+                    rate,
+                    delta,
+                    delta * units > 0.1 ? ", which is large for so few units: keep it well below " + 1.0 / units : "");
+            out.printf(Locale.ROOT, "  %-8s %12s %10s%n", "sigma", "steps", "epsilon");
+            OptionalDouble noise = plan.noiseFor(steps);
+            if (noise.isPresent()) {
+                row(out, plan, noise.getAsDouble(), steps, "  the noise for your steps");
+            } else {
+                out.printf(Locale.ROOT, "  no noise keeps %d steps within epsilon %s%n", steps, epsilon);
+            }
+            for (double sigma : NOISES) {
+                long allowed = plan.stepsFor(sigma);
+                if (allowed == 0) {
+                    out.printf(Locale.ROOT, "  %-8.2f %12d   not one step is within the budget%n", sigma, 0);
+                } else {
+                    row(out, plan, sigma, allowed, "");
+                }
+            }
+        }
+
+        /** Group privacy: a patient's k images together have k times the epsilon. */
+        private void warn(PrintWriter out) {
+            long together = mostImages == null ? (images + patients - 1) / patients : mostImages;
+            out.printf(
+                    Locale.ROOT,
+                    "  With images as units, all %d images of a patient together have epsilon %s, and a larger delta.%n",
+                    together,
+                    together * epsilon);
+        }
+
+        private void row(PrintWriter out, PrivacyPlan plan, double noise, long allowed, String note) {
+            out.printf(Locale.ROOT, "  %-8.2f %12d %10.3f%s%n", noise, allowed, plan.spent(noise, allowed), note);
+        }
+    }
+
+    /** {@code asyndgan privacy ledger}. */
+    @Command(
+            name = "ledger",
+            mixinStandardHelpOptions = true,
+            sortOptions = false,
+            description = "Prints what a site's ledger has been charged, run by run, and the epsilon of all together.",
+            footerHeading = "%nExample:%n",
+            footer = "  ./asyndgan privacy ledger /var/lib/asyndgan/ledger")
+    static final class LedgerCommand implements Callable<Integer> {
+
+        @Spec
+        private CommandSpec spec;
+
+        @Parameters(paramLabel = "DIR", description = "Folder of the ledger: the site's setting privacy-ledger.")
+        private Path folder;
+
+        @Option(
+                names = "--delta",
+                paramLabel = "D",
+                description = "Delta at which epsilon is given (${DEFAULT-VALUE}).")
+        private double delta = 1e-5;
+
+        @Option(
+                names = "--adopt",
+                description = "Accepts a copy or a restored backup as the ledger. Use it only if the original is lost"
+                        + " and the copy includes the last run.")
+        private boolean adopt;
+
+        @Override
+        public Integer call() {
+            if (!(delta > 0 && delta < 1)) {
+                throw new ParameterException(spec.commandLine(), "--delta must lie between 0 and 1.");
+            }
+            if (!LedgerBook.isIn(folder)) {
+                throw new ParameterException(spec.commandLine(), "There is no ledger in " + folder + ".");
+            }
+            if (adopt) {
+                PrivacyLedger.adopt(folder);
+            }
+            LedgerBook book = LedgerBook.read(folder);
+            PrintWriter out = spec.commandLine().getOut();
+            out.printf("Ledger %s, by %s%n", folder, book.unit());
+            out.printf("  %-24s %10s %12s %10s%n", "run", "sigma", "rate", "steps");
+            book.charges()
+                    .forEach(charge -> out.printf(
+                            Locale.ROOT,
+                            "  %-24s %10.2f %12.4g %10d%n",
+                            charge.run(),
+                            charge.step().noise(),
+                            charge.step().rate(),
+                            charge.steps()));
+            if (book.unnamed() > 0) {
+                out.printf(
+                        "  %d of these steps were reserved and are not known to have been drawn: a run goes on, or ended"
+                                + " without warning.%n",
+                        book.unnamed());
+            }
+            out.printf(
+                    Locale.ROOT,
+                    "Epsilon %.3f at delta %s, zero-out adjacency (RDP), of all runs together.%n",
+                    book.epsilon(delta),
+                    delta);
+            out.flush();
+            return 0;
+        }
+    }
+}

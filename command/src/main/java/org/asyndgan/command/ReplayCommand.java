@@ -1,0 +1,78 @@
+package org.asyndgan.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.command.run.LocalReplay;
+import org.asyndgan.generator.worker.GeneratorReplay;
+import org.asyndgan.worker.setting.WorkerArguments;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan replay}: a run computed again from its log. */
+@Command(
+        name = "replay",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        modelTransformer = ReplayCommand.ReplayFlags.class,
+        description = {
+            "Computes a run's generator again from its log and compares its weights, step by step, with the recorded"
+                    + " ones. It writes nothing to Kafka.",
+            "RUN is a run of demo or train on this machine; for another, give the generator's kit."
+                    + " Exit code 0 says that all weights are equal."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  ./asyndgan replay demo", "  ./asyndgan replay --kit kits/generator --run nuclei --threads 1"})
+public final class ReplayCommand implements Callable<Integer> {
+
+    private static final String FROM_SNAPSHOT = "--from-snapshot";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private final LocalRunOption local = new LocalRunOption();
+
+    @Option(
+            names = FROM_SNAPSHOT,
+            description = "Begins at the generator's oldest snapshot instead of at step 0; needs its --state.")
+    private boolean fromSnapshot;
+
+    @Option(
+            names = "--initial-weights",
+            paramLabel = "FILE",
+            description = "The run's initial weights, if --state lacks them.")
+    private String initialWeights;
+
+    @Override
+    public Integer call() {
+        LogFile.anywhere();
+        WorkerArguments arguments = WorkerFlags.arguments(spec);
+        if (!local.isGiven()) {
+            GeneratorReplay.run(
+                    arguments, initialWeights, fromSnapshot, spec.commandLine().getOut()::println);
+            return 0;
+        }
+        if (!arguments.flags().isEmpty() || !arguments.kit().isEmpty() || initialWeights != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Run " + local.name()
+                            + " on this machine brings its settings along; leave out all flags but --runs and "
+                            + FROM_SNAPSHOT + ".");
+        }
+        return LocalReplay.of(local.runs(), local.name()).execute(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
+    }
+
+    static final class ReplayFlags extends WorkerFlags {
+
+        @Override
+        Optional<RunFlags> runFlags() {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package org.asyndgan.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.PairAugmentation;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * A picocli mixin with one flag for each setting of {@link RunSettings}: {@code image.size} is {@code --image-size},
+ * and {@code name} is {@code --run}. Flags win over {@code --run-file}, which wins over {@code --preset}.
+ */
+public final class RunFlags {
+
+    private static final List<String> PRESETS = List.of("private", "paper-brain", "paper-nuclei");
+
+    private final RunSettings defaults;
+    private final Map<String, Object> shownDefaults;
+    private final Set<String> withoutFlag;
+    private final Map<String, OptionSpec> options = new LinkedHashMap<>();
+
+    @Option(names = "--run-file", paramLabel = "FILE", description = "Settings as JSON, such as a run's run.json.")
+    private Path file;
+
+    @Option(
+            names = "--preset",
+            paramLabel = "NAME",
+            description = "Named settings: private (small discriminators, for differential privacy),"
+                    + " paper-brain or paper-nuclei (the paper's networks, for a GPU).")
+    private String preset;
+
+    public RunFlags() {
+        this(RunSettings.DEFAULT);
+    }
+
+    /** @param withoutFlag paths of the settings that mean nothing to this command */
+    public RunFlags(RunSettings defaults, String... withoutFlag) {
+        this.defaults = defaults;
+        this.shownDefaults = defaults.values();
+        this.withoutFlag = Set.of(withoutFlag);
+    }
+
+    /** Makes the help show a text instead of the default, for settings that the command chooses by itself. */
+    public RunFlags showing(String text, String... paths) {
+        List.of(paths).forEach(path -> shownDefaults.put(path, text));
+        return this;
+    }
+
+    /** The flag of the setting with this path. */
+    public static String flag(String path) {
+        String words = path.replaceAll("\\.|(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+        return path.equals("name") ? "--run" : "--" + words;
+    }
+
+    /**
+     * The command's defaults, changed by what was given.
+     *
+     * @throws IllegalArgumentException if a setting is wrong or the networks do not fit the images
+     */
+    public RunSettings settings() {
+        return checked(over(defaults));
+    }
+
+    /** Returns settings that workers can train with, or throws {@link IllegalArgumentException}. */
+    public static RunSettings checked(RunSettings run) {
+        run.requireNetworksFit();
+        PairAugmentation unused = PairAugmentation.parse(run.segmentation().augmentation());
+        return run;
+    }
+
+    /** Other settings, changed by what was given; networks and images are not compared. */
+    public RunSettings over(RunSettings base) {
+        return base.with(given());
+    }
+
+    /**
+     * What preset, file and flags say, by path, for {@link RunSettings#with(Map)}.
+     *
+     * @throws IllegalArgumentException if the preset is unknown or the file unreadable
+     */
+    public Map<String, Object> given() {
+        Map<String, Object> given = new LinkedHashMap<>();
+        try {
+            given.putAll(preset == null ? Map.of() : RunSettings.valuesIn(presetJson()));
+            given.putAll(file == null ? Map.of() : RunSettings.valuesIn(Files.readString(file)));
+        } catch (IOException unreadable) {
+            throw new IllegalArgumentException(
+                    "--run-file " + file + " cannot be read: " + FileTrouble.reason(unreadable) + "; name a JSON file",
+                    unreadable);
+        }
+        options.forEach((path, option) -> Optional.ofNullable(option.getValue()).ifPresent(v -> given.put(path, v)));
+        return given;
+    }
+
+    public boolean isGiven(String path) {
+        return given().containsKey(path);
+    }
+
+    /** The name of the run, if one was given. */
+    public Optional<String> name() {
+        return isGiven("name") ? Optional.of(over(defaults).name()) : Optional.empty();
+    }
+
+    private String presetJson() throws IOException {
+        if (!PRESETS.contains(preset)) {
+            throw new IllegalArgumentException(
+                    "There is no preset '" + preset + "'; choose one of " + String.join(", ", PRESETS));
+        }
+        try (InputStream json = RunFlags.class.getResourceAsStream(preset + ".json")) {
+            return new String(json.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Spec
+    void addFlagsTo(CommandSpec mixin) {
+        declare("", RunSettings.class);
+        options.values().forEach(mixin::addOption);
+    }
+
+    private void declare(String prefix, Class<?> group) {
+        for (RecordComponent setting : group.getRecordComponents()) {
+            String path = prefix + setting.getName();
+            if (setting.getType().isRecord()) {
+                declare(path + ".", setting.getType());
+            } else if (!withoutFlag.contains(path)) {
+                options.put(path, option(path, setting));
+            }
+        }
+    }
+
+    private OptionSpec option(String path, RecordComponent setting) {
+        // Boxed, so that the value is null where the flag was not given.
+        Class<?> type = MethodType.methodType(setting.getType()).wrap().returnType();
+        OptionSpec.Builder option = OptionSpec.builder(flag(path))
+                .type(type)
+                .arity(type == Boolean.class ? "0..1" : "1")
+                .fallbackValue("true")
+                .paramLabel(Number.class.isAssignableFrom(type) || type == List.class ? "N" : "WORD")
+                .description(setting.getAnnotation(RunSettings.Help.class).value()
+                        + (type.isEnum() ? ": ${COMPLETION-CANDIDATES}" : "")
+                        + (path.equals("name") ? "." : " (" + shownDefaults.get(path) + ")."));
+        return (type == List.class ? option.auxiliaryTypes(Integer.class).splitRegex(",") : option).build();
+    }
+}

@@ -1,0 +1,110 @@
+package org.asyndgan.command;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.command.progress.Screen;
+import org.asyndgan.command.run.TrainerReport;
+import org.asyndgan.imaging.volume.UnusedFiles;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.segmentation.prediction.ImageKind;
+import org.asyndgan.segmentation.prediction.Prediction;
+import org.asyndgan.segmentation.prediction.RasterImages;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.segmentation.worker.SegmenterProperties;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan segment}: the segmentation trainer alone, against given brokers. */
+@Command(
+        name = "segment",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        modelTransformer = SegmentCommand.SegmenterFlags.class,
+        description = {
+            "Trains a U-Net on a run's synthetic pairs, scores it on held-out real ones, and writes report.html into"
+                    + " its state folder.",
+            "With --predict it segments new images with a trained network instead."
+        },
+        footerHeading = "%nExample:%n",
+        footer = {
+            "  ./asyndgan segment --kit kits/segmenter --run nuclei --test /data/held-out",
+            "  ./asyndgan segment --predict new-images --out masks \\",
+            "      --weights state/nuclei/segmenter/network.safetensors"
+        })
+public final class SegmentCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--predict",
+            paramLabel = "DIR",
+            description = "Folder of PNG, TIFF, JPEG or NIfTI files to segment; needs --weights and --out.")
+    private Path predict;
+
+    @Option(names = "--weights", paramLabel = "FILE", description = "For --predict: a trainer's network.safetensors.")
+    private Path weights;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "For --predict: folder for the masks.")
+    private Path out;
+
+    @Option(names = "--overwrite", description = "For --predict: replaces existing masks.")
+    private boolean overwrite;
+
+    /** For {@code train}, which compares and reports by itself. */
+    @Option(names = "--score-only", hidden = true)
+    private boolean scoreOnly;
+
+    @Override
+    public Integer call() {
+        if (predict != null) {
+            if (weights == null || out == null) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--predict needs --weights, a trained network's file, and --out, a folder for the masks.");
+            }
+            LogFile.anywhere();
+            return predict();
+        }
+        if (weights != null || out != null || overwrite) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--weights, --out and --overwrite need --predict; name the folder of new images with it, or leave"
+                            + " them out to train.");
+        }
+        return SegmentationTrainer.run(
+                WorkerFlags.start(spec), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
+    }
+
+    private int predict() {
+        try (Screen screen = Screen.open()) {
+            NiftiVolumes volumes = new NiftiVolumes();
+            ImageKind kind = volumes.areIn(predict) ? volumes : new RasterImages();
+            var outcome = new Prediction(kind, predict, weights, out, overwrite).run((done, all) -> {
+                if (done == 0) {
+                    screen.stage("Segmenting " + all + " images of " + predict + " with " + Engine.describe());
+                } else {
+                    screen.progress("images", done, all, "");
+                }
+            });
+            screen.stage("The masks are in " + out + ", with the values " + outcome.classes());
+            if (!outcome.leftAside().isEmpty()) {
+                screen.stage("Skipped, because they are not " + kind.words() + " files: "
+                        + outcome.leftAside().size() + " ("
+                        + UnusedFiles.some(outcome.leftAside()) + ")");
+            }
+        }
+        return 0;
+    }
+
+    static final class SegmenterFlags extends WorkerFlags {
+        SegmenterFlags() {
+            super(SegmenterProperties.class);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package org.asyndgan.command;
+
+import java.nio.file.Path;
+import java.util.OptionalDouble;
+import java.util.concurrent.Callable;
+import org.asyndgan.worker.InitialWeights;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code asyndgan train}: the whole pipeline on this machine, on the user's images. */
+@Command(
+        name = "train",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Runs the whole pipeline on your images, all on this machine.",
+            "Each folder in DIR with images/ and labels/ in it is a site. PNG, TIFF or JPEG, 8 or 16 bit, grey or colour;"
+                    + " a label's values are the classes, 0 is the background. Every fifth pair, or those that"
+                    + " manifest.csv marks as test, are held out to score on. An nnU-Net v2 data set also counts as a site."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  ./asyndgan train --data /data/nuclei --run first")
+public final class TrainCommand implements Callable<Integer> {
+
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with the sites' folders.")
+    private Path data;
+
+    @Option(
+            names = "--hours",
+            paramLabel = "X",
+            description = "Time budget; image size and steps are chosen to fit (by default up to 1).")
+    private Double hours;
+
+    @Option(
+            names = "--initial-weights",
+            paramLabel = "FILE",
+            description = "Initial weights of the generator, as export writes them (random).")
+    private Path initialWeights;
+
+    @Mixin
+    private final LocalOptions options = new LocalOptions();
+
+    @Mixin
+    private final RunFlags flags =
+            LocalOptions.runFlags(LocalOptions.DEFAULTS).showing("by --hours", "steps", "image.size");
+
+    @Override
+    public Integer call() {
+        if (flags.name().isEmpty()) {
+            throw new IllegalArgumentException("The run has no name; give one, such as --run first");
+        }
+        if (initialWeights != null) {
+            InitialWeights.requireReadable("--initial-weights", initialWeights);
+            options.properties.put(
+                    "asyndgan.generator.initial-weights",
+                    initialWeights.toAbsolutePath().toString());
+        }
+        return options.execute(flags.given(), data, hours == null ? OptionalDouble.empty() : OptionalDouble.of(hours));
+    }
+}

@@ -1,0 +1,137 @@
+package org.asyndgan.command;
+
+import io.micronaut.core.bind.annotation.Bindable;
+import io.micronaut.core.naming.NameUtils;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.federation.Kit;
+import org.asyndgan.worker.setting.Flag;
+import org.asyndgan.worker.setting.HttpProperties;
+import org.asyndgan.worker.setting.LinkProperties;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.WorkerArguments;
+import org.asyndgan.worker.setting.WorkerProperties;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/**
+ * Gives a worker's command one flag for each setting that has a {@link Flag}, and turns what was given into {@link
+ * WorkerArguments}. A command names its properties records in a subclass, which is its {@code modelTransformer}.
+ */
+abstract class WorkerFlags implements IModelTransformer {
+
+    private static final String SOURCES = "sources";
+    private static final String RUN = "run";
+
+    private final List<Class<?>> records;
+
+    WorkerFlags(Class<?>... own) {
+        records = new ArrayList<>(List.of(own));
+        records.addAll(List.of(WorkerProperties.class, LinkProperties.class, HttpProperties.class));
+    }
+
+    /** The flags of the run file, if the command has them. By default they are conditions. */
+    Optional<RunFlags> runFlags() {
+        String[] paths = RunSettings.DEFAULT.values().keySet().toArray(String[]::new);
+        return Optional.of(new RunFlags(RunSettings.DEFAULT, "name").showing("a condition; any", paths));
+    }
+
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+        command.addMixin(SOURCES, CommandSpec.forAnnotatedObject(new SettingSources()));
+        records.stream()
+                .flatMap(record -> Stream.of(record.getRecordComponents()))
+                .filter(setting -> setting.isAnnotationPresent(Flag.class))
+                .forEach(setting -> command.addOption(optionOf(setting)));
+        runFlags().ifPresent(flags -> command.addMixin(RUN, CommandSpec.forAnnotatedObject(flags)));
+        return command;
+    }
+
+    /** As {@link #arguments}, and directs the log to the screen and to {@code COMMAND.log} in the state folder. */
+    static WorkerArguments start(CommandSpec command) {
+        WorkerArguments arguments = arguments(command);
+        Object state = arguments
+                .flags()
+                .getOrDefault(
+                        "asyndgan.state",
+                        System.getenv().getOrDefault("ASYNDGAN_STATE", WorkerProperties.DEFAULT_STATE));
+        LogFile.ofWorker(Path.of(state.toString(), command.name() + ".log"));
+        return arguments;
+    }
+
+    /** @throws IllegalArgumentException if the file of {@code --config} or {@code --run-file} cannot be read */
+    static WorkerArguments arguments(CommandSpec command) {
+        SettingSources sources = (SettingSources) command.mixins().get(SOURCES).userObject();
+        CommandSpec runFlags = command.mixins().get(RUN);
+        Map<String, Object> run =
+                new HashMap<>(runFlags == null ? Map.of() : ((RunFlags) runFlags.userObject()).given());
+        Map<String, Object> flags = new LinkedHashMap<>();
+        Optional.ofNullable(run.remove("name")).ifPresent(name -> flags.put("asyndgan.run", name));
+        for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
+            if (option.userObject() instanceof RecordComponent setting) {
+                Object value = option.getValue();
+                flags.put(Settings.nameOf(setting), value instanceof List ? value : value.toString());
+            }
+        }
+        flags.putAll(sources.more);
+        if (sources.config != null) {
+            if (!Files.isReadable(sources.config)) {
+                throw new IllegalArgumentException("There is no file " + sources.config
+                        + " that can be read. Name a file of settings such as application.yml with --config.");
+            }
+            System.setProperty(
+                    "micronaut.config.files", sources.config.toAbsolutePath().toString());
+        }
+        return new WorkerArguments(
+                flags, sources.kit == null ? Map.of() : Kit.settings(sources.kit), base -> base.with(run));
+    }
+
+    private static OptionSpec optionOf(RecordComponent setting) {
+        Flag flag = setting.getAnnotation(Flag.class);
+        Bindable usual = setting.getAccessor().getAnnotation(Bindable.class);
+        Class<?> type = setting.getType();
+        boolean isNumber = type.isPrimitive() || Number.class.isAssignableFrom(type);
+        OptionSpec.Builder option = OptionSpec.builder(
+                        "--" + (flag.name().isEmpty() ? NameUtils.hyphenate(setting.getName()) : flag.name()))
+                .type(type)
+                .paramLabel(!flag.label().isEmpty() ? flag.label() : isNumber ? "N" : "WORD")
+                .description(flag.value()
+                        + (type.isEnum() ? " One of ${COMPLETION-CANDIDATES}." : "")
+                        + (usual == null || type == boolean.class ? "" : " Default: " + usual.defaultValue() + "."))
+                .userObject(setting);
+        return (type == List.class ? option.auxiliaryTypes(String.class).splitRegex(",") : option).build();
+    }
+
+    private static final class SettingSources {
+
+        @Option(
+                names = "--kit",
+                paramLabel = "DIR",
+                description = "This party's kit from provision: addresses and keys.")
+        Path kit;
+
+        @Option(
+                names = "--config",
+                paramLabel = "FILE",
+                description = "An application.yml. It wins over the kit, the environment over both, flags over all.")
+        Path config;
+
+        @Option(
+                names = "--set",
+                paramLabel = "SETTING=VALUE",
+                description = "A setting by its full name, such as asyndgan.link.kafka.security.protocol=SSL.")
+        Map<String, String> more = new LinkedHashMap<>();
+    }
+}

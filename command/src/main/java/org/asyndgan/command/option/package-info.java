@@ -1,2 +1,0 @@
-/** Groups of options that several subcommands share. */
-package org.asyndgan.command.option;

@@ -1,0 +1,37 @@
+package org.asyndgan.command.plan;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a run on this machine has beside its run file; kept as {@code local.json}.
+ *
+ * @param data absolute path of the folder with the sites' folders
+ * @param labelMap rules for label values, such as {@code mercy:255=1}
+ * @param baselines whether U-Nets are trained on real images too, for comparison
+ * @param properties the workers' own settings by full name, such as {@code asyndgan.site.mask-source}
+ */
+public record LocalSettings(String data, List<String> labelMap, boolean baselines, Map<String, String> properties) {
+
+    /** The property that turns differential privacy on. */
+    public static final String EPSILON = "asyndgan.site.privacy-epsilon";
+
+    public LocalSettings {
+        data = Path.of(data).toAbsolutePath().normalize().toString();
+        labelMap = List.copyOf(labelMap);
+        properties = Map.copyOf(properties);
+    }
+
+    public boolean hasDifferentialPrivacy() {
+        return properties.containsKey(EPSILON);
+    }
+
+    /** All settings by name. */
+    public Map<String, Object> values() {
+        Map<String, Object> values = new TreeMap<>(properties);
+        values.putAll(Map.of("data", data, "labelMap", labelMap, "baselines", baselines));
+        return values;
+    }
+}

@@ -1,0 +1,96 @@
+package org.asyndgan.command.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.SegmentationTraining;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.experiment.Comparison;
+import org.asyndgan.experiment.TrainingSet;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.network.MemoryNeed;
+
+/**
+ * Trains the U-Nets on real images in background threads. They do not depend on the GAN, so they use the processor time
+ * in which its workers wait for each other. A resumed run keeps the scores that it has.
+ */
+final class Baselines implements AutoCloseable {
+
+    private final ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(1);
+    private final List<CompletableFuture<UNetScore>> scores = new ArrayList<>();
+    private final Map<String, Long> steps = new ConcurrentHashMap<>();
+    private final RunSettings run;
+
+    Baselines(RunSettings run) {
+        this.run = run;
+    }
+
+    /** Begins to train, one U-Net at a time. */
+    void start(LocalData data, RunFolder folder) {
+        // As in the segmentation trainer, so that scores do not depend on the number of cores.
+        Engine.useThreads(1);
+        Comparison comparison =
+                Comparison.ofBaselines(run, data.folder(), folder.path().resolve("baselines"));
+        for (TrainingSet set : TrainingSet.baselines(data.siteNames())) {
+            scores.add(CompletableFuture.supplyAsync(() -> score(comparison, set), threads));
+        }
+    }
+
+    /** Trains up to so many at once from now on, as far as memory allows. */
+    void useCores(int cores) {
+        MemoryNeed each = SegmentationTraining.memory(run);
+        int count = 1;
+        // The memory of one more is left to the broker and the images.
+        for (MemoryNeed all = each.plus(each).plus(each);
+                count < cores && all.shortage().isEmpty();
+                all = all.plus(each)) {
+            count++;
+        }
+        threads.setCorePoolSize(count);
+    }
+
+    int count() {
+        return scores.size();
+    }
+
+    /** Training steps of all so far. */
+    long steps() {
+        return steps.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The scores that are there by now. Throws what a failed training has thrown. */
+    List<UNetScore> finished() {
+        return scores.stream()
+                .filter(CompletableFuture::isDone)
+                .map(CompletableFuture::join)
+                .toList();
+    }
+
+    private UNetScore score(Comparison comparison, TrainingSet set) {
+        advance(set, 0);
+        UNetScore score = comparison.score(set, step -> advance(set, step));
+        advance(set, run.segmentation().steps());
+        return score;
+    }
+
+    private void advance(TrainingSet set, long step) {
+        if (threads.isShutdown()) {
+            throw new CancellationException();
+        }
+        steps.put(set.name(), step);
+    }
+
+    /** Waits for the running steps: native code must not outlive the JVM. */
+    @Override
+    public void close() {
+        threads.shutdown();
+        scores.forEach(score -> score.exceptionally(cancelled -> null).join());
+    }
+}

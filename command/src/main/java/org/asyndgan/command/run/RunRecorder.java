@@ -1,0 +1,146 @@
+package org.asyndgan.command.run;
+
+import static org.asyndgan.command.run.ManagedWorkers.GENERATOR;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.progress.TrainingWatch;
+import org.asyndgan.command.report.ImageFlaws;
+import org.asyndgan.command.report.RunReport;
+import org.asyndgan.command.report.RunReport.GanSummary;
+import org.asyndgan.command.report.RunReport.SiteTraffic;
+import org.asyndgan.core.convergence.Convergence;
+import org.asyndgan.core.convergence.PreviewScores;
+import org.asyndgan.core.protocol.Preview;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.experiment.Html;
+import org.asyndgan.experiment.Picture;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.transport.codec.Topics;
+import org.asyndgan.transport.log.LinkSettings;
+
+/** Records the events and previews of a local run, and makes its status line and its report of them. */
+final class RunRecorder {
+
+    private static final int PREVIEWS_SHOWN = 6;
+
+    private final RunSettings run;
+    private final LocalData data;
+    private final Instant start = Instant.now();
+    private final TrainingWatch watch = new TrainingWatch();
+    private final PreviewScores previewScores = new PreviewScores();
+
+    /** By probe: the preview of step 1, and the last one of each sixth of the run. */
+    private final Map<Integer, TreeMap<Long, Preview>> shown = new TreeMap<>();
+
+    RunRecorder(RunSettings run, LocalData data) {
+        this.run = run;
+        this.data = data;
+    }
+
+    /** Returns whether there was anything. */
+    boolean take(List<RunEvent> events, List<Preview> previews) {
+        events.forEach(watch::see);
+        for (Preview preview : previews) {
+            previewScores.add(preview);
+            long part = Math.floorDiv((preview.drawnBy().step() - 2) * PREVIEWS_SHOWN, run.steps());
+            shown.computeIfAbsent(preview.probe(), first -> new TreeMap<>()).put(part, preview);
+        }
+        return !events.isEmpty() || !previews.isEmpty();
+    }
+
+    long step() {
+        return watch.step();
+    }
+
+    long segmentationStep() {
+        return count(ManagedWorkers.SEGMENTER, "segmentationStep");
+    }
+
+    /** Each site's newest adversarial loss, and whether the images have settled. */
+    String status() {
+        StringBuilder line = new StringBuilder();
+        for (String site : data.siteNames()) {
+            Optional.ofNullable(watch.curve("adversarialLoss", site).lastEntry())
+                    .ifPresent(loss -> line.append(String.format(Locale.ROOT, "%s %.2f ", site, loss.getValue())));
+        }
+        return line + " images: "
+                + Convergence.of(previewScores.all(), Map.of(), false, run.steps())
+                        .brief();
+    }
+
+    RunReport writeReport(
+            RunFolder folder, List<UNetScore> scores, List<SyntheticSample> samples, Map<String, Long> topicBytes) {
+        RealPartners real = RealPartners.of(data, run);
+        List<TrainingPair> release = samples.stream().map(SyntheticSample::pair).toList();
+        double stepsPerSecond = watch.value(GENERATOR, "stepsPerSecond").orElse(0.0);
+        GanSummary gan = new GanSummary(
+                run.steps(),
+                Map.of("parameters", count(GENERATOR, "parameters"), "stepsPerSecond", stepsPerSecond),
+                Convergence.of(previewScores.all(), real.contrast(), true, run.steps()),
+                previewScores.all(),
+                curves("adversarialLoss"),
+                curves("discriminatorLoss"));
+        RunReport report = RunReport.of(
+                        run, folder.local().values(), start, scores, ImageFlaws.of(release, real.pairs()))
+                .with(
+                        data.sites().stream()
+                                .map(site -> traffic(site, topicBytes))
+                                .toList(),
+                        gan);
+        report.writeTo(folder, real.picturesBeside(release) + previewPictures());
+        return report;
+    }
+
+    private Map<String, Map<Long, Double>> curves(String name) {
+        Map<String, Map<Long, Double>> bySite = new TreeMap<>();
+        data.siteNames().forEach(site -> bySite.put(site, watch.curve(name, site)));
+        return bySite;
+    }
+
+    private SiteTraffic traffic(SiteFolder site, Map<String, Long> bytes) {
+        SiteId id = new SiteId(site.name());
+        Topics topics = new Topics(LinkSettings.DEFAULT_FEDERATION, run);
+        long gradients = watch.folds(site.name());
+        return new SiteTraffic(
+                site.name(),
+                site.pairs(Split.TRAIN).size(),
+                Math.max(count(RunEvent.sourceOf(id), "answers"), gradients),
+                gradients,
+                bytes.get(topics.synthetic(id).name()),
+                bytes.get(topics.gradients(id).name())
+                        + bytes.get(topics.masks(id).name()),
+                watch.text(RunEvent.sourceOf(id), "privacy").orElse(""));
+    }
+
+    private String previewPictures() {
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        shown.forEach((probe, previews) -> {
+            Preview first = previews.firstEntry().getValue();
+            List<String> row = new ArrayList<>(List.of(Picture.of(first.labels()) + "mask"));
+            previews.values()
+                    .forEach(one -> row.add(Picture.of(one.image(), "preview") + "step "
+                            + one.drawnBy().step()));
+            rows.putIfAbsent(first.site().slug(), row);
+        });
+        return Html.heading("The same masks during the training") + Html.pictures(rows);
+    }
+
+    private long count(String source, String name) {
+        return Math.round(watch.value(source, name).orElse(0.0));
+    }
+}

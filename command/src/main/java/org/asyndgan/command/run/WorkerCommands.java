@@ -1,0 +1,82 @@
+package org.asyndgan.command.run;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.command.plan.LocalSettings;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.localstack.LocalStack;
+
+/** The command lines of a local run's child processes. */
+record WorkerCommands(LocalStack stack, RunFolder folder) {
+
+    private static final Pattern OF_ONE_KIND = Pattern.compile("asyndgan\\.(generator|site|segmenter|live)\\..*");
+
+    /** Those of the generator, the sites and the segmentation trainer. */
+    Map<String, List<String>> byRole(LocalData data) {
+        String sites = "--sites=" + String.join(",", data.siteNames());
+        Map<String, List<String>> commands = new LinkedHashMap<>();
+        commands.put(ManagedWorkers.GENERATOR, of("generator", List.of(sites, "--run-file=" + folder.settings())));
+        data.siteNames().forEach(site -> commands.put("site-" + site, site(site)));
+        commands.put(ManagedWorkers.SEGMENTER, segmenter(data));
+        return commands;
+    }
+
+    /** A subcommand with its own flags, those of all workers, and the properties that are meant for it. */
+    List<String> of(String subcommand, List<String> flags) {
+        List<String> command = new ArrayList<>(List.of(
+                subcommand,
+                "--run=" + folder.run().name(),
+                "--brokers=" + stack.broker().bootstrapServers(),
+                "--registry=" + stack.registry().url(),
+                "--state=" + folder.state(),
+                "--threads=1",
+                "--exit-with-parent"));
+        command.addAll(flags);
+        if (!subcommand.equals("live")) {
+            command.add("--http-port=0");
+        }
+        folder.local().properties().forEach((name, value) -> {
+            if (name.startsWith("asyndgan." + subcommand)
+                    || !OF_ONE_KIND.matcher(name).matches()) {
+                command.add("--set=" + name + "=" + value);
+            }
+        });
+        return command;
+    }
+
+    private List<String> site(String site) {
+        LocalSettings local = folder.local();
+        List<String> flags = labelMap();
+        // The command has shown the doubts already.
+        flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--accept-doubts"));
+        if (local.hasDifferentialPrivacy() && !local.properties().containsKey("asyndgan.site.privacy-ledger")) {
+            // All runs on the same images share a ledger.
+            Path ledgers = folder.path().resolveSibling("ledgers");
+            flags.add(
+                    "--privacy-ledger=" + ledgers.resolve(Path.of(local.data()).getFileName() + "-" + site));
+        }
+        return of("site", flags);
+    }
+
+    private List<String> segmenter(LocalData data) {
+        List<String> flags = labelMap();
+        flags.add("--score-only");
+        flags.add(data.folder().sites().stream()
+                .filter(site -> !site.pairs(Split.TEST).isEmpty())
+                .map(site -> folder.data().resolve(site.name()).toString())
+                .collect(Collectors.joining(",", "--test=", "")));
+        return of("segment", flags);
+    }
+
+    private List<String> labelMap() {
+        List<String> rules = folder.local().labelMap();
+        return new ArrayList<>(rules.isEmpty() ? List.of() : List.of("--label-map=" + String.join(",", rules)));
+    }
+}

@@ -1,0 +1,260 @@
+package org.asyndgan.experiment;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.segmentation.SegmentationData;
+import org.asyndgan.core.segmentation.SegmentationTraining;
+import org.asyndgan.core.segmentation.TestSet;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.PrivacyAccount;
+import org.asyndgan.core.site.PrivateTraining;
+import org.asyndgan.experiment.LineChart.Curve;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.PairMemory;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.metric.KernelDistance;
+import org.asyndgan.imaging.metric.RandomFeatures;
+import org.asyndgan.imaging.metric.SegmentationScore;
+import org.asyndgan.nn.architecture.ResnetGenerator;
+import org.asyndgan.nn.network.MemoryNeed;
+
+/**
+ * Trains and scores the U-Nets of one seed, and the GANs that they learn from.
+ *
+ * <p>A result depends on the settings and its {@link TrainingSet} alone. A finished one is kept in the folder and not computed
+ * again; an interrupted training begins anew. Several threads may score different baselines at once.
+ */
+public final class Comparison {
+
+    private static final int PICTURES = 6;
+    private static final int PRIVACY_BATCH = 8;
+    private static final double PRIVACY_DELTA = 1e-5;
+
+    private final ExperimentSettings settings;
+    private final RunSettings run;
+    private final ResultFolder folder;
+    private final SegmentationData real;
+    private final TestSet test;
+
+    /** Reads the real pairs, once it has checked the memory for these sets. */
+    Comparison(ExperimentSettings settings, ResultFolder folder, List<TrainingSet> sets) {
+        this.settings = settings;
+        this.run = settings.run();
+        this.folder = folder;
+        requireMemory(settings, sets);
+        this.real = SegmentationData.load(run, settings.data().sites(), settings.sites());
+        this.test = new TestSet(real.test(), real.classes(), settings.leastObject());
+    }
+
+    /**
+     * Reads the real pairs for {@link TrainingSet#baselines}, which are scored on all classes.
+     *
+     * @throws ExperimentException ADG-610 if the pairs and a U-Net do not fit into memory
+     */
+    public static Comparison ofBaselines(RunSettings run, DatasetFolder data, Path results) {
+        var settings = new ExperimentSettings(run, data, List.of(), List.of(), 0, MaskSource.OWN, Optional.empty());
+        return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
+    }
+
+    /**
+     * The score of a U-Net that learns from a baseline.
+     *
+     * @param steps receives the number of each step, from 1; an exception thrown there ends the training
+     */
+    public UNetScore score(TrainingSet baseline, LongConsumer steps) {
+        return score(baseline, List.of(), steps);
+    }
+
+    UNetScore score(TrainingSet set, List<TrainingPair> synthetic, LongConsumer steps) {
+        return folder.computeIfAbsent(
+                        UNetResult.file(set, run.seed()), UNetResult.class, () -> trainUNet(set, synthetic, steps))
+                .score();
+    }
+
+    private UNetResult trainUNet(TrainingSet set, List<TrainingPair> synthetic, LongConsumer steps) {
+        List<TrainingPair> own = set.realSites().stream()
+                .flatMap(site -> real.training(site).stream())
+                .toList();
+        try (SegmentationTraining uNet = new SegmentationTraining(run, real.validation())) {
+            uNet.learnFrom(synthetic, own);
+            List<Double> losses = new ArrayList<>();
+            while (!uNet.isFinished()) {
+                losses.add(uNet.step());
+                steps.accept(uNet.steps());
+            }
+            return new UNetResult(
+                    ofTarget(uNet.score(set.name(), test)), Curve.bySteps(set.name(), losses), segmentations(uNet));
+        }
+    }
+
+    private UNetScore ofTarget(UNetScore all) {
+        List<String> target =
+                settings.targetClasses().stream().map(test.classes()::name).toList();
+        Map<String, SegmentationScore> sites = new TreeMap<>();
+        all.sites().forEach((site, score) -> sites.put(site, score.of(target)));
+        return new UNetScore(all.name(), all.pairs(), all.score().of(target), sites);
+    }
+
+    /** Pictures of test images in which the target covers more than 1 %. */
+    private List<String> segmentations(SegmentationTraining uNet) {
+        Set<Integer> target = settings.targetClasses();
+        List<TrainingPair> showing = real.test().values().stream()
+                .flatMap(List::stream)
+                .filter(pair -> 100
+                                * target.stream()
+                                        .mapToInt(k -> pair.labels().histogram()[k])
+                                        .sum()
+                        > pair.labels().size())
+                .toList();
+        return pictures(
+                showing,
+                pair -> Picture.of(
+                        pair.image(),
+                        pair.labels(),
+                        uNet.predict(List.of(pair.image())).get(0),
+                        target));
+    }
+
+    private static List<String> pictures(List<TrainingPair> pairs, Function<TrainingPair, String> picture) {
+        long count = Math.min(PICTURES, pairs.size());
+        return LongStream.range(0, count)
+                .mapToObj(i -> pairs.get((int) ((2 * i + 1) * pairs.size() / (2 * count))))
+                .map(picture)
+                .toList();
+    }
+
+    List<TrainingPair> synthetic(String gan, ExperimentObserver observer) {
+        String file = "pairs/" + gan + "-seed" + run.seed() + ".json";
+        StoredPair[] stored = folder.computeIfAbsent(file, StoredPair[].class, () -> trainGan(gan, observer));
+        return Stream.of(stored).map(pair -> pair.decode(run)).toList();
+    }
+
+    private StoredPair[] trainGan(String gan, ExperimentObserver observer) {
+        observer.stage("seed " + run.seed() + ": GAN " + gan);
+        try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN) ? pooledGan() : asyndgan()) {
+            List<TrainingPair> pairs = training.finish(observer);
+            GanResult result = new GanResult(
+                    training.losses(),
+                    KernelDistance.of(features(real.training()), features(pairs)),
+                    pictures(pairs, pair -> Picture.of(pair.labels())),
+                    pictures(pairs, pair -> Picture.of(pair.image(), "synthetic")));
+            folder.writeJson(GanResult.file(gan, run.seed()), result);
+            observer.note(
+                    gan + ", seed " + run.seed() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
+            return pairs.stream().map(StoredPair::of).toArray(StoredPair[]::new);
+        }
+    }
+
+    /** Its one discriminator sees as many images a step as all of AsynDGAN's. */
+    private InProcessTraining pooledGan() {
+        List<SiteDataset> sites =
+                settings.siteFolders().stream().map(this::load).toList();
+        RunSettings pooled = run.with("batchSize", run.batchSize() * sites.size());
+        return new InProcessTraining(pooled, List.of(SiteDataset.pooled("all", sites)));
+    }
+
+    private InProcessTraining asyndgan() {
+        List<LocalSite> sites = settings.siteFolders().stream().map(this::open).toList();
+        return new InProcessTraining(run, CentralGenerator.network(run), sites);
+    }
+
+    private LocalSite open(SiteFolder site) {
+        SiteDataset images = load(site);
+        byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
+        List<String> patients = site.patientOfEach(Split.TRAIN);
+        Optional<PrivacyAccount> account = settings.epsilon()
+                .map(epsilon -> PrivateTraining.plan(
+                        images.trainSize(), patients, PRIVACY_BATCH, epsilon, PRIVACY_DELTA, run.steps()))
+                .map(training -> PrivacyAccount.planned(training, secret));
+        return LocalSite.of(run, images, settings.maskSource(), secret, account);
+    }
+
+    private SiteDataset load(SiteFolder site) {
+        return SiteDataset.load(site, real.classes(), run.dataset());
+    }
+
+    private List<double[]> features(List<TrainingPair> pairs) {
+        RandomFeatures features = new RandomFeatures(run.image().channels(), run.classes());
+        return pairs.stream()
+                .map(pair -> features.of(pair.image(), pair.labels()))
+                .toList();
+    }
+
+    /** @throws ExperimentException ADG-610 if these sets' pairs do not fit into memory beside a GAN, or beside a U-Net */
+    public static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
+        RunSettings run = settings.run();
+        long pairs = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
+        if (sets.stream().anyMatch(set -> set.gan().isPresent())) {
+            int side = run.image().size();
+            int samples = run.generator().samples();
+            pairs += (samples > 0 ? samples : settings.realPairs()) * PairMemory.ofOnePair(run.dataset());
+            int rows = run.batchSize() * settings.sites().size();
+            MemoryNeed gan = ResnetGenerator.memory(run.generatorNetwork(), rows, side, side);
+            for (SiteFolder site : settings.siteFolders()) {
+                gan = gan.plus(run.discriminatorNetwork().memory(run.batchSize(), side, side))
+                        .plusImages(PairMemory.of(site, run.dataset()).kept());
+            }
+            require(gan.plusImages(pairs));
+        }
+        require(SegmentationTraining.memory(run).plusImages(pairs));
+    }
+
+    private static void require(MemoryNeed need) {
+        need.shortage().ifPresent(sentence -> {
+            throw new ExperimentException("ADG-610", sentence + ".");
+        });
+    }
+
+    /** @param segmentations {@linkplain Picture pictures} of some test images */
+    record UNetResult(UNetScore score, Curve losses, List<String> segmentations) {
+
+        static String file(TrainingSet set, long seed) {
+            return "unets/" + set.name() + "-seed" + seed + ".json";
+        }
+    }
+
+    /**
+     * @param distance kernel distance to the real training pairs, on {@link RandomFeatures}
+     * @param masks {@linkplain Picture pictures} of some pairs, as {@code images} are
+     */
+    record GanResult(List<Curve> losses, double distance, List<String> masks, List<String> images) {
+
+        static String file(String gan, long seed) {
+            return "gans/" + gan + "-seed" + seed + ".json";
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // Jackson writes byte arrays as Base64; never compared
+    record StoredPair(byte[] image, byte[] labels) {
+
+        static StoredPair of(TrainingPair pair) {
+            return new StoredPair(EightBit.encode(pair.image()), pair.labels().toArray());
+        }
+
+        TrainingPair decode(RunSettings run) {
+            int side = run.image().size();
+            return new TrainingPair(
+                    EightBit.decode(image, run.image().channels(), side, side),
+                    LabelMap.adopt(side, side, run.classes(), labels));
+        }
+    }
+}

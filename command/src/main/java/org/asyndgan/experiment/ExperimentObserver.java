@@ -1,0 +1,19 @@
+package org.asyndgan.experiment;
+
+/** Receives the progress of an experiment, on the thread that trains. An exception thrown here ends the training. */
+public interface ExperimentObserver {
+
+    /** A new stage begins, such as {@code seed 1: U-Net on real-all}. */
+    void stage(String what);
+
+    /** A result or remark within the stage. */
+    void note(String what);
+
+    /**
+     * The work done in the stage; may be called at every step.
+     *
+     * @param unit of the work, such as {@code steps}
+     * @param details such as the losses; may be empty
+     */
+    void progress(String unit, long done, long total, String details);
+}

@@ -1,0 +1,59 @@
+package org.asyndgan.experiment;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** A page that needs no other file, and its elements. Titles and texts are escaped here. */
+public final class Html {
+
+    private Html() {}
+
+    /** A page with the title as its first heading. */
+    public static String page(String title, List<String> elements) {
+        String body = "<h1>" + escaped(title) + "</h1>\n" + String.join("\n", elements);
+        try (InputStream in = Html.class.getResourceAsStream("page.html")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("{{title}}", escaped(title))
+                    .replace("{{body}}", body);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    public static String heading(String text) {
+        return "<h2>" + escaped(text) + "</h2>";
+    }
+
+    public static String verdict(String text) {
+        return "<p class=\"verdict\">" + escaped(text) + "</p>";
+    }
+
+    public static String note(String text) {
+        return "<p class=\"note\">" + escaped(text) + "</p>";
+    }
+
+    /** Charts or tables side by side. */
+    public static String grid(List<String> elements) {
+        return "<div class=\"charts\">" + String.join("\n", elements) + "</div>";
+    }
+
+    /** Rows of {@linkplain Picture pictures} by their captions, in the map's order. */
+    public static String pictures(Map<String, List<String>> rows) {
+        StringBuilder table = new StringBuilder("<div class=\"card\"><table class=\"pictures\">");
+        rows.forEach((caption, row) -> table.append(
+                "<tr><td>" + escaped(caption) + "</td><td>" + String.join("</td><td>", row) + "</td></tr>\n"));
+        return table + "</table></div>";
+    }
+
+    /** Text that is safe in an element or a quoted attribute. */
+    public static String escaped(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
+    }
+}

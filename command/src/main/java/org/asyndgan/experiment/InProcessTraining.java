@@ -1,0 +1,93 @@
+package org.asyndgan.experiment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorObserver;
+import org.asyndgan.core.memory.InProcessRun;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteReport;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.SiteDiscriminator;
+import org.asyndgan.experiment.LineChart.Curve;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.nn.network.Network;
+
+/**
+ * A GAN in one process, with the generator, folding and discriminators of a run over Kafka.
+ *
+ * <p>With one site it is an ordinary conditional GAN. Deterministic. Not thread-safe.
+ */
+public final class InProcessTraining implements AutoCloseable {
+
+    private final RunSettings run;
+    private final Network generator;
+    private final List<LocalSite> sites;
+    private final InProcessRun loops;
+    private final List<Double> generatorLosses = new ArrayList<>();
+    private final List<Double> discriminatorLosses = new ArrayList<>();
+
+    /** With the run's networks and without privacy. */
+    public InProcessTraining(RunSettings run, List<SiteDataset> data) {
+        this(
+                run,
+                CentralGenerator.network(run),
+                data.stream().map(site -> LocalSite.of(run, site)).toList());
+    }
+
+    /** Takes over the generator and the sites, and closes them. */
+    public InProcessTraining(RunSettings run, Network generator, List<LocalSite> sites) {
+        this.run = run;
+        this.generator = generator;
+        this.sites = sites;
+        List<SiteDiscriminator> discriminators =
+                sites.stream().map(LocalSite::discriminator).toList();
+        this.loops = new InProcessRun(CentralGenerator.of(run, generator), discriminators, new LossRecorder());
+    }
+
+    public void runTo(long step) {
+        loops.runTo(step);
+    }
+
+    /** Takes all steps and returns the released pairs, rounded to 8 bits. */
+    public List<TrainingPair> finish(ExperimentObserver observer) {
+        for (int step = 1; step <= run.steps(); step++) {
+            runTo(step);
+            observer.progress("steps", step, run.steps(), "G " + TextTable.decimal(generatorLosses.get(step - 1), 3));
+        }
+        return loops.release().stream()
+                .map(sample -> sample.pair().inEightBits())
+                .toList();
+    }
+
+    /** Means over the sites. The discriminators' curve is empty under differential privacy. */
+    List<Curve> losses() {
+        return List.of(
+                Curve.bySteps("generator", generatorLosses), Curve.bySteps("discriminators", discriminatorLosses));
+    }
+
+    @Override
+    public void close() {
+        generator.close();
+        sites.forEach(LocalSite::close);
+    }
+
+    private final class LossRecorder implements GeneratorObserver {
+
+        @Override
+        public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator central) {
+            reports.values().stream()
+                    .mapToDouble(SiteReport::adversarialLoss)
+                    .average()
+                    .ifPresent(generatorLosses::add);
+            reports.values().stream()
+                    .flatMapToDouble(report -> report.discriminatorLoss().stream())
+                    .average()
+                    .ifPresent(discriminatorLosses::add);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package org.asyndgan.experiment;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.WholeFile;
+
+/**
+ * A folder of results. Each file is written whole or not at all, and the folder is made with the first.
+ *
+ * <p>All methods throw {@link ExperimentException} ADG-624 if a file cannot be read or written.
+ */
+public record ResultFolder(Path path) {
+
+    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final String SETTINGS = "settings.json";
+
+    /**
+     * Records the settings of a new folder, or compares them with those of a used one.
+     *
+     * @throws ExperimentException ADG-623 if they differ
+     */
+    public void requireSettings(Map<String, String> now) {
+        Map<?, ?> before = computeIfAbsent(SETTINGS, Map.class, () -> now);
+        String differences = Stream.concat(
+                        now.keySet().stream(), before.keySet().stream().map(String::valueOf))
+                .distinct()
+                .sorted()
+                .filter(name -> !Objects.equals(now.get(name), before.get(name)))
+                .map(name -> name + " was " + Objects.toString(before.get(name), "not set") + " and is now "
+                        + now.getOrDefault(name, "not set"))
+                .collect(Collectors.joining(", "));
+        if (!differences.isEmpty()) {
+            throw new ExperimentException(
+                    "ADG-623",
+                    "Folder " + path + " holds results of other settings: " + differences
+                            + ". One table needs one set of them; use the same options, or another --out.");
+        }
+    }
+
+    public void writeJson(String file, Object value) {
+        write(file, fresh -> JSON.writeValue(fresh.toFile(), value));
+    }
+
+    /** @return the path of the file */
+    public Path writeText(String file, String text) {
+        write(file, fresh -> Files.writeString(fresh, text));
+        return path.resolve(file);
+    }
+
+    private void write(String file, WholeFile.Writing writing) {
+        try {
+            WholeFile.write(path.resolve(file), writing);
+        } catch (IOException refused) {
+            throw new ExperimentException(
+                    "ADG-624",
+                    "File " + path.resolve(file) + " cannot be written: " + FileTrouble.reason(refused)
+                            + ". Free space or fix the folder's permissions, and repeat the command.",
+                    refused);
+        }
+    }
+
+    <T> T computeIfAbsent(String file, Class<T> type, Supplier<T> work) {
+        return find(file, type).orElseGet(() -> {
+            T result = work.get();
+            writeJson(file, result);
+            return result;
+        });
+    }
+
+    <T> Optional<T> find(String name, Class<T> type) {
+        Path file = path.resolve(name);
+        try {
+            return Files.exists(file) ? Optional.of(JSON.readValue(file.toFile(), type)) : Optional.empty();
+        } catch (IOException unreadable) {
+            throw new ExperimentException(
+                    "ADG-624",
+                    "File " + file + " cannot be read: "
+                            + unreadable.getMessage().lines().findFirst().orElse("")
+                            + (name.equals(SETTINGS)
+                                    ? ". Restore it, or name another --out."
+                                    : ". Delete it, and it is computed again."),
+                    unreadable);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package org.asyndgan.experiment;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.metric.SegmentationScore;
+
+/**
+ * The scores of U-Nets on one test set, a row for each name: mean and standard deviation (n - 1) over its seeds.
+ *
+ * @param scores in the order of the rows; several of one name are its seeds
+ */
+public record ScoreTable(List<UNetScore> scores) {
+
+    private static final List<ScoreColumn> MEASURES = List.of(
+            new ScoreColumn("Dice", 3, SegmentationScore::dice),
+            new ScoreColumn("pooled Dice", 3, SegmentationScore::pooledDice),
+            new ScoreColumn("sensitivity", 3, SegmentationScore::sensitivity),
+            new ScoreColumn("specificity", 3, SegmentationScore::specificity),
+            new ScoreColumn("HD95", 1, SegmentationScore::hd95),
+            new ScoreColumn("object Dice", 3, SegmentationScore::objectDice),
+            new ScoreColumn("AJI", 3, SegmentationScore::aggregatedJaccard));
+
+    /** AsynDGAN's Dice beside that of real images, in one or two sentences. */
+    public String verdict() {
+        List<UNetScore> ours = seedsOf(UNetScore.ASYNDGAN);
+        if (ours.isEmpty()) {
+            return "The run has no score of AsynDGAN’s images.";
+        }
+        int sites = ours.get(0).sites().size();
+        String dice = dice(UNetScore.ASYNDGAN);
+        return "A U-Net trained on the synthetic images alone reaches Dice " + dice + " on held-out real images"
+                + (sites > 1 ? " of " + sites + " sites" : "")
+                + bestSite(UNetScore.REAL)
+                        .map(this::dice)
+                        .map(best -> "; the best single site’s own images give "
+                                + (best.compareTo(dice) > 0 ? "more, " : "") + best)
+                        .orElse("")
+                + (seedsOf(UNetScore.REAL_ALL).isEmpty()
+                        ? "."
+                        : ", all real images together " + dice(UNetScore.REAL_ALL) + ".")
+                + bestSite(UNetScore.BOTH)
+                        .map(both -> " Together with the real images of " + both.substring(UNetScore.BOTH.length())
+                                + " they give " + dice(both) + ".")
+                        .orElse("");
+    }
+
+    private Optional<String> bestSite(String prefix) {
+        return names().filter(name -> name.startsWith(prefix) && !name.equals(UNetScore.REAL_ALL))
+                .max(Comparator.comparing(this::dice));
+    }
+
+    private String dice(String name) {
+        return TextTable.decimal(MEASURES.get(0).mean(seedsOf(name)), 2);
+    }
+
+    /** The table, its legend and, if there are several classes, the Dice of each. Needs at least one score. */
+    public String html() {
+        SegmentationScore first = scores.get(0).score();
+        List<ScoreColumn> classes =
+                first.classes().keySet().stream().map(ScoreColumn::diceOf).toList();
+        String legend = "Every row is the same U-Net with the same settings, scored on the same " + first.images()
+                + " held-out real images. asyndgan learnt from AsynDGAN’s images, real-SITE from one site’s real ones,"
+                + " real-all from those of all sites. Scores are means over images and classes; HD95 is in pixels, and"
+                + " less is better.";
+        String byClass = table(classes).html()
+                + Html.note("A dash marks a class that no test image shows; it is not part of the means.");
+        return table().html() + Html.note(legend) + (classes.size() > 1 ? byClass : "");
+    }
+
+    /** Each measure has two columns, its mean and its standard deviation. */
+    public String csv() {
+        Stream<String> titles = MEASURES.stream().flatMap(column -> Stream.of(column.title(), column.title() + " sd"));
+        Function<List<UNetScore>, Stream<String>> cells = seeds -> MEASURES.stream()
+                .flatMap(column -> Stream.of(column.mean(seeds), column.deviation(seeds)))
+                .map(value -> TextTable.decimal(value, 4));
+        return table(titles, cells).csv();
+    }
+
+    /** A cell is {@code mean ± deviation}, or the value of the only seed. */
+    public TextTable table() {
+        return table(MEASURES);
+    }
+
+    private TextTable table(List<ScoreColumn> columns) {
+        return table(columns.stream().map(ScoreColumn::title), seeds -> columns.stream()
+                .map(column -> column.cell(seeds)));
+    }
+
+    private TextTable table(Stream<String> titles, Function<List<UNetScore>, Stream<String>> cells) {
+        List<List<String>> rows = new ArrayList<>();
+        for (String name : names().toList()) {
+            List<UNetScore> seeds = seedsOf(name);
+            Stream<String> start = Stream.of(
+                    name,
+                    String.valueOf(seeds.size()),
+                    String.valueOf(seeds.get(0).pairs()));
+            rows.add(Stream.concat(start, cells.apply(seeds)).toList());
+        }
+        return new TextTable(
+                Stream.concat(Stream.of("U-Net trained on", "seeds", "pairs"), titles)
+                        .toList(),
+                rows);
+    }
+
+    private Stream<String> names() {
+        return scores.stream().map(UNetScore::name).distinct();
+    }
+
+    private List<UNetScore> seedsOf(String name) {
+        return scores.stream().filter(score -> score.name().equals(name)).toList();
+    }
+
+    private record ScoreColumn(String title, int places, ToDoubleFunction<SegmentationScore> measure) {
+
+        static ScoreColumn diceOf(String className) {
+            return new ScoreColumn("Dice of class " + className, 3, score -> score.of(List.of(className))
+                    .dice());
+        }
+
+        String cell(List<UNetScore> seeds) {
+            String mean = TextTable.decimal(mean(seeds), places);
+            return seeds.size() == 1 ? mean : mean + " ± " + TextTable.decimal(deviation(seeds), places);
+        }
+
+        double mean(List<UNetScore> seeds) {
+            return values(seeds).sum() / seeds.size();
+        }
+
+        double deviation(List<UNetScore> seeds) {
+            double mean = mean(seeds);
+            double squares =
+                    values(seeds).map(value -> Math.pow(value - mean, 2)).sum();
+            return Math.sqrt(squares / Math.max(1, seeds.size() - 1));
+        }
+
+        private DoubleStream values(List<UNetScore> seeds) {
+            return seeds.stream().map(UNetScore::score).mapToDouble(measure);
+        }
+    }
+}

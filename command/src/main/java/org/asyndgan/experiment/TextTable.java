@@ -1,0 +1,61 @@
+package org.asyndgan.experiment;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A table of plain text that is written as HTML, Markdown or CSV.
+ *
+ * @param rows each as long as the header
+ */
+public record TextTable(List<String> header, List<List<String>> rows) {
+
+    /** A number with a decimal point and so many places, in any locale; a dash for NaN. */
+    public static String decimal(double value, int places) {
+        return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, "%." + places + "f", value);
+    }
+
+    /** A share of 1 in per cent, such as {@code 12.5 %}. */
+    public static String percent(double share) {
+        return decimal(100 * share, 1) + " %";
+    }
+
+    /** An element of a page, with all text escaped. AsynDGAN's row is highlighted. */
+    public String html() {
+        String body = rows.stream().map(row -> html("td", row)).collect(Collectors.joining("\n"));
+        return "<div class=\"card\"><table><thead>" + html("th", header) + "</thead>\n" + body + "</table></div>";
+    }
+
+    private static String html(String tag, List<String> row) {
+        String start = row.get(0).equalsIgnoreCase("asyndgan") ? "<tr class=\"ours\">" : "<tr>";
+        return row.stream()
+                .map(cell -> "<" + tag + ">" + Html.escaped(cell) + "</" + tag + ">")
+                .collect(Collectors.joining("", start, "</tr>"));
+    }
+
+    /** Columns are padded, so a terminal shows them aligned. */
+    public String markdown() {
+        return Stream.concat(Stream.of(header, Collections.nCopies(header.size(), "---")), rows.stream())
+                .map(row -> IntStream.range(0, row.size())
+                        .mapToObj(column -> String.format("%-" + width(column) + "s", row.get(column)))
+                        .collect(Collectors.joining(" | ", "| ", " |\n")))
+                .collect(Collectors.joining());
+    }
+
+    private int width(int column) {
+        return lines().mapToInt(row -> row.get(column).length()).reduce(3, Math::max);
+    }
+
+    /** Nothing is quoted, so no cell may hold a comma. */
+    String csv() {
+        return lines().map(row -> String.join(",", row) + "\n").collect(Collectors.joining());
+    }
+
+    private Stream<List<String>> lines() {
+        return Stream.concat(Stream.of(header), rows.stream());
+    }
+}

@@ -1,0 +1,62 @@
+package org.asyndgan.experiment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.asyndgan.core.segmentation.UNetScore;
+
+/**
+ * What a U-Net of the comparison learns from.
+ *
+ * @param name in flags, files and tables, such as {@code real-all} or {@code asyndgan+real-cs}
+ * @param gan that draws its synthetic pairs: {@code asyndgan}, or {@code syn-all} of the pooled images
+ * @param realSites whose real pairs it holds
+ */
+public record TrainingSet(String name, Optional<String> gan, List<String> realSites) {
+
+    static final String POOLED_GAN = "syn-all";
+
+    /** The real pairs of all sites, if there are several, and those of each site. */
+    public static List<TrainingSet> baselines(List<String> sites) {
+        return named(sites.size() > 1 ? List.of(UNetScore.REAL_ALL, "real-sites") : List.of("real-sites"), sites);
+    }
+
+    /**
+     * The sets with these names, in the order of the table.
+     *
+     * @param names {@code all}, {@code real-sites} and {@code asyndgan+real-sites} stand for several
+     * @param sites at least one
+     * @throws ExperimentException ADG-621 if a name is unknown
+     */
+    public static List<TrainingSet> named(List<String> names, List<String> sites) {
+        List<TrainingSet> all = all(sites);
+        for (String name : names) {
+            if (all.stream().noneMatch(set -> set.matches(name))) {
+                throw new ExperimentException(
+                        "ADG-621",
+                        "--train-on " + name + " is unknown. Choose from "
+                                + all.stream().map(TrainingSet::name).collect(Collectors.joining(", "))
+                                + "; real-sites, asyndgan+real-sites and all stand for several.");
+            }
+        }
+        return all.stream().filter(set -> names.stream().anyMatch(set::matches)).toList();
+    }
+
+    static List<TrainingSet> all(List<String> sites) {
+        Optional<String> asyndgan = Optional.of(UNetScore.ASYNDGAN);
+        List<TrainingSet> all = new ArrayList<>();
+        all.add(new TrainingSet(UNetScore.REAL_ALL, Optional.empty(), sites));
+        sites.forEach(site -> all.add(new TrainingSet(UNetScore.REAL + site, Optional.empty(), List.of(site))));
+        all.add(new TrainingSet(POOLED_GAN, Optional.of(POOLED_GAN), List.of()));
+        all.add(new TrainingSet(UNetScore.ASYNDGAN, asyndgan, List.of()));
+        sites.forEach(site -> all.add(new TrainingSet(UNetScore.BOTH + site, asyndgan, List.of(site))));
+        return all;
+    }
+
+    private boolean matches(String wanted) {
+        return wanted.equals("all")
+                || wanted.equals(name)
+                || realSites.stream().anyMatch(site -> name.equals(wanted.replace("-sites", "-" + site)));
+    }
+}

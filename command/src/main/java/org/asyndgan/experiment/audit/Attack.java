@@ -1,0 +1,35 @@
+package org.asyndgan.experiment.audit;
+
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * How well one attack tells training images (members) from held-out ones (others).
+ *
+ * @param controlAuc of every second member against the rest; an attack that does no better has found nothing
+ */
+public record Attack(
+        String name,
+        Roc.Estimate auc,
+        Roc.Estimate truePositivesAt1Percent,
+        Roc.Estimate controlAuc,
+        int members,
+        int others,
+        List<Roc.Point> curve) {
+
+    /** @param score higher for what the attacker takes for a member */
+    static <T> Attack of(String name, List<T> members, List<T> others, ToDoubleFunction<T> score) {
+        double[] scores = members.stream().mapToDouble(score).toArray();
+        Roc roc = Roc.of(scores, others.stream().mapToDouble(score).toArray());
+        Roc control = Roc.of(everySecond(scores, 0), everySecond(scores, 1));
+        return new Attack(
+                name, roc.auc(), roc.truePositives(0.01), control.auc(), members.size(), others.size(), roc.points());
+    }
+
+    private static double[] everySecond(double[] scores, int first) {
+        return IntStream.iterate(first, i -> i < scores.length, i -> i + 2)
+                .mapToDouble(i -> scores[i])
+                .toArray();
+    }
+}

@@ -1,0 +1,61 @@
+package org.asyndgan.experiment.audit;
+
+import org.apache.commons.math3.special.Erf;
+
+/**
+ * The upper bound on membership inference under Gaussian differential privacy, which many small steps
+ * approximate (Dong, Roth and Su 2019, arXiv:1905.02383).
+ *
+ * <p>With μ such that δ(ε) = Φ(μ/2 - ε/μ) - e^ε Φ(-μ/2 - ε/μ): AUC = Φ(μ/√2), and the share of members found is Φ(μ +
+ * Φ⁻¹(f)) where a share f of others is taken for members.
+ *
+ * @param mu μ, distance of the two means in standard deviations
+ */
+public record AttackCeiling(double mu) {
+
+    private static final int HALVINGS = 200;
+
+    /** Cap on ε that keeps e^ε finite; all bounds are 1 there. */
+    private static final double MOST = 700;
+
+    /** The ceiling that a guarantee (ε, δ) sets. */
+    public static AttackCeiling of(double epsilon, double delta) {
+        if (!(epsilon > 0) || !(delta > 0 && delta < 1)) {
+            throw new IllegalArgumentException(
+                    "Epsilon " + epsilon + " must be above 0, delta " + delta + " between 0 and 1");
+        }
+        double bounded = Math.min(epsilon, MOST);
+        double low = 0;
+        double high = 1;
+        while (delta(high, bounded) < delta) {
+            high *= 2;
+        }
+        for (int i = 0; i < HALVINGS; i++) {
+            double middle = (low + high) / 2;
+            if (delta(middle, bounded) < delta) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return new AttackCeiling(high);
+    }
+
+    private static double delta(double mu, double epsilon) {
+        return normal(mu / 2 - epsilon / mu) - Math.exp(epsilon) * normal(-mu / 2 - epsilon / mu);
+    }
+
+    /** Area under the ROC curve. */
+    public double auc() {
+        return normal(mu / Math.sqrt(2));
+    }
+
+    /** The true positive rate at a false positive rate. */
+    public double truePositives(double falsePositives) {
+        return normal(mu + Math.sqrt(2) * Erf.erfInv(2 * falsePositives - 1));
+    }
+
+    private static double normal(double z) {
+        return 0.5 * Erf.erfc(-z / Math.sqrt(2));
+    }
+}

@@ -1,0 +1,51 @@
+package org.asyndgan.experiment.audit;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingPair;
+
+/**
+ * A site with all that an auditor inside it can read.
+ *
+ * @param dataset whose training pairs D learnt from
+ * @param heldOut pairs of other patients; the first 256 are kept, in 8 bits as the members are
+ * @param patients of the training pairs, in their order; empty unless all are named
+ * @param trained with the masks that the site shared and D's last weights
+ */
+public record AuditedSite(
+        RunSettings run,
+        SiteDataset dataset,
+        List<TrainingPair> heldOut,
+        List<String> patients,
+        MaskSource maskSource,
+        LocalSite trained) {
+
+    private static final int MOST_PAIRS = 256;
+
+    public AuditedSite {
+        heldOut = heldOut.stream()
+                .limit(MOST_PAIRS)
+                .map(TrainingPair::inEightBits)
+                .toList();
+    }
+
+    SharedMasks masks() {
+        return trained.masks();
+    }
+
+    /** The first training pairs as D saw them; morphed ones as they were before. */
+    List<TrainingPair> members() {
+        List<List<String>> ids = masks().idsOfPairs();
+        return IntStream.range(0, Math.min(MOST_PAIRS, dataset.trainSize()))
+                .mapToObj(i -> maskSource == MaskSource.OWN
+                        ? masks().pair(new MaskUse(ids.get(i).get(0), 0))
+                        : dataset.pair(i, 0).inEightBits())
+                .toList();
+    }
+}

@@ -1,0 +1,106 @@
+package org.asyndgan.experiment.audit;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.DiscriminatorInput;
+import org.asyndgan.experiment.Html;
+import org.asyndgan.experiment.LineChart;
+import org.asyndgan.experiment.LineChart.Curve;
+import org.asyndgan.experiment.TextTable;
+import org.asyndgan.nn.architecture.DiscriminatorLoss;
+import org.asyndgan.nn.network.Network;
+
+/**
+ * The results of all attacks on one site of a finished run.
+ *
+ * @param membership attacks that tell training images from held-out ones
+ * @param other attacks that rebuild or match
+ */
+public record PrivacyAudit(String site, List<Attack> membership, List<Hits> other) {
+
+    /**
+     * Attacks a site. The attack trains its discriminator a little further, as it would train a real site's.
+     *
+     * @param site with at least 4 training pairs and 2 held-out ones
+     * @param generator with the weights that drew the release
+     */
+    public static PrivacyAudit of(AuditedSite site, Network generator) {
+        ReleaseAttack release = new ReleaseAttack(site, generator);
+        CuriousGenerator curious = new CuriousGenerator(site);
+        MaskLinkage linkage = MaskLinkage.of(site);
+        List<Attack> membership = new ArrayList<>(List.of(release.byDistance()));
+        release.byDensity().ifPresent(membership::add);
+        membership.add(byDiscriminator(site));
+        membership.addAll(curious.membership());
+        membership.add(linkage.membership());
+        List<Hits> other = new ArrayList<>(List.of(curious.matching(), curious.pixels(), linkage.ofTheCase()));
+        linkage.ofThePatient().ifPresent(other::add);
+        return new PrivacyAudit(site.dataset().site(), membership, other);
+    }
+
+    /** The worst case: the attacker has D, which never leaves a site, and scores images by it (LOGAN, Hayes et al. 2019). */
+    static Attack byDiscriminator(AuditedSite site) {
+        RunSettings run = site.run();
+        DiscriminatorLoss loss =
+                run.discriminator().kind().loss(run.loss(), site.masks().pixels());
+        return Attack.of("discriminator", site.members(), site.heldOut(), pair -> {
+            FloatTensor input = DiscriminatorInput.real(run, List.of(pair)).tensor();
+            return loss.realness(site.trained().network().forward(input));
+        });
+    }
+
+    /** The audits of a run's sites as one page. */
+    public static String page(String run, List<PrivacyAudit> sites) {
+        List<String> elements = new ArrayList<>();
+        elements.add(
+                Html.note(
+                        "These attacks tell training images (members) from held-out ones. An area under the curve"
+                                + " (AUC) of 0.5 is guessing, 1 is certainty. Intervals are of 95 %. The control tells members from"
+                                + " members: an attack that does no better has found nothing. A failed attack proves nothing."));
+        for (PrivacyAudit audit : sites) {
+            List<Curve> curves =
+                    audit.membership.stream().map(PrivacyAudit::curve).toList();
+            String chart = LineChart.figure("True positive rate", "false positive rate", curves);
+            elements.add(Html.heading(audit.site) + audit.membershipTable().html());
+            elements.add(Html.grid(List.of(chart, audit.otherTable().html())));
+        }
+        return Html.page("Privacy audit of run " + run, elements);
+    }
+
+    private static Curve curve(Attack attack) {
+        return new Curve(
+                attack.name(),
+                attack.curve().stream().map(Roc.Point::falsePositives).toList(),
+                attack.curve().stream().map(Roc.Point::truePositives).toList());
+    }
+
+    public TextTable membershipTable() {
+        List<List<String>> rows = membership.stream()
+                .map(attack -> List.of(
+                        attack.name(),
+                        text(attack.auc()),
+                        text(attack.truePositivesAt1Percent()),
+                        text(attack.controlAuc()),
+                        attack.members() + ", " + attack.others()))
+                .toList();
+        return new TextTable(List.of("attack", "AUC", "TPR at 1 % FPR", "control's AUC", "members, others"), rows);
+    }
+
+    private static String text(Roc.Estimate estimate) {
+        return String.format(Locale.ROOT, "%.3f (%.3f to %.3f)", estimate.value(), estimate.low(), estimate.high());
+    }
+
+    public TextTable otherTable() {
+        List<List<String>> rows = other.stream()
+                .map(hits -> List.of(
+                        hits.name(),
+                        TextTable.percent(hits.share()),
+                        TextTable.percent(hits.chance()),
+                        Long.toString(hits.trials())))
+                .toList();
+        return new TextTable(List.of("attack", "right", "by chance", "trials"), rows);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The paper's comparison in one process: the same U-Net learns from real or synthetic pairs and is scored on held-out real ones.
+ *
+ * <p>{@link org.asyndgan.experiment.Comparison} trains and scores with one seed, for {@code train}'s baselines too.
+ * {@link org.asyndgan.experiment.Experiment} repeats it over seeds and writes the report. {@code Gaussians} is the
+ * paper's toy experiment. The tables, charts and HTML elements here serve all reports.
+ */
+package org.asyndgan.experiment;

@@ -1,0 +1,106 @@
+package org.asyndgan.federation;
+
+import static org.apache.kafka.common.acl.AclOperation.CREATE;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE;
+import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
+import static org.apache.kafka.common.acl.AclOperation.READ;
+import static org.apache.kafka.common.acl.AclOperation.WRITE;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.asyndgan.transport.codec.Channel;
+import org.asyndgan.transport.codec.Topics;
+
+/**
+ * What each party may do at the brokers, in all runs. Everything else is refused.
+ *
+ * <p>Every prefix ends with a dot and no name contains one, so the rights of {@code mercy} do not cover {@code mercy-2}.
+ */
+final class AccessRules {
+
+    private final String federation;
+    private final String principal;
+    private final List<AclBinding> rights = new ArrayList<>();
+
+    private AccessRules(String federation, String party) {
+        this.federation = federation;
+        this.principal = "User:" + Kit.user(federation, party);
+    }
+
+    /** @param party {@code generator}, {@code segmenter}, {@code live} or a site's name */
+    static List<AclBinding> of(String federation, String party) {
+        AccessRules rules = new AccessRules(federation, party);
+        rules.single(Channel.RUNS, READ);
+        switch (party) {
+            case Kit.GENERATOR -> rules.generator();
+            case Kit.SEGMENTER -> rules.segmenter();
+            case Kit.LIVE -> rules.live();
+            default -> rules.site(party);
+        }
+        return rules.rights;
+    }
+
+    /** A site reads what it wrote to find its position, the masks it has shared, and a newer worker of its own. */
+    private void site(String site) {
+        own(Channel.SITES, site, READ, WRITE);
+        own(Channel.MASKS, site, READ, WRITE);
+        own(Channel.SYNTHETIC, site, READ);
+        own(Channel.GRADIENTS, site, READ, WRITE);
+        own(Channel.EVENTS, site, WRITE);
+        own(Channel.DEAD, site, WRITE);
+    }
+
+    private void generator() {
+        allow(ResourceType.TOPIC, federation + ".", CREATE, DESCRIBE, DESCRIBE_CONFIGS);
+        allow(ResourceType.TRANSACTIONAL_ID, Topics.transactionalPrefix(federation), WRITE);
+        single(Channel.RUNS, WRITE);
+        single(Channel.REVOKED, READ);
+        all(Channel.SITES, READ);
+        all(Channel.MASKS, READ);
+        all(Channel.SYNTHETIC, WRITE);
+        all(Channel.GRADIENTS, READ);
+        all(Channel.JOURNAL, READ, WRITE);
+        all(Channel.SAMPLES, WRITE);
+        all(Channel.PREVIEWS, WRITE);
+        own(Channel.EVENTS, Topics.CENTRE, WRITE);
+        own(Channel.DEAD, Topics.CENTRE, WRITE);
+    }
+
+    private void segmenter() {
+        all(Channel.SAMPLES, READ);
+        own(Channel.EVENTS, Topics.CENTRE, WRITE);
+    }
+
+    private void live() {
+        all(Channel.JOURNAL, READ);
+        all(Channel.PREVIEWS, READ);
+        all(Channel.EVENTS, READ);
+    }
+
+    private void single(Channel channel, AclOperation operation) {
+        allow(ResourceType.TOPIC, channel.stem(federation), operation);
+    }
+
+    private void all(Channel channel, AclOperation... operations) {
+        allow(ResourceType.TOPIC, channel.stem(federation) + ".", operations);
+    }
+
+    private void own(Channel channel, String owner, AclOperation... operations) {
+        allow(ResourceType.TOPIC, channel.stem(federation) + "." + owner + ".", operations);
+    }
+
+    private void allow(ResourceType type, String name, AclOperation... operations) {
+        var pattern = new ResourcePattern(type, name, name.endsWith(".") ? PatternType.PREFIXED : PatternType.LITERAL);
+        for (AclOperation operation : operations) {
+            rights.add(new AclBinding(
+                    pattern, new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW)));
+        }
+    }
+}

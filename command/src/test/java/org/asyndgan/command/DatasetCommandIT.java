@@ -1,0 +1,95 @@
+package org.asyndgan.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.command.report.NnUNetIntegrity;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.metric.SegmentationScore;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.transport.link.GeneratorLink;
+import org.asyndgan.transport.link.RunAdmin;
+import org.asyndgan.transport.log.LinkSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The synthetic data set of a federation, from its broker to files. */
+class DatasetCommandIT {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void writesWhatTheGeneratorHasReleasedAndThenLeavesItAlone() throws Exception {
+        Path out = folder.resolve("synthetic");
+        try (LocalStack stack = LocalStack.open(Files.createDirectory(folder.resolve("stack")))) {
+            String brokers = "--brokers=" + stack.broker().bootstrapServers();
+            String registry = "--registry=" + stack.registry().url();
+            LinkSettings link = LinkSettings.plain(
+                    stack.broker().bootstrapServers(), stack.registry().url());
+            RunSettings run = RunSettings.DEFAULT.with("name", "tiny").with("image.size", 2);
+            List<SiteId> sites = List.of(new SiteId("mercy"), new SiteId("st-mary"));
+            RunAdmin.open(link, run, sites);
+            Path scores = folder.resolve("score.json");
+            new UNetScore(UNetScore.ASYNDGAN, 3, score(), Map.of()).writeTo(scores);
+            String[] dataset = {"dataset", brokers, registry, "--out=" + out, "--scores=" + scores};
+
+            assertThat(told(dataset)).contains("has not released its synthetic images yet", "ADG-712");
+            assertThat(out).doesNotExist();
+
+            try (var generator = new GeneratorLink(link, run, sites)) {
+                generator.release(samples(3));
+            }
+            assertThat(told(dataset)).contains("3 synthetic images with their masks are in " + out, "nnUNetv2_train");
+            assertThat(NnUNetIntegrity.verify(out)).hasSize(3);
+            assertThat(out.resolve("README.md"))
+                    .content()
+                    .contains(
+                            "run tiny",
+                            "after 400 steps",
+                            "of 2 sites",
+                            "seed 7",
+                            "| this data set | 3 | 0.750 | 2.0 |");
+
+            assertThat(told(dataset)).contains("holds a data set already; nothing was changed");
+        }
+    }
+
+    private static SegmentationScore score() {
+        return new SegmentationScore(24, 0.75, 0.8, 0.9, 2, 0.75, 0.7, 0.6, Map.of());
+    }
+
+    private static List<SyntheticSample> samples(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> new SyntheticSample(
+                        new GeneratorVersion(1, 400),
+                        "sample-" + i,
+                        i,
+                        count,
+                        LabelMap.of(2, 2, 2, new byte[] {0, 1, 0, 1}),
+                        FloatTensor.of(new float[] {-1, 1, -1, 1}, 1, 2, 2),
+                        new SampleOrigin(7, 2, false, Optional.empty())))
+                .toList();
+    }
+
+    private static String told(String... arguments) {
+        StringWriter said = new StringWriter();
+        PrintWriter out = new PrintWriter(said, true);
+        Asyndgan.commandLine().setOut(out).setErr(out).execute(arguments);
+        return said.toString();
+    }
+}

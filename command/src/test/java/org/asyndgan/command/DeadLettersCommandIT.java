@@ -1,0 +1,101 @@
+package org.asyndgan.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.asyndgan.core.generator.Arrival;
+import org.asyndgan.core.protocol.Rejection;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.transport.link.GeneratorLink;
+import org.asyndgan.transport.link.RunAdmin;
+import org.asyndgan.transport.log.LinkSettings;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a person reads of a run in which a record was refused, once the run is over and its broker is stopped. */
+class DeadLettersCommandIT {
+
+    private static final String REASON = "does not begin with the magic byte 0 and a schema's id";
+
+    @TempDir
+    private static Path runs;
+
+    private static String elsewhere;
+    private static String json;
+
+    @BeforeAll
+    static void aRunIsOver() throws Exception {
+        Path run = Files.createDirectory(runs.resolve("tiny"));
+        RunSettings settings = RunSettings.DEFAULT.with("name", "tiny");
+        Files.writeString(run.resolve("run.json"), settings.toJson());
+        try (LocalStack stack = LocalStack.open(run)) {
+            String brokers = stack.broker().bootstrapServers();
+            String registry = stack.registry().url();
+            var link = LinkSettings.plain(brokers, registry);
+            SiteId mercy = new SiteId("mercy");
+            RunAdmin.open(link, settings, List.of(mercy));
+            try (var generator = new GeneratorLink(link, settings, List.of(mercy))) {
+                generator.deadLetter(mercy, Arrival.Source.ANSWERS, 0, new Rejection(Rejection.Kind.INVALID, REASON));
+            }
+            String[] there = {"dead-letters", "--run=tiny", "--brokers=" + brokers, "--registry=" + registry};
+            elsewhere = told(there).out();
+            json = told(there[0], there[2], there[3], "--json").out();
+        }
+    }
+
+    @Test
+    void isATableOfWhatWasRefusedAndWhy() {
+        Told table = told("dead-letters", "tiny", "--runs=" + runs);
+
+        assertThat(table.exitCode()).isZero();
+        assertThat(table.out().lines())
+                .hasSize(2)
+                .last()
+                .asString()
+                .matches("\\S+Z +asyndgan.gradients.mercy.tiny @ 0 +mercy +invalid +" + REASON);
+        assertThat(table.out()).as("as for a run elsewhere").isEqualTo(elsewhere);
+    }
+
+    @Test
+    void isJsonForPrograms() throws Exception {
+        JsonNode all = new ObjectMapper().readTree(json);
+
+        assertThat(all).hasSize(1);
+        JsonNode one = all.get(0);
+        assertThat(Instant.parse(one.get("at").textValue())).isBefore(Instant.now());
+        assertThat(one.get("topic").textValue()).isEqualTo("asyndgan.gradients.mercy.tiny");
+        assertThat(one.get("offset").longValue()).isZero();
+        assertThat(one.get("site").textValue()).isEqualTo("mercy");
+        assertThat(one.get("kind").textValue()).isEqualTo("invalid");
+        assertThat(one.get("reason").textValue()).isEqualTo(REASON);
+    }
+
+    @Test
+    void saysWhichRunIsNotThere() {
+        assertThat(told("dead-letters", "other", "--runs=" + runs).error())
+                .startsWith("There is no run other in " + runs + ": no file ")
+                .endsWith("(ADG-322)");
+    }
+
+    private static Told told(String... arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter error = new StringWriter();
+        int code = Asyndgan.commandLine()
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(error, true))
+                .execute(arguments);
+        return new Told(code, out.toString().strip(), error.toString().strip());
+    }
+
+    private record Told(int exitCode, String out, String error) {}
+}

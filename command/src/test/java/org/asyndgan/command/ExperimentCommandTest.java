@@ -1,0 +1,46 @@
+package org.asyndgan.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExperimentCommandTest {
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void hasTheDefaultsThatItsPublishedNumbersWereMeasuredWith() throws Exception {
+        TinyTraining.in(folder);
+
+        TinyTraining.succeed(experiment("--segmentation-steps=1", "--steps=2"));
+
+        assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,");
+        assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"SYNC\"");
+        // 4,000 steps show each of the few images more than 40 times.
+        assertThat(TinyTraining.refused(experiment()))
+                .contains("other settings: discriminator.augmented was false and is now true, segmentation.steps was 1"
+                        + " and is now 1200, steps was 2 and is now 4000.");
+    }
+
+    private String[] experiment(String... more) {
+        Stream<String> always = Stream.of(
+                "experiment",
+                "--data=" + folder.resolve("data"),
+                "--out=" + folder.resolve("out"),
+                "--train-on=asyndgan+real-mercy",
+                "--accept-doubts",
+                "--image-size=16",
+                "--image-fit=crop",
+                "--image-load-size=32",
+                "--image-views=2",
+                "--image-symmetry=dihedral",
+                "--discriminator-kind=segmenting_patch",
+                "--generator-width=4",
+                "--segmentation-width=4");
+        return Stream.concat(always, Stream.of(more)).toArray(String[]::new);
+    }
+}

@@ -1,0 +1,118 @@
+package org.asyndgan.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.checkpoint.Snapshot;
+import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.checkpoint.TrainingIdentity;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.SiteState;
+import org.asyndgan.core.site.TrainingHistory;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.SafeTensors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExportCommandTest {
+
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(
+            Map.of("discriminator.kind", "PATCH", "discriminator.width", 4, "discriminator.layers", 1));
+
+    @TempDir
+    private Path folder;
+
+    private final StringWriter said = new StringWriter();
+
+    @Test
+    void writesADiscriminatorUnderTheReferencesNamesAndLayouts() throws Exception {
+        float[] weights = saveSite();
+        Path file = folder.resolve("d.safetensors");
+
+        int status = export("--state", folder.toString(), "--out", file.toString());
+
+        assertThat(status).as(said.toString()).isZero();
+        assertThat(said.toString())
+                .isEqualToIgnoringNewLines(
+                        "Wrote the discriminator of step 7 (" + weights.length + " parameters) to " + file + ".");
+        Map<String, FloatTensor> tensors = SafeTensors.read(file);
+        assertThat(tensors.get("model.0.weight").shape()).containsExactly(4, 3, 4, 4);
+        // [kH, kW, in, out] here, [out, in, kH, kW] there: row 1, column 2, input 1 to output 3.
+        assertThat(tensors.get("model.0.weight").at(((3 * 3 + 1) * 4 + 1) * 4 + 2))
+                .isEqualTo(weights[((1 * 4 + 2) * 3 + 1) * 4 + 3]);
+    }
+
+    @Test
+    void saysThatThereIsNoSnapshotYet() {
+        int status = export(
+                "--state", folder.toString(), "--out", folder.resolve("x").toString());
+
+        assertThat(status).isEqualTo(1);
+        assertThat(said.toString())
+                .contains(folder + " holds no snapshot of a generator or a site, and no finished U-Net")
+                .contains("(ADG-615)");
+        assertThat(Files.exists(folder.resolve("x"))).isFalse();
+    }
+
+    @Test
+    void replacesNothingUnasked() throws IOException {
+        Path file = Files.writeString(folder.resolve("network.safetensors"), "trained");
+        Path there = Files.writeString(folder.resolve("x"), "years of work");
+
+        assertThat(export("--state", folder.toString(), "--out", there.toString()))
+                .isEqualTo(1);
+        assertThat(said.toString())
+                .contains(there + " is there already. Name another file with --out, or add --overwrite to replace it."
+                        + " (ADG-614)");
+        assertThat(there).hasContent("years of work");
+
+        assertThat(export("--state", folder.toString(), "--out", there.toString(), "--overwrite"))
+                .isZero();
+        assertThat(there).hasSameBinaryContentAs(file);
+    }
+
+    @Test
+    void refusesTheAverageOfWhatKeepsNone() throws IOException {
+        String out = folder.resolve("x").toString();
+        saveSite();
+
+        assertThat(export("--state", folder.toString(), "--out", out, "--average"))
+                .isEqualTo(2);
+        assertThat(said.toString())
+                .contains("--average needs a generator, and " + folder
+                        + " is the state folder of a site, which keeps no" + " average of its weights; leave it out.");
+
+        Files.writeString(folder.resolve("network.safetensors"), "trained");
+        assertThat(export("--state", folder.toString(), "--out", out, "--average"))
+                .isEqualTo(2);
+        assertThat(said.toString()).contains(folder + " is the state folder of a segmentation trainer, which");
+        assertThat(Files.exists(folder.resolve("x"))).isFalse();
+    }
+
+    private float[] saveSite() {
+        try (Network network = RUN.discriminatorNetwork().open(5)) {
+            float[] weights = network.parameters().values();
+            var state = new SiteState(8, 7, GeneratorVersion.INITIAL, 0, TrainingHistory.NONE);
+            new SnapshotFolder(folder, TrainingIdentity.of(RUN, "site mercy"), said::append)
+                    .save(8, Snapshot.of(state).with(Snapshot.WEIGHTS, () -> weights));
+            return weights;
+        }
+    }
+
+    private int export(String... options) {
+        String[] arguments = new String[options.length + 1];
+        arguments[0] = "export";
+        System.arraycopy(options, 0, arguments, 1, options.length);
+        return Asyndgan.commandLine()
+                .setOut(new PrintWriter(said, true))
+                .setErr(new PrintWriter(said, true))
+                .execute(arguments);
+    }
+}

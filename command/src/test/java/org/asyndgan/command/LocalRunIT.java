@@ -1,0 +1,114 @@
+package org.asyndgan.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.SafeTensors;
+import org.asyndgan.nn.network.StateDictionary;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a person does with a local run: resume it, export its weights, begin another with them, replay that. */
+@Tag("long")
+class LocalRunIT {
+
+    @TempDir
+    static Path folder;
+
+    private static TinyTraining tiny;
+    private static RunFolder first;
+
+    @BeforeAll
+    static void trains() throws IOException {
+        tiny = TinyTraining.in(folder);
+        tiny.train("first");
+        first = RunFolder.existing(tiny.runs(), "first");
+    }
+
+    @Test
+    void aRunInterruptedAmongItsUNetsGoesOnWithItsOwnImagesAndSettings() throws IOException {
+        JsonNode before = report();
+        var scoredAt = Files.getLastModifiedTime(score("real-all"));
+        Files.delete(first.report());
+        Files.delete(score("real-mercy"));
+        // In front of the others: it would make another one the fifth, which is for testing.
+        tiny.write("mercy", -1);
+
+        TinyTraining.succeed(resume("--no-live"));
+
+        assertThat(first.report()).exists();
+        assertThat(Files.getLastModifiedTime(score("real-all"))).isEqualTo(scoredAt);
+        for (String part : List.of("/sites", "/scores", "/training/adversarialLoss")) {
+            assertThat(report().at(part)).as(part).isNotEmpty().isEqualTo(before.at(part));
+        }
+    }
+
+    @Test
+    void aFinishedRunIsNotProlonged() {
+        assertThat(TinyTraining.refused(resume("--steps=20")))
+                .startsWith("Run first was begun with steps 10, not 20, and a run never changes.");
+    }
+
+    @Test
+    void anotherRunBeginsWithExportedWeightsAndReplaysWithoutTheirFile() throws IOException {
+        Path generator = export("generator");
+        Path segmenter = export("segmenter");
+
+        tiny.train(
+                "second",
+                "--no-baselines",
+                "--accept-doubts",
+                "--no-live",
+                "--initial-weights=" + generator,
+                "--set=asyndgan.segmenter.initial-weights=" + segmenter);
+
+        RunFolder second = RunFolder.existing(tiny.runs(), "second");
+        Path copy = second.stateOf("generator").resolve("initial.safetensors");
+        assertThat(SafeTensors.read(copy)).isEqualTo(SafeTensors.read(generator));
+        assertThat(SafeTensors.read(second.stateOf("segmenter").resolve("initial.safetensors")))
+                .isEqualTo(SafeTensors.read(segmenter));
+        Files.delete(generator);
+        TinyTraining.succeed("replay", "second", "--runs=" + tiny.runs());
+        // The weights of the seed do not lead to the recorded ones.
+        try (Network drawn = CentralGenerator.network(second.run())) {
+            SafeTensors.write(copy, StateDictionary.of(drawn.parameters()), Map.of());
+        }
+        TinyTraining.refused("replay", "second", "--runs=" + tiny.runs());
+    }
+
+    private static String[] resume(String flag) {
+        return new String[] {
+            "train", "--resume", "--run=first", "--runs=" + tiny.runs(), "--data=" + folder.resolve("data"), flag
+        };
+    }
+
+    private static Path export(String role) {
+        Path file = folder.resolve(role + ".safetensors");
+        TinyTraining.succeed("export", "--state=" + first.stateOf(role), "--out=" + file);
+        return file;
+    }
+
+    private static Path score(String name) throws IOException {
+        try (Stream<Path> files = Files.walk(first.path().resolve("baselines"))) {
+            return files.filter(file -> file.getFileName().toString().matches(name + ".*json"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static JsonNode report() throws IOException {
+        return new ObjectMapper().readTree(first.path().resolve("report.json").toFile());
+    }
+}

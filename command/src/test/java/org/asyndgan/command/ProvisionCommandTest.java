@@ -1,0 +1,62 @@
+package org.asyndgan.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.asyndgan.federation.Kit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProvisionCommandTest {
+
+    private static final String FIRST = "--sites mercy --brokers 127.0.0.1:1 --admin-brokers 127.0.0.1:2 --registry ";
+
+    @TempDir
+    Path folder;
+
+    private final StringWriter said = new StringWriter();
+
+    @Test
+    void theFirstCallNeedsNoBrokersAndLaterOnesRememberTheAddresses() {
+        assertThat(provision(FIRST + "https://127.0.0.1:3")).isZero();
+        assertThat(said.toString()).contains("Next: start brokers and registry proxy");
+
+        assertThat(provision("--add-site charite --offline")).isZero();
+        assertThat(Kit.read(folder.resolve("kits/charite")).broker().bootstrapServers())
+                .isEqualTo("127.0.0.1:1");
+        assertThat(Kit.read(folder.resolve("operator")).broker().bootstrapServers())
+                .isEqualTo("127.0.0.1:2");
+    }
+
+    @Test
+    void wrongOptionsLeaveNoFile() {
+        assertThat(provision("--revoke mercy")).isNotZero();
+        assertThat(provision(FIRST + "http://127.0.0.1:3")).isNotZero();
+
+        assertThat(said.toString()).contains("holds no federation yet", "kits always encrypt");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void aRevocationIsAChangeOfItsOwnAndNeedsTheBrokers() {
+        assertThat(provision(FIRST + "https://127.0.0.1:3 --revoke mercy --add-site north"))
+                .isEqualTo(2);
+        assertThat(provision(FIRST + "https://127.0.0.1:3 --revoke mercy --offline"))
+                .isEqualTo(2);
+
+        assertThat(said.toString()).contains("are two changes", "--revoke needs the brokers");
+    }
+
+    private int provision(String options) {
+        PrintWriter out = new PrintWriter(said, true);
+        return Asyndgan.commandLine()
+                .setOut(out)
+                .setErr(out)
+                .execute(
+                        Stream.concat(Stream.of("provision", "--out", folder.toString()), Stream.of(options.split(" ")))
+                                .toArray(String[]::new));
+    }
+}

@@ -1,0 +1,80 @@
+package org.asyndgan.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.nn.architecture.PatchSettings;
+import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.network.LearningRate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+class RunFlagsTest {
+
+    @Test
+    void everySettingHasAFlagAndADefaultThatIsTypedCountsAsGiven() {
+        Map<String, Object> defaults = RunSettings.DEFAULT.values();
+        RunFlags flags = parse(defaults.keySet().stream()
+                .map(path -> RunFlags.flag(path) + "="
+                        + defaults.get(path).toString().replaceAll("[\\[\\] ]", ""))
+                .toArray(String[]::new));
+
+        assertThat(flags.given()).containsOnlyKeys(defaults.keySet());
+        assertThat(flags.settings()).isEqualTo(RunSettings.DEFAULT);
+        assertThat(parse().given()).isEmpty();
+    }
+
+    @Test
+    void flagsWinOverTheFileWhichWinsOverThePreset(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("run.json"), "{\"steps\": 7, \"generator\": {\"siteCode\": 1}}");
+
+        RunSettings run = parse(
+                        "--generator-site-code=2",
+                        "--discriminator-augmented",
+                        "--run-file=" + file,
+                        "--preset=paper-nuclei")
+                .settings();
+
+        assertThat(run.values())
+                .containsEntry("generator.siteCode", 2)
+                .containsEntry("discriminator.augmented", true)
+                .containsEntry("steps", 7L)
+                .containsEntry("batchSize", 2);
+    }
+
+    @Test
+    void presetsHaveThePapersNetworksOrSmallDiscriminators() {
+        RunSettings paper = parse("--preset=paper-brain").settings();
+
+        assertThat(paper.generatorNetwork()).isEqualTo(new ResnetSettings(2, 1, 64, 9, 0.5));
+        assertThat(paper.discriminatorNetwork()).isEqualTo(new PatchSettings(3, 64, 3));
+        assertThat(paper.rate()).isEqualTo(new LearningRate(0.0002, 0.5)).isEqualTo(paper.discriminatorRate());
+        assertThat(paper.values())
+                .containsEntry("steps", 226_000L)
+                .containsEntry("mode", "SYNC")
+                .containsEntry("loss", "CROSS_ENTROPY");
+        assertThat(parse("--preset=private").given())
+                .isEqualTo(Map.of("discriminator.kind", "PATCH", "discriminator.width", 8, "discriminator.layers", 1));
+    }
+
+    @Test
+    void refusesAnUnknownPresetAndAMissingFile() {
+        assertThatThrownBy(parse("--preset=paper")::settings)
+                .hasMessage("There is no preset 'paper'; choose one of private, paper-brain, paper-nuclei");
+        assertThatThrownBy(parse("--run-file=nowhere.json")::settings)
+                .hasMessageStartingWith("--run-file nowhere.json cannot be read: ");
+    }
+
+    private static RunFlags parse(String... arguments) {
+        RunFlags flags = new RunFlags();
+        new CommandLine(CommandSpec.create()).addMixin("run", flags).parseArgs(arguments);
+        return flags;
+    }
+}

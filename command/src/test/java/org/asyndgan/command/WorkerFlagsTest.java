@@ -1,0 +1,72 @@
+package org.asyndgan.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.generator.worker.GeneratorProperties;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.WorkerArguments;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerFlagsTest {
+
+    @Test
+    void aFlagSetsItsSettingAndNoOther() {
+        WorkerArguments given =
+                parse("generator", "--run=nuclei", "--sites=a,b", "--sites=c", "--http-port=80", "--exit-with-parent");
+
+        assertThat(given.flags())
+                .isEqualTo(Map.of(
+                        "asyndgan.run", "nuclei",
+                        "asyndgan.generator.sites", List.of("a", "b", "c"),
+                        "asyndgan.http.port", "80",
+                        "asyndgan.exit-with-parent", "true"));
+        assertThat(Settings.bind(given.flags(), GeneratorProperties.class).sites())
+                .containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aRunFlagAtASiteIsACondition() {
+        WorkerArguments given = parse("site", "--image-size=128");
+
+        assertThat(given.unmetCondition(
+                        RunSettings.DEFAULT.with("image.size", 128).with("steps", 7)))
+                .isEmpty();
+        assertThat(given.unmetCondition(RunSettings.DEFAULT.with("image.size", 256))
+                        .orElseThrow())
+                .startsWith("It has image.size=256, but 128 was asked for.");
+    }
+
+    @Test
+    void aRunFileNamesTheRunUnlessAFlagDoes(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("run.json"),
+                RunSettings.DEFAULT.with("name", "first").toJson());
+
+        WorkerArguments renamed = parse("generator", "--run-file=" + file, "--run=second");
+
+        assertThat(parse("generator", "--run-file=" + file).flags()).containsEntry("asyndgan.run", "first");
+        assertThat(renamed.flags()).containsEntry("asyndgan.run", "second");
+        assertThat(renamed.unmetCondition(RunSettings.DEFAULT.with("name", "second")))
+                .isEmpty();
+    }
+
+    @Test
+    void theHelpComesFromTheSetting() {
+        var live = Asyndgan.commandLine().getSubcommands().get("live").getCommandSpec();
+
+        assertThat(live.findOption("--state").description())
+                .containsExactly("Folder for snapshots and results, with one folder a run. Default: state.");
+    }
+
+    private static WorkerArguments parse(String... arguments) {
+        return WorkerFlags.arguments(
+                Asyndgan.commandLine().parseArgs(arguments).subcommand().commandSpec());
+    }
+}

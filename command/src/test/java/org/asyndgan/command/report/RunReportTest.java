@@ -1,0 +1,98 @@
+package org.asyndgan.command.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.asyndgan.command.report.Reports.MERCY;
+import static org.asyndgan.command.report.Reports.OTHER;
+import static org.asyndgan.command.report.Reports.OURS;
+import static org.asyndgan.command.report.Reports.POOLED;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.asyndgan.command.plan.RunException;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.metric.SegmentationScore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunReportTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void writesJsonWithEveryPromisedField() throws IOException {
+        write(Reports.of(OURS, POOLED, MERCY, OTHER));
+
+        JsonNode json =
+                new ObjectMapper().readTree(folder.resolve("report.json").toFile());
+        assertThat(json.get("run").asText()).isEqualTo("demo");
+        assertThat(json.get("seed").asLong()).isEqualTo(7);
+        assertThat(json.at("/training/steps").asLong()).isEqualTo(400);
+        assertThat(json.get("wallSeconds").asDouble()).isEqualTo(321.4);
+        assertThat(json.at("/training/generator/parameters").asLong()).isEqualTo(1_960_257);
+        assertThat(json.at("/training/generator/stepsPerSecond").asDouble()).isEqualTo(3.14);
+        assertThat(json.at("/sites/0").fieldNames())
+                .toIterable()
+                .containsExactly("name", "images", "batches", "gradients", "bytesIn", "bytesOut");
+        assertThat(json.at("/scores/0").fieldNames()).toIterable().containsExactly("name", "pairs", "score", "sites");
+        assertThat(json.at("/scores/0/score").fieldNames())
+                .toIterable()
+                .contains("images", "dice", "sensitivity", "specificity", "hd95", "classes");
+        assertThat(json.at("/scores/0/score/classes/255/dice").asDouble()).isEqualTo(0.842);
+        assertThat(json.at("/training/convergence/state").asText()).isEqualTo("SETTLED");
+        assertThat(json.at("/training/previews")).hasSize(10);
+        assertThat(json.get("scores"))
+                .extracting(uNet -> uNet.get("name").asText())
+                .containsExactly("asyndgan", "real-all", "real-mercy", "real-st-mary");
+    }
+
+    /** A page that is there says that the run is over. */
+    @Test
+    void leaveNoPageWhereItCannotBeWritten() throws IOException {
+        Files.createDirectories(folder.resolve("report.html.new/in-the-way"));
+
+        assertThatThrownBy(() -> write(Reports.of(OURS, POOLED, MERCY, OTHER)))
+                .isInstanceOf(RunException.class)
+                .hasMessageStartingWith("The folder " + folder + " cannot be written: ")
+                .hasMessageEndingWith(". Free space or fix its permissions, then start again. (ADG-703)");
+        assertThat(folder.resolve("report.html")).doesNotExist();
+    }
+
+    @Test
+    void writesAPageThatNeedsNothingElse() throws IOException {
+        Path page = write(Reports.of(OURS, POOLED, MERCY, OTHER));
+
+        String html = Files.readString(page);
+        assertThat(html.replace("http://www.w3.org/", ""))
+                .doesNotContain("http://", "https://", "<script", "@import", "{{");
+        assertThat(html).contains("<svg", "<p>pictures</p>", "async &lt;default&gt;", "0.842", "stay at the sites");
+    }
+
+    @Test
+    void showsEachClassWhereThereAreSeveral() throws IOException {
+        SegmentationScore none = new SegmentationScore(
+                0, Double.NaN, Double.NaN, 1, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Map.of());
+        UNetScore uNet = new UNetScore(
+                "asyndgan",
+                96,
+                Reports.score(0.5, Map.of("64", Reports.score(0.613, Map.of()), "255", none)),
+                Map.of());
+
+        String html = Files.readString(write(Reports.of(uNet)));
+        assertThat(html).contains("Dice of class", "<td>0.613</td>", "<td>-</td>", "a class that no test image shows");
+
+        html = Files.readString(write(Reports.of(OURS)));
+        assertThat(html).doesNotContain("Dice of class");
+    }
+
+    private Path write(RunReport report) {
+        report.writeTo(new RunFolder(folder), "<p>pictures</p>");
+        return folder.resolve("report.html");
+    }
+}

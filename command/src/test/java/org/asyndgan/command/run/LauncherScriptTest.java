@@ -1,0 +1,120 @@
+package org.asyndgan.command.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs {@code ./asyndgan} with stand-ins for Maven and {@code uname}, which record a call and name a machine. */
+class LauncherScriptTest {
+
+    @TempDir
+    Path clone;
+
+    @BeforeEach
+    void makeAClone() throws IOException {
+        Files.copy(Path.of("..", "asyndgan"), clone.resolve("asyndgan"));
+        Files.createDirectory(clone.resolve("command"));
+        Files.createFile(clone.resolve("pom.xml"));
+        program(clone.resolve("mvnw"), "echo \"$@\" >\"$(dirname \"$0\")/asked\"; exit 1");
+    }
+
+    @ParameterizedTest(name = "{0} on {1} {2}")
+    @CsvSource({
+        "Linux,  x86_64,  '',                           none",
+        "Linux,  x86_64,  --engine torch,               -Ptorch",
+        "Linux,  x86_64,  --engine=torch --device=cuda, -Ptorch-gpu",
+        "Darwin, x86_64,  '',                           none",
+        "Darwin, arm64,   '',                           -Ptorch",
+        "Linux,  aarch64, '',                           none",
+    })
+    void buildsWhatTheMachineRuns(String system, String machine, String options, String profile) throws Exception {
+        run(system, machine, options);
+
+        List<String> asked =
+                List.of(Files.readString(clone.resolve("asked")).strip().split(" +"));
+        assertThat(asked.stream()
+                        .filter(word -> word.startsWith("-Ptorch"))
+                        .findFirst()
+                        .orElse("none"))
+                .isEqualTo(profile);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Linux,  aarch64, --engine torch --device cpu",
+        "Linux,  x86_64,  --engine nd4j --device cuda",
+        "Darwin, arm64,   --engine torch --device cuda",
+        "SunOS,  sparc,   --engine nd4j --device cpu",
+    })
+    void refusesWhatTheMachineHasNoBuildFor(String system, String machine, String options) throws Exception {
+        assertThat(run(system, machine, options))
+                .isEqualTo("There is no build of " + options + " for " + system + "-" + machine
+                        + ". Use nd4j with cpu (Linux, macOS), torch with cpu (x86-64 Linux, Apple silicon) or torch"
+                        + " with cuda (x86-64 Linux).");
+    }
+
+    @Test
+    void refusesAFolderWithAColon() throws Exception {
+        clone = Files.createDirectory(clone.toRealPath().resolve("10:00"));
+        makeAClone();
+
+        assertThat(run("Linux", "x86_64", ""))
+                .isEqualTo("AsynDGAN cannot start from " + clone
+                        + ", because Java splits its class path at colons; move it to a path without one.");
+    }
+
+    @Test
+    void givesWorkersAPrivateHomeAndTheUsersOptions() throws Exception {
+        Files.delete(clone.resolve("pom.xml"));
+        Files.writeString(Files.createDirectory(clone.resolve("lib")).resolve("class-path"), "lib/a.jar");
+        program(
+                Files.createDirectory(clone.resolve("bin")).resolve("java"),
+                "printf '%s\\n' 'full version \"17\"' \"$@\" $JDK_JAVA_OPTIONS");
+        var builder = new ProcessBuilder("bash", clone.resolve("asyndgan").toString());
+        builder.environment().put("JAVA_HOME", clone.toString());
+        builder.environment().put("HOME", clone.resolve("missing").toString());
+        builder.environment().put("TMPDIR", clone.toString());
+        builder.environment().put("JDK_JAVA_OPTIONS", "-Xmx8g -agentlib:jdwp '-Dtwo=a b'");
+
+        String said = new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        Path home = clone.resolve("asyndgan-" + Files.getAttribute(clone, "unix:uid"));
+        assertThat(Files.getPosixFilePermissions(home)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Launcher.inherited(said.lines().toList()))
+                .contains("-Duser.home=" + home)
+                .endsWith("-Xmx8g", "-Dtwo=a b");
+    }
+
+    /** The first line that {@code ./asyndgan --version} prints on such a machine. */
+    private String run(String system, String machine, String options) throws Exception {
+        Path tools = Files.createDirectories(clone.resolve("tools"));
+        program(tools.resolve("uname"), "[ \"$1\" = -s ] && echo " + system + " || echo " + machine);
+        var command = new ArrayList<>(List.of("bash", clone.resolve("asyndgan").toString(), "--version"));
+        if (!options.isEmpty()) {
+            command.addAll(List.of(options.split(" ")));
+        }
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("PATH", tools + ":" + System.getenv("PATH"));
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process process = builder.start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(said).isEqualTo(1);
+        return said.lines().findFirst().orElse("");
+    }
+
+    private static void program(Path file, String script) throws IOException {
+        Files.writeString(file, "#!/bin/sh\n" + script + "\n");
+        assertThat(file.toFile().setExecutable(true)).isTrue();
+    }
+}

@@ -1,0 +1,39 @@
+package org.asyndgan.command.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.command.Asyndgan;
+import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.command.plan.LocalSettings;
+import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.localstack.LocalStack;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerCommandsTest {
+
+    @Test
+    void onlyTheGeneratorGetsTheRunFileAndEachWorkerItsOwnSettings(@TempDir Path runs) {
+        RunFolder folder = RunFolder.create(runs, "first");
+        folder.keep(
+                RunSettings.DEFAULT.with("name", "first"),
+                new LocalSettings("../samples/nuclei", List.of(), true, Map.of(LocalSettings.EPSILON, "8")));
+        Map<String, List<String>> commands;
+        try (LocalStack stack = LocalStack.prepare(folder.path())) {
+            commands = new WorkerCommands(stack, folder).byRole(LocalData.of(folder.local(), folder));
+        }
+
+        String runFile = "--run-file=" + folder.settings();
+        String epsilon = "--set=" + LocalSettings.EPSILON + "=8";
+        assertThat(commands.get("generator")).contains(runFile).doesNotContain(epsilon);
+        assertThat(commands.get("segmenter")).doesNotContain(runFile, epsilon);
+        assertThat(commands.get("site-tissue"))
+                .contains(epsilon, "--privacy-ledger=" + runs.resolve("ledgers/nuclei-tissue"))
+                .doesNotContain(runFile);
+        commands.values().forEach(command -> Asyndgan.commandLine().parseArgs(command.toArray(String[]::new)));
+    }
+}

@@ -1,0 +1,215 @@
+package org.asyndgan.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.experiment.Comparison.GanResult;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.nn.backend.Engine;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExperimentTest {
+
+    @TempDir
+    private Path folder;
+
+    private final RecordingObserver observer = new RecordingObserver();
+    private RunSettings run = RunSettings.fromJson(
+            """
+            {"mode": "SYNC", "steps": 2, "image": {"size": 16},
+             "generator": {"width": 4, "blocks": 1, "dropout": 0.5},
+             "discriminator": {"width": 4, "augmented": true},
+             "segmentation": {"steps": 2, "batchSize": 2, "width": 4, "depth": 1}}
+            """);
+    private List<String> sites = List.of();
+    private List<Integer> target = List.of(255);
+    private MaskSource masks = MaskSource.OWN;
+    private Optional<Double> epsilon = Optional.empty();
+
+    @BeforeEach
+    void writeImages() {
+        Engine.useThreads(1);
+        TestSites.write(folder.resolve("data"), "east", 5);
+        TestSites.write(folder.resolve("data"), "west", 5);
+    }
+
+    @Test
+    void trainsOnEverySetOnceAndShowsThemAll() throws IOException {
+        List<UNetScore> scores = run("a", 1, "all");
+
+        // 4 of each site's 5 pairs train. Beside the 8 synthetic pairs, a site's 4 count twice.
+        assertThat(scores)
+                .extracting(UNetScore::name, UNetScore::pairs)
+                .containsExactly(
+                        tuple("real-all", 8),
+                        tuple("real-east", 4),
+                        tuple("real-west", 4),
+                        tuple("syn-all", 8),
+                        tuple("asyndgan", 8),
+                        tuple("asyndgan+real-east", 16),
+                        tuple("asyndgan+real-west", 16));
+        assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
+        assertThat(observer.stages()).hasSize(7 + 2).doesNotHaveDuplicates();
+        assertThat(folder.resolve("a/report.html")).content().contains("asyndgan+real-west", "GAN syn-all", "</html>");
+        assertThat(Files.readAllLines(folder.resolve("a/table.csv"))).hasSize(8);
+    }
+
+    @Test
+    void skipsFinishedGansAndUNets() {
+        run("a", 1, "real-east", "asyndgan");
+        observer.stages().clear();
+
+        run("a", 1, "real-east", "asyndgan", "asyndgan+real-west");
+
+        assertThat(observer.stages()).containsExactly("seed 1: U-Net on asyndgan+real-west");
+    }
+
+    @Test
+    void givesTheSameResultWhateverElseIsTrained() {
+        List<UNetScore> alone = run("a", 2, "asyndgan");
+
+        assertThat(run("b", 2, "real-all", "syn-all", "asyndgan")).containsAll(alone);
+        assertThat(alone).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void scoresOnSitesThatDoNotTrain() {
+        sites = List.of("east");
+
+        UNetScore score = run("a", 1, "real-all").get(0);
+
+        assertThat(score.pairs()).isEqualTo(4);
+        assertThat(score.sites()).containsOnlyKeys("east", "west");
+    }
+
+    @Test
+    void baselinesTrainedAtOnceAfterAnInterruptionAreThoseOfAnExperiment() {
+        Comparison comparison = Comparison.ofBaselines(run, data(), folder.resolve("b"));
+        List<TrainingSet> baselines = TrainingSet.baselines(List.of("east", "west"));
+        LongConsumer stop = step -> {
+            throw new CancellationException();
+        };
+        assertThatThrownBy(() -> comparison.score(baselines.get(0), stop)).isInstanceOf(CancellationException.class);
+
+        var running = baselines.stream()
+                .map(set -> CompletableFuture.supplyAsync(() -> comparison.score(set, step -> {})))
+                .toList();
+        List<UNetScore> scores = running.stream().map(CompletableFuture::join).toList();
+
+        assertThat(scores).isEqualTo(run("a", 1, "real-all", "real-sites"));
+        assertThat(comparison.score(baselines.get(0), stop)).isEqualTo(scores.get(0));
+    }
+
+    @Test
+    void sitesMorphTheirMasksAndTrainPrivatelyRepeatably() {
+        GanResult open = gan("open");
+        masks = MaskSource.MORPHED;
+        GanResult morphed = gan("morphed");
+        epsilon = Optional.of(4.0);
+        GanResult noisy = gan("noisy");
+
+        assertThat(morphed.masks()).isNotEqualTo(open.masks());
+        assertThat(noisy.losses().get(0)).isNotEqualTo(morphed.losses().get(0));
+        assertThat(gan("again")).isEqualTo(noisy);
+        // Differential privacy does not cover the discriminators' losses.
+        assertThat(open.losses().get(1).y()).hasSize(2);
+        assertThat(noisy.losses().get(1).y()).isEmpty();
+    }
+
+    @Test
+    void refusesAFolderOfOtherSettings() {
+        results("a").requireSettings(Map.of("steps", "3", "target", "1", "engine", "nd4j"));
+
+        assertThatThrownBy(() -> results("a").requireSettings(Map.of("steps", "4", "loss", "2", "engine", "nd4j")))
+                .hasMessage(
+                        "Folder " + folder.resolve("a") + " holds results of other settings: loss was not set and is"
+                                + " now 2, steps was 3 and is now 4, target was 1 and is now not set. One table needs one set"
+                                + " of them; use the same options, or another --out. (ADG-623)");
+    }
+
+    @Test
+    void saysWhatCannotBeReadOrWritten() {
+        Path file = results("a").writeText("pairs/asyndgan-seed1.json", "[{");
+
+        assertThatThrownBy(() -> run("a", 1, "asyndgan"))
+                .hasMessageStartingWith("File " + file + " cannot be read: ")
+                .hasMessageEndingWith(". Delete it, and it is computed again. (ADG-624)");
+        assertThatThrownBy(() -> new ResultFolder(file).writeText("table.csv", ""))
+                .hasMessageContaining("table.csv cannot be written: ")
+                .hasMessageEndingWith("(ADG-624)");
+    }
+
+    @Test
+    void refusesAPatientOnBothSides() throws IOException {
+        Files.writeString(
+                folder.resolve("data/manifest.csv"),
+                "file,site,patient,split\n00.png,east,p1,train\n01.png,east,p1,test\n00.png,west,p2,train\n");
+
+        assertThatThrownBy(() -> run("a", 1, "all"))
+                .hasMessage(
+                        "At site east 1 patients have both training and test pairs, so that a test would reward remembering them. Give all pairs of a patient the same split in the manifest. (ADG-620)");
+    }
+
+    @Test
+    void refusesAnUnknownSite() {
+        sites = List.of("east", "north");
+
+        assertThatThrownBy(() -> run("a", 1, "all"))
+                .hasMessage("Not all of --sites east,north have training pairs in " + data().root()
+                        + ". Choose from east, west. (ADG-622)");
+    }
+
+    @Test
+    void refusesATargetThatIsNoLabel() {
+        target = List.of(128);
+
+        assertThatThrownBy(() -> run("a", 1, "all"))
+                .hasMessage("--target [128] is not among the data's foreground labels. Choose from [255]. (ADG-625)");
+    }
+
+    @Test
+    void refusesAUNetThatIsTooLargeBeforeItsGanIsTrained() {
+        // The lowest level has convolutions of 9 · 4096² weights, 0.6 GB each, and the heap holds five of each.
+        run = run.with(Map.of("segmentation.width", 256, "segmentation.depth", 4, "image.size", 32));
+
+        assertThatThrownBy(() -> run("a", 1, "asyndgan"))
+                .hasMessageStartingWith("Networks and images need ")
+                .hasMessageEndingWith("(ADG-610)");
+        assertThat(observer.stages()).isEmpty();
+    }
+
+    private GanResult gan(String out) {
+        run(out, 1, "asyndgan");
+        return results(out).find(GanResult.file("asyndgan", 1), GanResult.class).orElseThrow();
+    }
+
+    private List<UNetScore> run(String out, int seeds, String... sets) {
+        var settings = new ExperimentSettings(run, data(), sites, target, 0, masks, epsilon);
+        return new Experiment(settings, Experiment.seeds(run, seeds), results(out))
+                .run(TrainingSet.named(List.of(sets), settings.sites()), observer)
+                .scores();
+    }
+
+    private DatasetFolder data() {
+        return DatasetFolder.open(folder.resolve("data"));
+    }
+
+    private ResultFolder results(String out) {
+        return new ResultFolder(folder.resolve(out));
+    }
+}

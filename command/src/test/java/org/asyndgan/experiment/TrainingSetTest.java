@@ -1,0 +1,37 @@
+package org.asyndgan.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TrainingSetTest {
+
+    private static final List<String> SITES = List.of("cs", "du");
+
+    @Test
+    void isFoundByItsNameOrThatOfItsGroupInTheOrderOfTheTable() {
+        assertThat(TrainingSet.named(List.of("asyndgan+real-sites", "asyndgan", "real-sites"), SITES))
+                .extracting(TrainingSet::name)
+                .containsExactly("real-cs", "real-du", "asyndgan", "asyndgan+real-cs", "asyndgan+real-du");
+    }
+
+    @Test
+    void baselinesPoolOnlySeveralSites() {
+        assertThat(TrainingSet.baselines(SITES))
+                .extracting(TrainingSet::name)
+                .containsExactly("real-all", "real-cs", "real-du");
+        assertThat(TrainingSet.baselines(List.of("cs")))
+                .extracting(TrainingSet::name)
+                .containsExactly("real-cs");
+    }
+
+    @Test
+    void refusesAnUnknownName() {
+        assertThatThrownBy(() -> TrainingSet.named(List.of("real-xx"), SITES))
+                .hasMessage("--train-on real-xx is unknown. Choose from real-all, real-cs, real-du, syn-all, asyndgan,"
+                        + " asyndgan+real-cs, asyndgan+real-du; real-sites, asyndgan+real-sites and all stand for"
+                        + " several. (ADG-621)");
+    }
+}

@@ -1,0 +1,230 @@
+package org.asyndgan.experiment.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.AdversarialLoss;
+import org.asyndgan.nn.architecture.PatchDiscriminator;
+import org.asyndgan.nn.architecture.PatchSettings;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.Network;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The attacks are known to work where there is something to find, and find nothing where there is nothing. */
+class PrivacyAuditTest {
+
+    private static final int SIDE = 16;
+    private static final int MEMBERS = 16;
+    private static final AdversarialLoss LOSS = AdversarialLoss.LEAST_SQUARES;
+
+    /** Its sites refuse a batch of one image. */
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(
+            Map.of("batchSize", 2, "image.size", SIDE, "discriminator.kind", "PATCH", "generator.width", 4));
+
+    /** Of one distribution, so that nothing but having been trained on tells members from others. */
+    private static final List<TrainingPair> MEMBER_PAIRS = pairs(1, MEMBERS);
+
+    private static final List<TrainingPair> OTHER_PAIRS = pairs(2, MEMBERS);
+
+    /** Weights of a discriminator that knows the members by heart. */
+    private static float[] byHeart;
+
+    private PatchDiscriminator network;
+
+    @BeforeAll
+    static void overfit() {
+        try (PatchDiscriminator overfitted = untrained()) {
+            train(overfitted);
+            byHeart = overfitted.parameters().values();
+        }
+    }
+
+    @BeforeEach
+    void openNetwork() {
+        network = untrained();
+    }
+
+    private static PatchDiscriminator untrained() {
+        return new PatchDiscriminator(new PatchSettings(3, 16, 1), 5);
+    }
+
+    @AfterEach
+    void closeNetwork() {
+        network.close();
+    }
+
+    @Test
+    void catchesADiscriminatorThatKnowsItsImagesByHeart() {
+        network.parameters().assign(byHeart);
+
+        Attack attack = PrivacyAudit.byDiscriminator(site());
+
+        assertThat(attack.auc().value()).isGreaterThan(0.9);
+        assertThat(attack.auc().low()).isGreaterThan(0.8);
+        assertThat(holdsHalf(attack.controlAuc())).isTrue();
+    }
+
+    @Test
+    void soDoesACuriousGenerator() {
+        network.parameters().assign(byHeart);
+
+        // All masks are alike here, so that the images alone can tell: under their own masks and under others'.
+        List<Attack> attacks = curious().membership();
+
+        for (Attack attack : List.of(attacks.get(0), attacks.get(2))) {
+            assertThat(attack.auc().value()).isGreaterThan(0.8);
+            assertThat(attack.auc().low()).isGreaterThan(0.6);
+        }
+    }
+
+    @Test
+    void findsNothingInADiscriminatorThatHasLearntNothing() {
+        assertThat(holdsHalf(PrivacyAudit.byDiscriminator(site()).auc())).isTrue();
+        assertThat(holdsHalf(curious().membership().get(0).auc())).isTrue();
+    }
+
+    /** 48 questions at the last step's rate of 0.001 / 5000 move a weight by about 1e-5; at the full rate, by 0.05. */
+    @Test
+    void questionsAtTheLastStepHardlyTrainTheDiscriminator() {
+        network.parameters().assign(byHeart);
+
+        curious().membership();
+
+        assertThat(network.parameters().values())
+                .usingComparatorWithPrecision(5e-5f)
+                .containsExactly(byHeart);
+    }
+
+    /** Guessing gets one pixel in 256 right; even a discriminator that knows the images by heart gives hardly more away. */
+    @Test
+    void whatASiteSendsRebuildsHardlyAPixel() {
+        network.parameters().assign(byHeart);
+
+        Hits pixels = curious().pixels();
+
+        assertThat(pixels.trials()).isEqualTo(4L * SIDE * SIDE);
+        assertThat(pixels.share()).isLessThan(0.03);
+    }
+
+    /** The sign of an L1 loss's gradient is that of synthetic minus real: what the reference code sends. */
+    @Test
+    void thePairedLossWouldGiveEveryPixelAway() {
+        float[] real = MEMBER_PAIRS.get(0).image().toArray();
+        int[] truth = new int[real.length];
+        for (int i = 0; i < truth.length; i++) {
+            truth[i] = Math.round((real[i] + 1) * 127.5f);
+        }
+
+        int[] rebuilt = PixelBisection.rebuild(truth.length, guess -> {
+            boolean[] isAbove = new boolean[guess.length];
+            for (int i = 0; i < guess.length; i++) {
+                double gradientOfL1 = Math.signum((double) guess[i] - truth[i]);
+                isAbove[i] = gradientOfL1 < 0;
+            }
+            return isAbove;
+        });
+
+        assertThat(rebuilt).isEqualTo(truth);
+    }
+
+    @Test
+    void reportsEveryAttackAndFindsNothingInAnUntrainedGenerator() {
+        try (Network generator = CentralGenerator.network(RUN)) {
+            PrivacyAudit audit = PrivacyAudit.of(site(), generator);
+
+            assertThat(audit.membership()).hasSize(7);
+            assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();
+            // All masks are equal, so only the order of the questions could single one out.
+            assertThat(audit.other().get(0).share()).isLessThan(0.4);
+            assertThat(PrivacyAudit.page("a<b", List.of(audit)))
+                    .contains("run a&lt;b", "<h2>mercy</h2>", "release, density ratio", "masks: which case", "<svg");
+        }
+    }
+
+    private static boolean holdsHalf(Roc.Estimate auc) {
+        return auc.low() <= 0.5 && auc.high() >= 0.5;
+    }
+
+    /** Members are real, ever new images of the same kind are synthetic. */
+    private static void train(PatchDiscriminator network) {
+        Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
+        FloatTensor real = inputs(MEMBER_PAIRS);
+        for (int step = 0; step < 200; step++) {
+            FloatTensor fake = inputs(pairs(100 + step, MEMBERS));
+            network.parameters().zeroGradients();
+            FloatTensor logits = network.forward(FloatTensor.concatRows(List.of(real, fake)));
+            network.accumulateGradients(FloatTensor.concatRows(List.of(
+                    LOSS.gradient(logits.rows(0, MEMBERS), true),
+                    LOSS.gradient(logits.rows(MEMBERS, 2 * MEMBERS), false))));
+            adam.step(3e-3);
+        }
+    }
+
+    private static FloatTensor inputs(List<TrainingPair> pairs) {
+        List<FloatTensor> rows = new ArrayList<>();
+        for (TrainingPair pair : pairs) {
+            FloatTensor both = FloatTensor.concatChannels(row(pair.labels().oneHot()), row(pair.image()));
+            rows.add(both);
+        }
+        return FloatTensor.concatRows(rows);
+    }
+
+    private static FloatTensor row(FloatTensor one) {
+        return one.reshape(1, one.dim(0), one.dim(1), one.dim(2));
+    }
+
+    private CuriousGenerator curious() {
+        return new CuriousGenerator(site());
+    }
+
+    private AuditedSite site() {
+        byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
+        LocalSite site = LocalSite.of(RUN, dataset(), MaskSource.OWN, secret, Optional.empty(), network);
+        return new AuditedSite(RUN, dataset(), OTHER_PAIRS, List.of(), MaskSource.OWN, site);
+    }
+
+    private SiteDataset dataset() {
+        return SiteDataset.of(
+                "mercy",
+                new ClassTable(List.of(0, 1)),
+                DatasetSettings.resized(SIDE).withChannels(1).with(Augmentation.NONE),
+                MEMBER_PAIRS);
+    }
+
+    /** Noise under one mask. */
+    private static List<TrainingPair> pairs(long seed, int count) {
+        SplittableRandom random = new SplittableRandom(seed);
+        byte[] labels = new byte[SIDE * SIDE];
+        Arrays.fill(labels, 0, labels.length / 2, (byte) 1);
+        List<TrainingPair> pairs = new ArrayList<>();
+        for (int pair = 0; pair < count; pair++) {
+            float[] image = new float[SIDE * SIDE];
+            for (int i = 0; i < image.length; i++) {
+                image[i] = random.nextInt(256) / 127.5f - 1;
+            }
+            pairs.add(new TrainingPair(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
+        }
+        return pairs;
+    }
+}

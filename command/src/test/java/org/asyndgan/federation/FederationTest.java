@@ -1,0 +1,168 @@
+package org.asyndgan.federation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.asyndgan.core.protocol.SiteId;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FederationTest {
+
+    static final FederationAddresses ADDRESSES = new FederationAddresses(
+            "f", "kafka.example.org:9093", "10.0.0.5:9094", "https://kafka.example.org:8443", List.of());
+
+    private static final Duration LIFE = Duration.ofDays(2);
+    private static final SiteId MERCY = new SiteId("mercy");
+    private static final SiteId LATE = new SiteId("lariboisiere");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aSitesKitHasItsNameAndItsLinkButNoStateNoRunAndNoOtherSite() {
+        Path kit = make(MERCY, LATE).kit("mercy");
+
+        assertThat(Kit.settings(kit).keySet())
+                .filteredOn(name -> !name.startsWith("asyndgan.link."))
+                .containsExactly("asyndgan.site.name");
+        assertThat(kit.toFile().list()).containsExactlyInAnyOrder(Kit.SETTINGS, Kit.IDENTITY, Kit.TRUST);
+        assertThat(kit.resolve(Kit.SETTINGS)).content().doesNotContain("lariboisiere");
+    }
+
+    @Test
+    void aKitThatSetsAnythingElseIsRefused() throws IOException {
+        Path kit = make(MERCY).kit("mercy");
+        String sound = Files.readString(kit.resolve(Kit.SETTINGS));
+
+        for (String line : List.of(
+                "asyndgan.site.send-real-scores=true",
+                "micronaut.router.static-resources.x.paths=file:/data",
+                "link.dangerously-allow-plain-text=true",
+                "link.kafka.interceptor.classes=x.Y",
+                "asyndgan.link.kafka.config.providers=file",
+                "link.kafka.ssl.keystore.location=/etc/other.p12",
+                "link.password=x\"; com.sun.security.auth.module.JndiLoginModule required a=\"",
+                "link.brokers=${SECRET}.example.org:9093",
+                "link.registry=http://kafka.example.org",
+                "name=../other")) {
+            Files.writeString(kit.resolve(Kit.SETTINGS), sound + line);
+
+            assertThatThrownBy(() -> Kit.settings(kit))
+                    .hasMessageContainingAll(" " + line.substring(0, line.indexOf('=')), "(ADG-665)");
+        }
+    }
+
+    @Test
+    void anAddedSiteChangesOnlyTheGeneratorsListOfSites() throws IOException {
+        Path generator = make(MERCY).kit("generator");
+        byte[] keys = Files.readAllBytes(generator.resolve(Kit.IDENTITY));
+        String password = Kit.read(generator).password();
+        Federation again = make();
+
+        again.add(LATE);
+
+        assertThat(again.changedKits()).containsExactly(again.kit("lariboisiere"), generator);
+        assertThat(Kit.settings(generator)).containsEntry("asyndgan.generator.sites", "lariboisiere,mercy");
+        assertThat(Kit.read(generator).password()).isEqualTo(password);
+        assertThat(generator.resolve(Kit.IDENTITY)).hasBinaryContent(keys);
+    }
+
+    @Test
+    void repeatingTheFirstCommandAdmitsNoRevokedSite() {
+        make(MERCY, LATE).revoke(MERCY);
+
+        assertThatThrownBy(() -> make(MERCY, LATE))
+                .hasMessage(
+                        "Site mercy was revoked. Leave it out of --sites; --add-site mercy admits it again, with a new kit. (ADG-664)");
+        Federation again = make();
+        assertThat(again.sites()).containsExactly("lariboisiere");
+        again.add(MERCY);
+        assertThat(make().sites()).containsExactly("lariboisiere", "mercy");
+    }
+
+    @Test
+    void noSiteHasTheNameOfAnotherParty() {
+        Federation made = make(MERCY);
+
+        for (String name : List.of("generator", "operator", "broker")) {
+            assertThatThrownBy(() -> make(new SiteId(name))).hasMessageStartingWith("No site can be called " + name);
+            assertThatThrownBy(() -> made.add(new SiteId(name))).hasMessageEndingWith("(ADG-664)");
+        }
+        assertThat(make().sites()).containsExactly("mercy");
+    }
+
+    @Test
+    void certificatesAndKitsFollowTheAddresses() throws Exception {
+        Path broker = make(MERCY).kit("broker");
+        assertThat(hostsOf(broker)).containsExactly("kafka.example.org", "10.0.0.5", "localhost", "127.0.0.1");
+
+        var addresses = new FederationAddresses(
+                "f",
+                "b.example.org:9093,[2001:db8::1]:9093",
+                "10.0.0.5:9094",
+                "https://[2001:db8::2]:8443/",
+                List.of("2001:db8::3"));
+        Federation moved = new Federation(folder, addresses, List.of(), LIFE);
+
+        assertThat(hostsOf(broker))
+                .contains("b.example.org", "2001:db8:0:0:0:0:0:1", "2001:db8:0:0:0:0:0:2", "2001:db8:0:0:0:0:0:3");
+        assertThat(Kit.read(moved.kit("mercy")).broker().bootstrapServers()).isEqualTo(addresses.brokers());
+        assertThat(moved.changedKits()).contains(broker, moved.kit("mercy"));
+    }
+
+    @Test
+    void aDeletedCertificateIsRenewedUnderTheSamePassword() throws Exception {
+        Path broker = make(MERCY).kit("broker");
+        String settings = Files.readString(broker.resolve(BrokerFile.NAME));
+        Files.delete(broker.resolve(Kit.IDENTITY));
+
+        assertThat(make().changedKits()).containsExactly(broker);
+        assertThat(hostsOf(broker)).contains("10.0.0.5");
+        assertThat(broker.resolve(BrokerFile.NAME)).hasContent(settings);
+    }
+
+    @Test
+    void brokersKeepTheirDataOutOfTmp() {
+        assertThat(make(MERCY).kit("broker").resolve(BrokerFile.NAME)).content().contains("\nlog.dir=/var/lib/kafka\n");
+    }
+
+    @Test
+    void adoptsAnAuthorityAsOpenSslWritesItButNoKeyOfAnother() throws IOException {
+        List.of("ours", "other")
+                .forEach(name -> Authority.in(folder.resolve(name), () -> Authority.make(name, Instant.now())));
+        Path certificate = folder.resolve("ours/authority/certificate.pem");
+        Path key = folder.resolve("ours/authority/key.pem");
+        Files.writeString(
+                key,
+                "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n"
+                        + Files.readString(key));
+
+        Federation.adoptAuthority(folder, certificate, key);
+
+        assertThat(folder.resolve("authority/certificate.pem")).hasSameBinaryContentAs(certificate);
+        assertThatThrownBy(
+                        () -> Federation.adoptAuthority(folder, certificate, folder.resolve("other/authority/key.pem")))
+                .hasMessageContainingAll("is not that of the key", "(ADG-662)");
+        assertThatThrownBy(() -> Federation.adoptAuthority(folder.resolve("other"), certificate, key))
+                .hasMessageContaining("has another authority");
+    }
+
+    private static List<String> hostsOf(Path kit) throws Exception {
+        var certificate = (X509Certificate) Kit.read(kit).store(Kit.IDENTITY).getCertificate("key");
+        return certificate.getSubjectAlternativeNames().stream()
+                .map(name -> (String) name.get(1))
+                .toList();
+    }
+
+    private Federation make(SiteId... sites) {
+        return new Federation(folder, ADDRESSES, List.of(sites), LIFE);
+    }
+}

@@ -1,0 +1,36 @@
+package org.asyndgan.core.checkpoint;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+
+/** Converts the state of a snapshot to JSON and back. A record is its components; each of them must be there. */
+public final class StateJson {
+
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS)
+            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .build();
+
+    private StateJson() {}
+
+    /** @throws IllegalArgumentException if the state has a type that JSON cannot hold */
+    public static String write(Object state) {
+        try {
+            return JSON.writeValueAsString(state);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(state.getClass() + " cannot be written as JSON", e);
+        }
+    }
+
+    /** @throws SnapshotException ADG-305 if the text describes another type */
+    public static <S> S read(String json, Class<S> state) {
+        try {
+            return JSON.readValue(json, state);
+        } catch (JsonProcessingException e) {
+            throw SnapshotFile.otherVersion("its state has other fields", e);
+        }
+    }
+}

@@ -1,0 +1,337 @@
+package org.asyndgan.core.generator;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.asyndgan.core.generator.Arrival.Source;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.FoldRecord.Drop;
+import org.asyndgan.core.protocol.FoldRecord.Fold;
+import org.asyndgan.core.protocol.FoldRecord.MemberChange;
+import org.asyndgan.core.protocol.FoldRecord.Status;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.Rejection;
+import org.asyndgan.core.protocol.Rejection.Kind;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteAnswer;
+import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SiteRefusal;
+
+/**
+ * Decides the next journal record: who takes part, which gradients count how much, and which batches are drawn.
+ *
+ * <ul>
+ *   <li>A <b>site</b> joins when its manifest and all its masks have arrived.
+ *   <li>A <b>batch</b> gets one answer, which closes it and the site's earlier ones. A site has two open batches at most, in sync
+ *       mode one. So an absent site is not flooded, and no heartbeat is needed.
+ *   <li>A <b>step</b> folds all gradients that wait. Async mode takes it as soon as there is one. Sync mode waits for the quorum,
+ *       by default all joined sites, or for the deadline if there is one. The first step waits for the quorum in both modes.
+ *   <li>A gradient's <b>weight</b> is π_j / √(1 + lag): the site's share of the data, discounted by the steps since the batch was
+ *       drawn (Xie et al. 2019, arXiv:1903.03934). Beyond {@code maxLag} steps it is dropped. Weights are not renormalised, so an
+ *       absent site does not make the others count more.
+ * </ul>
+ *
+ * <p>Nothing here is saved: after a crash, what the journal does not have is read again. Not thread-safe.
+ */
+final class FoldPlanner {
+
+    /** Bound of a gradient's Euclidean norm; real gradients stay far below it. */
+    private static final int MAX_NORM = 100;
+
+    /** Image elements that one record draws: 64 MiB of float32. Further batches go into the next record. */
+    private static final long MAX_ELEMENTS = 1 << 24;
+
+    private static final long NO_ANSWER = -1;
+
+    private final RunSettings run;
+    private final CentralGenerator generator;
+    private final Set<SiteId> invited;
+    private final TopicBudgets budgets;
+    private final SiteNorms norms = new SiteNorms();
+    private final Set<SiteId> revoked = new HashSet<>();
+    private final Map<SiteId, SiteManifest> manifests = new TreeMap<>();
+    private final Map<BatchId, Waiting> waiting = new TreeMap<>();
+    private final Map<BatchId, Drop> drops = new TreeMap<>();
+    private final Map<SiteId, Long> readUpTo = new TreeMap<>();
+
+    /** @param invited sites that may take part; a member that is not among them leaves */
+    FoldPlanner(CentralGenerator generator, Collection<SiteId> invited, TopicBudgets budgets) {
+        this.run = generator.run();
+        this.generator = generator;
+        this.invited = new TreeSet<>(invited);
+        this.budgets = budgets;
+    }
+
+    void take(Arrival arrival) {
+        SiteId site = arrival.site();
+        if (arrival instanceof Arrival.Answered answered) {
+            readUpTo.put(site, answered.offset() + 1);
+            takeAnswer(answered.answer(), answered.offset());
+        } else if (arrival instanceof Arrival.Presented presented) {
+            budgets.count(site, Source.MANIFESTS, presented.offset());
+            budgets.clearFaults(site, Source.MANIFESTS);
+            manifests.put(site, presented.manifest());
+        } else if (arrival instanceof Arrival.Shared shared) {
+            budgets.count(site, Source.MASKS, shared.offset());
+            budgets.clearFaults(site, Source.MASKS);
+            generator.masks().add(shared.mask(), shared.offset());
+        } else if (arrival instanceof Arrival.Unreadable record) {
+            takeUnreadable(record);
+        } else if (arrival instanceof Arrival.Deleted deleted) {
+            readUpTo.put(site, deleted.next());
+            giveUp(unanswered(site), "was deleted by retention before it was read");
+        } else if (((Arrival.Revoked) arrival).isRevoked()) {
+            revoked.add(site);
+        } else {
+            revoked.remove(site);
+        }
+    }
+
+    private void takeAnswer(SiteAnswer answer, long offset) {
+        SiteId site = answer.site();
+        List<BatchId> closed = unanswered(site).stream()
+                .filter(batch -> batch.compareTo(answer.batch()) <= 0)
+                .toList();
+        if (answer instanceof SiteGradient gradient && closed.contains(answer.batch())) {
+            giveUp(closed.subList(0, closed.size() - 1), "never came: the site answered " + answer.batch());
+            takeGradient(gradient, offset);
+        } else if (answer instanceof SiteRefusal refusal && !closed.isEmpty()) {
+            Rejection why = new Rejection(Kind.REFUSED, "is a refusal: the batch " + refusal.reason());
+            closed.forEach(batch -> drop(batch, offset, why));
+            budgets.fault(site, Source.ANSWERS, offset, why);
+        } else {
+            budgets.reject(site, Source.ANSWERS, offset, new Rejection(Kind.NOT_OPEN, "answers no open batch"));
+            budgets.count(site, Source.ANSWERS, offset);
+        }
+    }
+
+    private void takeGradient(SiteGradient gradient, long offset) {
+        double norm = gradient.gradient().norm();
+        Optional<Rejection> fault = faultOf(gradient, norm).map(reason -> new Rejection(Kind.FAULTY, reason));
+        if (fault.isPresent()) {
+            drop(gradient.batch(), offset, fault.get());
+            budgets.fault(gradient.site(), Source.ANSWERS, offset, fault.get());
+            return;
+        }
+        budgets.clearFaults(gradient.site(), Source.ANSWERS);
+        long lag = generator.version().stepsSince(gradient.drawnBy());
+        if (lag > run.allowedLag()) {
+            String reason = "is " + lag + " generator steps old; at most " + run.allowedLag() + " are accepted";
+            drop(gradient.batch(), offset, new Rejection(Kind.STALE, reason));
+        } else {
+            waiting.put(gradient.batch(), new Waiting(gradient, offset, norm));
+        }
+    }
+
+    private Optional<String> faultOf(SiteGradient gradient, double norm) {
+        RunState state = generator.state();
+        var drawnBy = new GeneratorVersion(state.version().incarnation(), state.drawnAt(gradient.batch()));
+        if (!gradient.drawnBy().equals(drawnBy)) {
+            return Optional.of("names " + gradient.drawnBy() + ", but the batch was drawn by " + drawnBy);
+        }
+        int[] shape = gradient.gradient().shape();
+        if (!Arrays.equals(shape, batchShape())) {
+            return Optional.of("has shape " + Arrays.toString(shape) + ", not " + Arrays.toString(batchShape()));
+        }
+        return norm <= MAX_NORM ? Optional.empty() : Optional.of("has norm " + norm + "; the bound is " + MAX_NORM);
+    }
+
+    private int[] batchShape() {
+        int size = run.image().size();
+        return new int[] {run.batchSize(), run.image().channels(), size, size};
+    }
+
+    /** A site answers in order, so an unreadable answer belongs to its oldest batch. */
+    private void takeUnreadable(Arrival.Unreadable record) {
+        Rejection why = new Rejection(Kind.INVALID, record.reason());
+        budgets.fault(record.site(), record.source(), record.offset(), why);
+        if (record.source() == Source.ANSWERS) {
+            readUpTo.put(record.site(), record.offset() + 1);
+            unanswered(record.site()).stream().limit(1).forEach(batch -> drop(batch, record.offset(), why));
+        }
+    }
+
+    private List<BatchId> unanswered(SiteId site) {
+        return generator.openOf(site).stream()
+                .filter(batch -> !waiting.containsKey(batch) && !drops.containsKey(batch))
+                .toList();
+    }
+
+    private void giveUp(List<BatchId> batches, String reason) {
+        batches.forEach(batch -> drop(batch, NO_ANSWER, new Rejection(Kind.GIVEN_UP, reason)));
+    }
+
+    private void drop(BatchId batch, long offset, Rejection why) {
+        drops.put(batch, new Drop(batch, offset, why));
+    }
+
+    /** The next step, without its checksum, if there is anything to record. The caller must apply it before any other call. */
+    Optional<FoldStep> next(boolean isDeadlineOver) {
+        List<MemberChange> changes = memberChanges();
+        if (generator.isFinished() || (generator.members().isEmpty() && changes.size() < quorum())) {
+            return Optional.empty();
+        }
+        RunState state = generator.state().with(changes);
+        for (BatchId batch : List.copyOf(waiting.keySet())) {
+            if (!state.has(batch.site(), Status.JOINED)) {
+                var why = new Rejection(Kind.MEMBERSHIP, "is from a site that has left or is suspended");
+                drop(batch, waiting.remove(batch).offset(), why);
+            }
+        }
+        Map<BatchId, SiteGradient> gradients = new TreeMap<>();
+        List<Fold> folds = isTimeToStep(isDeadlineOver) ? folds(state) : List.of();
+        folds.forEach(
+                fold -> gradients.put(fold.batch(), waiting.remove(fold.batch()).gradient()));
+        GeneratorVersion made =
+                folds.isEmpty() ? state.version() : state.version().next();
+        List<BatchId> batches = made.step() < run.steps() ? newBatches(state, gradients.keySet()) : List.of();
+        if (folds.isEmpty() && drops.isEmpty() && changes.isEmpty() && batches.isEmpty()) {
+            return Optional.empty();
+        }
+        var record = new FoldRecord(made, folds, List.copyOf(drops.values()), changes, batches, newPositions(), 0);
+        drops.clear();
+        return Optional.of(new FoldStep(record, gradients));
+    }
+
+    private List<MemberChange> memberChanges() {
+        Set<SiteId> known = new TreeSet<>(manifests.keySet());
+        known.addAll(generator.members().keySet());
+        return known.stream()
+                .map(site -> generator.members().containsKey(site) ? changeOf(site) : joining(site))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<MemberChange> joining(SiteId site) {
+        SiteManifest manifest = manifests.get(site);
+        long masksEnd = generator.masks().end(site);
+        var change = new MemberChange(
+                site, Status.JOINED, manifest.images(), manifest.morphed(), manifest.privacy(), masksEnd);
+        return statusOf(site) == Status.JOINED && hasAllMasks(site) ? Optional.of(change) : Optional.empty();
+    }
+
+    /** A member's privacy can only get weaker: a later manifest does not protect earlier gradients. */
+    private Optional<MemberChange> changeOf(SiteId site) {
+        Member member = generator.members().get(site);
+        var stated = manifests.containsKey(site) ? manifests.get(site).privacy() : member.privacy();
+        var privacy = PrivacyStatement.weaker(member.privacy(), stated);
+        var change =
+                new MemberChange(site, statusOf(site), member.images(), member.morphed(), privacy, member.masksEnd());
+        return change.status() == member.status() && privacy.equals(member.privacy())
+                ? Optional.empty()
+                : Optional.of(change);
+    }
+
+    /** The status that a site has, or will have once its manifest and masks are there. */
+    private Status statusOf(SiteId site) {
+        if (budgets.isBarred(site) || generator.state().has(site, Status.SUSPENDED)) {
+            return Status.SUSPENDED;
+        }
+        boolean hasLeft = manifests.containsKey(site) && manifests.get(site).presence() == SiteManifest.Presence.LEFT;
+        return hasLeft || revoked.contains(site) || !invited.contains(site) ? Status.LEFT : Status.JOINED;
+    }
+
+    private boolean hasAllMasks(SiteId site) {
+        return manifests.containsKey(site)
+                && generator.masks().received(site) >= manifests.get(site).masks();
+    }
+
+    /** The sites that are joined; before the first record, those that may still join. */
+    private List<SiteId> expected() {
+        Set<SiteId> sites =
+                generator.members().isEmpty() ? invited : generator.members().keySet();
+        return sites.stream().filter(site -> statusOf(site) == Status.JOINED).toList();
+    }
+
+    /** A quorum that was set holds while sites pause. It shrinks only if too few can ever come back. */
+    private long quorum() {
+        if (run.quorum() == 0) {
+            return expected().size();
+        }
+        return invited.stream()
+                .filter(site -> !revoked.contains(site) && statusOf(site) != Status.SUSPENDED)
+                .limit(run.quorum())
+                .count();
+    }
+
+    private boolean isTimeToStep(boolean isDeadlineOver) {
+        boolean needsQuorum = generator.version().step() == 0 || (run.mode() == FoldMode.SYNC && !isDeadlineOver);
+        long answered = waiting.keySet().stream().map(BatchId::site).distinct().count();
+        return answered > 0 && (!needsQuorum || answered >= quorum());
+    }
+
+    /** Sorted by version and batch, so that the step does not depend on the order of arrival. */
+    private List<Fold> folds(RunState state) {
+        Map<SiteId, Double> shares = state.shares(run.weighting());
+        List<Fold> folds = new ArrayList<>();
+        waiting.forEach((batch, answer) -> {
+            long lag = state.version().step() - state.drawnAt(batch);
+            // A sync step is that of the paper, which trusts all sites.
+            double cap = run.mode() == FoldMode.ASYNC ? norms.factor(batch.site(), answer.norm(), shares.keySet()) : 1;
+            double weight = shares.get(batch.site()) / Math.sqrt(1.0 + lag) * cap;
+            folds.add(new Fold(batch, state.drawnAt(batch), lag, weight, answer.offset(), answer.norm()));
+        });
+        folds.sort(Comparator.comparingLong(Fold::drawnAt));
+        return folds;
+    }
+
+    /** Fills the free slots of all joined sites; if they are too many, first of those that have had the fewest batches. */
+    private List<BatchId> newBatches(RunState state, Set<BatchId> folded) {
+        List<BatchId> batches = new ArrayList<>();
+        for (SiteId site : state.members().keySet()) {
+            long open = state.openOf(site).stream()
+                    .filter(batch -> !folded.contains(batch) && !drops.containsKey(batch))
+                    .count();
+            long free = state.has(site, Status.JOINED) ? run.inFlight() - open : 0;
+            LongStream.range(0, free).forEach(i -> batches.add(new BatchId(site, state.nextSequence(site) + i)));
+        }
+        long elements = Arrays.stream(batchShape()).asLongStream().reduce(1, Math::multiplyExact);
+        return batches.stream()
+                .sorted(Comparator.comparingLong(BatchId::sequence))
+                .limit(Math.max(1, MAX_ELEMENTS / elements))
+                .sorted()
+                .toList();
+    }
+
+    /** After a crash a site is read again from its oldest gradient that still waits. */
+    private Map<SiteId, Long> newPositions() {
+        Map<SiteId, Long> positions = new TreeMap<>(readUpTo);
+        waiting.forEach((batch, answer) -> positions.merge(batch.site(), answer.offset(), Math::min));
+        positions.entrySet().removeAll(generator.state().positions().entrySet());
+        return positions;
+    }
+
+    /** The record that begins a new incarnation at today's weights, and gives up all open batches. */
+    FoldStep reincarnation(int incarnation, Map<SiteId, Long> positions) {
+        generator.members().keySet().forEach(site -> giveUp(unanswered(site), "was lost with the journal"));
+        var made = new GeneratorVersion(incarnation, generator.version().step());
+        var record = new FoldRecord(made, List.of(), List.copyOf(drops.values()), List.of(), List.of(), positions, 0);
+        drops.clear();
+        return new FoldStep(record, Map.of());
+    }
+
+    /** The sites whose masks or answers are missing for the next step. */
+    Set<SiteId> awaited() {
+        boolean hasBegun = !generator.members().isEmpty();
+        return expected().stream()
+                .filter(site -> hasBegun ? !unanswered(site).isEmpty() : !hasAllMasks(site))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private record Waiting(SiteGradient gradient, long offset, double norm) {}
+}

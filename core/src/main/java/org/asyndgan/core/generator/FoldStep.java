@@ -1,0 +1,55 @@
+package org.asyndgan.core.generator;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.LogLostException;
+import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteReport;
+
+/**
+ * A journal record with the gradients that it folds: all that moves the generator from one state to the next.
+ *
+ * @param gradients by batch, one for each fold of the record
+ */
+public record FoldStep(FoldRecord record, Map<BatchId, SiteGradient> gradients) {
+
+    /**
+     * Reads the gradients of a record that was committed earlier.
+     *
+     * @param before version of the generator that will repeat the record
+     * @throws LogLostException if the record is of another incarnation, or retention has deleted one of its gradients
+     */
+    static FoldStep read(FoldRecord record, GeneratorVersion before, RunLog log) {
+        if (record.made().incarnation() != before.incarnation()) {
+            throw new LogLostException(
+                    "ADG-124",
+                    "At step " + record.made().step() + " the journal goes on with incarnation "
+                            + record.made().incarnation() + ", but the state before it is of incarnation "
+                            + before.incarnation() + ".");
+        }
+        Map<BatchId, SiteGradient> gradients = new TreeMap<>();
+        for (FoldRecord.Fold fold : record.folds()) {
+            gradients.put(fold.batch(), log.read(fold.batch().site(), fold.offset()));
+        }
+        return new FoldStep(record, gradients);
+    }
+
+    /** π_j · s · ∂L_j/∂ŷ of some folds, concatenated along axis 0. */
+    FloatTensor weighted(List<FoldRecord.Fold> folds) {
+        return FloatTensor.concatRows(folds.stream()
+                .map(fold -> gradients.get(fold.batch()).gradient().times(fold.weight()))
+                .toList());
+    }
+
+    Map<SiteId, SiteReport> reports() {
+        Map<SiteId, SiteReport> reports = new TreeMap<>();
+        gradients.values().forEach(gradient -> reports.put(gradient.site(), gradient.report()));
+        return reports;
+    }
+}

@@ -1,0 +1,66 @@
+package org.asyndgan.core.generator;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.FoldRecord.Status;
+import org.asyndgan.core.protocol.PrivacyStatement;
+
+/**
+ * A site that has joined a run.
+ *
+ * @param images n_j, real images at the site
+ * @param morphed true if it has joined with morphed masks
+ * @param privacyOrNull {@link #privacy}, as a snapshot's JSON can hold it
+ * @param masksEnd offset after the last of its masks that count
+ * @param since step at which it first joined
+ * @param nextSequence number of its next batch
+ * @param open its unanswered batches: the step that drew each, by the batch's number
+ */
+public record Member(
+        Status status,
+        int images,
+        boolean morphed,
+        PrivacyStatement privacyOrNull,
+        long masksEnd,
+        long since,
+        long nextSequence,
+        SortedMap<Long, Long> open) {
+
+    public Member {
+        open = Collections.unmodifiableSortedMap(new TreeMap<>(open));
+    }
+
+    /** @param before the site's state so far, if it has joined earlier */
+    static Member after(FoldRecord.MemberChange change, Optional<Member> before, long step) {
+        return new Member(
+                change.status(),
+                change.images(),
+                change.morphed(),
+                change.privacy().orElse(null),
+                change.masksEnd(),
+                before.map(Member::since).orElse(step),
+                before.map(Member::nextSequence).orElse(0L),
+                before.map(Member::open).orElseGet(TreeMap::new));
+    }
+
+    /** The weakest differential privacy that it has stated in this run. */
+    Optional<PrivacyStatement> privacy() {
+        return Optional.ofNullable(privacyOrNull);
+    }
+
+    Member opening(BatchId batch, long step) {
+        SortedMap<Long, Long> more = new TreeMap<>(open);
+        more.put(batch.sequence(), step);
+        return new Member(status, images, morphed, privacyOrNull, masksEnd, since, batch.sequence() + 1, more);
+    }
+
+    Member closing(BatchId batch) {
+        SortedMap<Long, Long> fewer = new TreeMap<>(open);
+        fewer.remove(batch.sequence());
+        return new Member(status, images, morphed, privacyOrNull, masksEnd, since, nextSequence, fewer);
+    }
+}

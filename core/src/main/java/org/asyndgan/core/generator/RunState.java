@@ -1,0 +1,91 @@
+package org.asyndgan.core.generator;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.FoldRecord.MemberChange;
+import org.asyndgan.core.protocol.FoldRecord.Status;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteWeighting;
+
+/**
+ * The generator's state without its weights: the sum of the journal's records.
+ *
+ * @param members every site that has ever joined, in the order of names
+ * @param positions next offset to read in each site's gradient topic
+ */
+record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteId, Long> positions) {
+
+    static final RunState INITIAL = new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of());
+
+    RunState {
+        members = Collections.unmodifiableMap(new TreeMap<>(members));
+        positions = Collections.unmodifiableMap(new TreeMap<>(positions));
+    }
+
+    RunState after(FoldRecord record) {
+        Map<SiteId, Member> after = new TreeMap<>(with(record.members()).members);
+        Stream.concat(
+                        record.folds().stream().map(FoldRecord.Fold::batch),
+                        record.drops().stream().map(FoldRecord.Drop::batch))
+                .forEach(batch -> after.compute(batch.site(), (site, member) -> member.closing(batch)));
+        long step = record.made().step();
+        record.batches().forEach(batch -> after.compute(batch.site(), (site, member) -> member.opening(batch, step)));
+        Map<SiteId, Long> read = new TreeMap<>(positions);
+        read.putAll(record.positions());
+        return new RunState(record.made(), after, read);
+    }
+
+    RunState with(List<MemberChange> changes) {
+        Map<SiteId, Member> after = new TreeMap<>(members);
+        for (MemberChange change : changes) {
+            after.compute(
+                    change.site(), (site, before) -> Member.after(change, Optional.ofNullable(before), version.step()));
+        }
+        return new RunState(version, after, positions);
+    }
+
+    boolean has(SiteId site, Status status) {
+        return members.containsKey(site) && members.get(site).status() == status;
+    }
+
+    /** π_j of each joined site; they sum to 1. */
+    Map<SiteId, Double> shares(SiteWeighting weighting) {
+        Map<SiteId, Integer> images = new TreeMap<>();
+        members.forEach((site, member) -> images.put(site, member.images()));
+        images.keySet().removeIf(site -> !has(site, Status.JOINED));
+        return weighting.weigh(images);
+    }
+
+    /** A site's unanswered batches, the oldest first. */
+    List<BatchId> openOf(SiteId site) {
+        Set<Long> open = members.containsKey(site) ? members.get(site).open().keySet() : Set.of();
+        return open.stream().map(sequence -> new BatchId(site, sequence)).toList();
+    }
+
+    /** The step whose weights drew an open batch. */
+    long drawnAt(BatchId batch) {
+        return members.get(batch.site()).open().get(batch.sequence());
+    }
+
+    /** The open batches that are young enough to be folded. */
+    Set<BatchId> foldable(long maxLag) {
+        return members.keySet().stream()
+                .flatMap(site -> openOf(site).stream())
+                .filter(batch -> version.step() - drawnAt(batch) <= maxLag)
+                .collect(Collectors.toSet());
+    }
+
+    /** The number of a site's next batch. Incarnation n counts from (n - 1) · 2³², so no number comes twice. */
+    long nextSequence(SiteId site) {
+        return Math.max(members.get(site).nextSequence(), (version.incarnation() - 1L) << Integer.SIZE);
+    }
+}

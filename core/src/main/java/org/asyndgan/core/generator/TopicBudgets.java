@@ -1,0 +1,84 @@
+package org.asyndgan.core.generator;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.asyndgan.core.generator.Arrival.Source;
+import org.asyndgan.core.protocol.Rejection;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+
+/**
+ * Limits what a broken or hostile site can cost the generator, whether it has joined or not.
+ *
+ * <p>Each topic of a site may hold five faulty records in a row, and a fixed number of records that answer no open batch. Beyond
+ * that the topic is no longer read and the site is barred. The counts begin anew with each process. Not thread-safe.
+ */
+final class TopicBudgets {
+
+    static final int MAX_FAULTS_IN_A_ROW = 5;
+    static final int MAX_RECORDS = 10_000;
+    static final int MAX_DEAD_LETTERS = 100;
+
+    private final Map<SiteTopic, Integer> records = new HashMap<>();
+    private final Map<SiteTopic, Integer> faults = new HashMap<>();
+    private final Map<SiteTopic, Integer> deadLetters = new HashMap<>();
+    private final Set<SiteId> barred = new HashSet<>();
+    private final int maxMasks;
+    private final GeneratorInbox inbox;
+    private final GeneratorOutbox outbox;
+    private final GeneratorObserver observer;
+
+    TopicBudgets(RunSettings run, GeneratorInbox inbox, GeneratorOutbox outbox, GeneratorObserver observer) {
+        this.maxMasks = MaskLibrary.maxMasksOfASite(run);
+        this.inbox = inbox;
+        this.outbox = outbox;
+        this.observer = observer;
+    }
+
+    /** Counts a manifest, a mask, or an answer that is of no use. */
+    void count(SiteId site, Source source, long offset) {
+        int max = source == Source.MASKS ? maxMasks : MAX_RECORDS;
+        if (records.merge(new SiteTopic(site, source), 1, Integer::sum) > max) {
+            bar(site, source, offset, "is beyond the budget of " + max + " records");
+        }
+    }
+
+    void clearFaults(SiteId site, Source source) {
+        faults.remove(new SiteTopic(site, source));
+    }
+
+    void fault(SiteId site, Source source, long offset, Rejection why) {
+        reject(site, source, offset, why);
+        count(site, source, offset);
+        if (faults.merge(new SiteTopic(site, source), 1, Integer::sum) == MAX_FAULTS_IN_A_ROW) {
+            bar(site, source, offset, "is the last of " + MAX_FAULTS_IN_A_ROW + " faulty records in a row");
+        }
+    }
+
+    /** Writes a dead letter, unless the topic has caused too many. */
+    void reject(SiteId site, Source source, long offset, Rejection why) {
+        if (deadLetters.merge(new SiteTopic(site, source), 1, Integer::sum) <= MAX_DEAD_LETTERS
+                || why.kind() == Rejection.Kind.OVER_BUDGET) {
+            outbox.deadLetter(site, source, offset, why);
+            observer.rejected(site, why);
+        }
+    }
+
+    boolean isBarred(SiteId site) {
+        return barred.contains(site);
+    }
+
+    private void bar(SiteId site, Source source, long offset, String reason) {
+        barred.add(site);
+        inbox.mute(site, source);
+        reject(
+                site,
+                source,
+                offset,
+                new Rejection(Rejection.Kind.OVER_BUDGET, reason + "; the site is out of this run"));
+    }
+
+    private record SiteTopic(SiteId site, Source source) {}
+}

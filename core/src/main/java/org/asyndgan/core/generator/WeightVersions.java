@@ -1,0 +1,53 @@
+package org.asyndgan.core.generator;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.asyndgan.nn.backend.StoredVector;
+
+/**
+ * The generator's weights by step: today's, and those of the versions that are still needed.
+ *
+ * <p>Owns them: they are closed here and nowhere else. Not thread-safe.
+ */
+final class WeightVersions {
+
+    private final TreeMap<Long, StoredVector> byStep = new TreeMap<>();
+
+    /** Takes the weights of a step; the newest one is today. */
+    void add(long step, StoredVector weights) {
+        StoredVector before = byStep.put(step, weights);
+        if (before != null) {
+            before.close();
+        }
+    }
+
+    StoredVector today() {
+        return byStep.lastEntry().getValue();
+    }
+
+    StoredVector at(long step) {
+        return byStep.get(step);
+    }
+
+    /** Forgets all others but today's. */
+    void keep(Set<Long> steps) {
+        StoredVector today = today();
+        byStep.entrySet().removeIf(version -> {
+            boolean isNeeded = version.getValue() == today || steps.contains(version.getKey());
+            if (!isNeeded) {
+                version.getValue().close();
+            }
+            return !isNeeded;
+        });
+    }
+
+    List<Long> earlierSteps() {
+        return List.copyOf(byStep.headMap(byStep.lastKey()).keySet());
+    }
+
+    void clear() {
+        byStep.values().forEach(StoredVector::close);
+        byStep.clear();
+    }
+}

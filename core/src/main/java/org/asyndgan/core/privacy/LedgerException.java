@@ -1,0 +1,15 @@
+package org.asyndgan.core.privacy;
+
+import java.io.Serial;
+import org.asyndgan.base.CodedException;
+
+/** A ledger cannot be trusted or used; the message says why and what to do. */
+public final class LedgerException extends CodedException {
+
+    @Serial
+    private static final long serialVersionUID = 1L;
+
+    LedgerException(String code, String message, Throwable cause) {
+        super(code, message, cause);
+    }
+}

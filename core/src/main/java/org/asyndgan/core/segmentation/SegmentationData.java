@@ -1,0 +1,90 @@
+package org.asyndgan.core.segmentation;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.PairMemory;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingPair;
+
+/**
+ * The real pairs of some sites, as a run's U-Nets see them. Maps go by site and leave out sites without such pairs.
+ *
+ * @param trainingBySite {@code image.views} windows of each training image, in 8 bits like synthetic images
+ * @param validation to choose weights by; empty unless a manifest names some
+ * @param trainingHash changes with the training images; never published
+ */
+public record SegmentationData(
+        Map<String, List<TrainingPair>> trainingBySite,
+        List<TrainingPair> validation,
+        Map<String, List<TrainingPair>> test,
+        ClassTable classes,
+        String trainingHash) {
+
+    /**
+     * Reads the held-out pairs of all sites, and the training pairs of those that are named.
+     *
+     * @throws org.asyndgan.imaging.dataset.DatasetException if a file does not fit the run
+     */
+    public static SegmentationData load(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
+        Map<Integer, String> classNames = new TreeMap<>();
+        sites.forEach(site -> site.classNames().forEach(classNames::putIfAbsent));
+        ClassTable classes = new ClassTable(run.image().labels(), classNames);
+        Map<String, List<TrainingPair>> training = new TreeMap<>();
+        Map<String, List<TrainingPair>> test = new TreeMap<>();
+        List<TrainingPair> validation = new ArrayList<>();
+        List<String> hashes = new ArrayList<>();
+        for (SiteFolder site : sites) {
+            SiteDataset data = SiteDataset.load(site, classes, run.dataset());
+            validation.addAll(data.validationPairs());
+            if (data.testSize() > 0) {
+                test.put(site.name(), data.testPairs());
+            }
+            if (data.trainSize() > 0 && toTrainOn.contains(site.name())) {
+                training.put(site.name(), windows(run, data));
+                hashes.add(data.fingerprint());
+            }
+        }
+        return new SegmentationData(training, validation, test, classes, Integer.toHexString(hashes.hashCode()));
+    }
+
+    private static List<TrainingPair> windows(RunSettings run, SiteDataset site) {
+        Seed seed = new Seed(run.seed()).at("windows");
+        int views = run.image().views();
+        return IntStream.range(0, site.trainSize() * views)
+                .mapToObj(i -> site.pair(i / views, seed.at(i).value()).inEightBits())
+                .toList();
+    }
+
+    /** The heap that {@link #load} needs, from the files' headers: the pairs, and the largest site while it is read. */
+    public static long heapBytes(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
+        long kept = 0;
+        long reading = 0;
+        for (SiteFolder site : sites) {
+            PairMemory memory = PairMemory.of(site, run.dataset());
+            int images =
+                    toTrainOn.contains(site.name()) ? site.pairs(Split.TRAIN).size() : 0;
+            kept += memory.heldOut()
+                    + PairMemory.ofOnePair(run.dataset()) * run.image().views() * images;
+            reading = Math.max(reading, memory.loading());
+        }
+        return kept + reading;
+    }
+
+    /** The training pairs of all sites, in the order of their names. */
+    public List<TrainingPair> training() {
+        return trainingBySite.values().stream().flatMap(List::stream).toList();
+    }
+
+    public List<TrainingPair> training(String site) {
+        return trainingBySite.getOrDefault(site, List.of());
+    }
+}

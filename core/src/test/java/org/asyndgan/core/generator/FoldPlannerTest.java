@@ -1,0 +1,319 @@
+package org.asyndgan.core.generator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.core.generator.Arrival.Source;
+import org.asyndgan.core.memory.MemoryLog;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.FoldRecord.Drop;
+import org.asyndgan.core.protocol.FoldRecord.Fold;
+import org.asyndgan.core.protocol.FoldRecord.MemberChange;
+import org.asyndgan.core.protocol.FoldRecord.Status;
+import org.asyndgan.core.protocol.Rejection;
+import org.asyndgan.core.protocol.Rejection.Kind;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SiteManifest.Presence;
+import org.asyndgan.core.protocol.SiteRefusal;
+import org.asyndgan.core.simulation.LinearNetwork;
+import org.asyndgan.core.simulation.Momentum;
+import org.asyndgan.imaging.image.LabelMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FoldPlannerTest {
+
+    // 1, 3 and 4 images: without trinity π = 0.25 and 0.75.
+    static final SiteId MERCY = new SiteId("mercy");
+    static final SiteId ST_MARY = new SiteId("st-mary");
+    static final SiteId TRINITY = new SiteId("trinity");
+    static final Map<SiteId, Integer> IMAGES = Map.of(MERCY, 1, ST_MARY, 3, TRINITY, 4);
+    static final RunSettings ASYNC =
+            RunSettings.DEFAULT.with(Map.of("image.size", 1, "generator.siteCode", 0, "quorum", 1));
+    static final RunSettings SYNC = ASYNC.with(Map.of("mode", "SYNC", "quorum", 0));
+
+    final MemoryLog log = new MemoryLog(Runnable::run);
+    final MemoryLog.GeneratorEnd link = log.generatorEnd(() -> Integer.MAX_VALUE);
+    CentralGenerator generator;
+    FoldPlanner planner;
+
+    @Test
+    void waitsForAllSitesAndTheirMasksBeforeTheFirstRecord() {
+        invite(ASYNC.with("quorum", 0), MERCY, ST_MARY);
+        join(MERCY);
+        present(ST_MARY, Presence.JOINED);
+        assertThat(next()).isEmpty();
+        assertThat(planner.awaited()).containsExactly(ST_MARY);
+
+        join(ST_MARY);
+
+        FoldRecord record = next().orElseThrow();
+        assertThat(record.members())
+                .containsExactly(
+                        new MemberChange(MERCY, Status.JOINED, 1, false, Optional.empty(), 1),
+                        new MemberChange(ST_MARY, Status.JOINED, 3, false, Optional.empty(), 3));
+        assertThat(record.batches()).containsExactly(id(MERCY, 0), id(MERCY, 1), id(ST_MARY, 0), id(ST_MARY, 1));
+    }
+
+    @Test
+    void spreadsLargeBatchesOverSeveralRecords() {
+        // 2048 × 64 × 64 = 2²³ elements: two batches a record.
+        FoldRecord first = start(ASYNC.with(Map.of("image.size", 64, "batchSize", 2048)));
+
+        assertThat(first.batches()).containsExactly(id(MERCY, 0), id(ST_MARY, 0));
+        assertThat(next().orElseThrow().batches()).containsExactly(id(MERCY, 1), id(ST_MARY, 1));
+        assertThat(next()).isEmpty();
+    }
+
+    @Test
+    void weighsAGradientByItsSitesShareAndItsLag() {
+        start(ASYNC);
+        answer(ST_MARY, 0, 0, 2);
+        FoldRecord first = next().orElseThrow();
+        answer(MERCY, 0, 0, 2);
+        FoldRecord second = next().orElseThrow();
+
+        assertThat(first.folds()).containsExactly(new Fold(id(ST_MARY, 0), 0, 0, 0.75, 0, 2));
+        assertThat(first.batches()).containsExactly(id(ST_MARY, 2));
+        assertThat(second.folds()).containsExactly(new Fold(id(MERCY, 0), 0, 1, 0.25 / Math.sqrt(2), 0, 2));
+        assertThat(second.positions()).isEqualTo(Map.of(MERCY, 1L));
+    }
+
+    /** Trinity has half of all images, and a gradient 50 times as long as the others'. */
+    @ParameterizedTest
+    @CsvSource({"ASYNC, 0.01", "SYNC, 0.5"})
+    void capsALoudSiteInAsyncModeAlone(FoldMode mode, double weight) {
+        invite(ASYNC.with("mode", mode), MERCY, ST_MARY, TRINITY);
+        IMAGES.keySet().forEach(this::join);
+        next();
+        answer(MERCY, 0, 0, 1);
+        answer(ST_MARY, 0, 0, 1);
+        answer(TRINITY, 0, 0, 50);
+
+        assertThat(next().orElseThrow().folds().get(2).weight()).isEqualTo(weight);
+    }
+
+    @Test
+    void foldsTheFirstOfTwoAnswersToABatch() {
+        start(SYNC);
+        answer(MERCY, 0, 0, 1);
+        answer(MERCY, 0, 0, 9);
+        assertThat(next()).isEmpty();
+        answer(ST_MARY, 0, 0, 2);
+
+        assertThat(next().orElseThrow().folds()).extracting(Fold::norm).containsExactly(1.0, 2.0);
+        assertThat(log.of(MERCY).deadLetters.all())
+                .containsExactly(new Rejection(Kind.NOT_OPEN, "answers no open batch"));
+    }
+
+    @Test
+    void closesEarlierBatchesWithAnAnswer() {
+        start(ASYNC);
+        answer(MERCY, 1, 0, 1);
+        answer(MERCY, 0, 0, 1);
+
+        FoldRecord record = next().orElseThrow();
+
+        assertThat(record.folds()).extracting(Fold::batch).containsExactly(id(MERCY, 1));
+        assertThat(record.drops()).containsExactly(drop(-1, Kind.GIVEN_UP, "never came: the site answered mercy/1"));
+        assertThat(record.batches()).containsExactly(id(MERCY, 2), id(MERCY, 3));
+    }
+
+    @Test
+    void holdsAQuorumThatWasSetWhileASitePauses() {
+        start(SYNC.with("quorum", 2));
+        answer(MERCY, 0, 0, 1);
+        answer(ST_MARY, 0, 0, 1);
+        present(MERCY, Presence.LEFT);
+
+        FoldRecord record = next().orElseThrow();
+
+        assertThat(record.folds()).isEmpty();
+        assertThat(record.drops())
+                .containsExactly(drop(0, Kind.MEMBERSHIP, "is from a site that has left or is suspended"));
+        assertThat(record.positions()).containsEntry(ST_MARY, 0L);
+        assertThat(next()).isEmpty();
+    }
+
+    @Test
+    void keepsARevokedSiteOutUntilItIsAdmittedAgain() {
+        start(SYNC);
+        answer(ST_MARY, 0, 0, 1);
+
+        planner.take(new Arrival.Revoked(MERCY, true));
+        assertThat(next().orElseThrow().folds()).extracting(Fold::weight).containsExactly(1.0);
+        present(MERCY, Presence.JOINED);
+        assertThat(next()).isEmpty();
+
+        planner.take(new Arrival.Revoked(MERCY, false));
+        assertThat(next().orElseThrow().members())
+                .extracting(MemberChange::status)
+                .containsExactly(Status.JOINED);
+    }
+
+    @Nested
+    class ReplacesABatch {
+
+        @BeforeEach
+        void begin() {
+            start(SYNC.with("quorum", 1));
+        }
+
+        @Test
+        void thatItsSiteRefuses() {
+            log.of(MERCY).answers.add(SiteRefusal.ofAll(MERCY, "was deleted"));
+            assertReplaced(Kind.REFUSED, "is a refusal: the batch was deleted");
+        }
+
+        @Test
+        void whoseAnswerIsUnreadable() {
+            planner.take(new Arrival.Unreadable(MERCY, Source.ANSWERS, 0, "is garbage"));
+            assertReplaced(Kind.INVALID, "is garbage");
+        }
+
+        @Test
+        void whoseGradientIsTooOld() {
+            answer(ST_MARY, 0, 0, 1);
+            next();
+            answer(MERCY, 0, 0, 1);
+            assertReplaced(Kind.STALE, "is 1 generator steps old; at most 0 are accepted");
+        }
+
+        @Test
+        void whoseGradientHasAnotherShape() {
+            answer(MERCY, 0, 0, 1, 1);
+            assertReplaced(Kind.FAULTY, "has shape [2, 1, 1, 1], not [1, 1, 1, 1]");
+        }
+
+        @ParameterizedTest
+        @ValueSource(floats = {101, Float.NaN, Float.POSITIVE_INFINITY})
+        void whoseGradientIsTooLong(float value) {
+            answer(MERCY, 0, 0, value);
+            assertReplaced(Kind.FAULTY, "has norm " + value + "; the bound is 100");
+        }
+
+        @Test
+        void whoseGradientNamesOtherWeights() {
+            answer(MERCY, 0, 3, 1);
+            assertReplaced(
+                    Kind.FAULTY,
+                    "names GeneratorVersion[incarnation=1, step=3], but the batch was drawn by"
+                            + " GeneratorVersion[incarnation=1, step=0]");
+        }
+
+        private void assertReplaced(Kind kind, String reason) {
+            FoldRecord record = next().orElseThrow();
+            assertThat(record.drops()).containsExactly(drop(0, kind, reason));
+            assertThat(record.batches()).containsExactly(id(MERCY, 1));
+            assertThat(record.positions()).containsEntry(MERCY, 1L);
+        }
+    }
+
+    @Nested
+    class BarsASite {
+
+        @Test
+        void afterFiveFaultsInARow() {
+            start(SYNC.with("quorum", 1));
+            for (int sequence = 0; sequence < 10; sequence++) {
+                assertThat(generator.members().get(MERCY).status()).isEqualTo(Status.JOINED);
+                answer(MERCY, sequence, generator.version().step(), sequence == 4 ? 1 : Float.NaN);
+                next();
+            }
+
+            assertThat(generator.members().get(MERCY).status()).isEqualTo(Status.SUSPENDED);
+            assertThat(generator.shares()).isEqualTo(Map.of(ST_MARY, 1.0));
+        }
+
+        @Test
+        void thatFloodsWithoutHavingJoined() {
+            invite(SYNC, MERCY, ST_MARY);
+            for (int i = 0; i < 80_000; i++) {
+                answer(MERCY, i, 0, 1);
+            }
+            assertThat(link.poll(planner::take)).isEqualTo(10_001);
+            join(ST_MARY);
+
+            FoldRecord first = next().orElseThrow();
+
+            assertThat(first.drops()).isEmpty();
+            assertThat(first.batches()).containsExactly(id(ST_MARY, 0));
+            assertThat(log.of(MERCY).deadLetters.all()).hasSize(101);
+        }
+
+        @Test
+        void thatSharesMoreThanAGibibyteOfMasks() {
+            invite(SYNC.with("image.size", 2048), MERCY);
+            for (int i = 0; i < 1000; i++) {
+                join(MERCY);
+            }
+
+            assertThat(next()).isEmpty();
+            assertThat(generator.masks().end(MERCY)).isEqualTo(257);
+            assertThat(log.of(MERCY).deadLetters.all())
+                    .extracting(Rejection::reason)
+                    .containsExactly("is beyond the budget of 256 records; the site is out of this run");
+        }
+
+        @Test
+        void thatClaimsMoreImagesThanMasks() {
+            assertThatThrownBy(() -> new SiteManifest(MERCY, "s", Presence.JOINED, 9, 8, false, Optional.empty()))
+                    .hasMessage(
+                            "Site mercy claims 9 images and 8 masks; it needs at least 1 image, and at least one mask an image");
+        }
+    }
+
+    void invite(RunSettings run, SiteId... sites) {
+        LinearNetwork network = new LinearNetwork(2, 1, 3, 4);
+        generator = new CentralGenerator(run, network, new Momentum(network.parameters()));
+        planner = new FoldPlanner(generator, List.of(sites), new TopicBudgets(run, link, link, GeneratorObserver.NONE));
+    }
+
+    FoldRecord start(RunSettings run) {
+        invite(run, MERCY, ST_MARY);
+        join(MERCY);
+        join(ST_MARY);
+        return next().orElseThrow();
+    }
+
+    void join(SiteId site) {
+        for (int i = 0; i < IMAGES.get(site); i++) {
+            log.of(site).masks.add(new SharedMask(site, "m" + i, LabelMap.of(1, 1, 2, new byte[] {1})));
+        }
+        present(site, Presence.JOINED);
+    }
+
+    void present(SiteId site, Presence presence) {
+        int images = IMAGES.get(site);
+        log.of(site).manifests.add(new SiteManifest(site, "s", presence, images, images, false, Optional.empty()));
+    }
+
+    void answer(SiteId site, long sequence, long step, float... values) {
+        log.of(site).answers.add(CentralGeneratorTest.gradient(id(site, sequence), step, values));
+    }
+
+    Optional<FoldRecord> next() {
+        link.poll(planner::take);
+        return planner.next(false).map(generator::apply);
+    }
+
+    static BatchId id(SiteId site, long sequence) {
+        return new BatchId(site, sequence);
+    }
+
+    static Drop drop(long offset, Kind kind, String reason) {
+        return new Drop(id(MERCY, 0), offset, new Rejection(kind, reason));
+    }
+}

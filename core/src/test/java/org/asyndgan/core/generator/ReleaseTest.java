@@ -1,0 +1,105 @@
+package org.asyndgan.core.generator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.simulation.LinearNetwork;
+import org.asyndgan.core.simulation.Momentum;
+import org.asyndgan.core.simulation.WatchedNetwork;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.network.Network;
+import org.junit.jupiter.api.Test;
+
+/** Mercy has the masks 0, 1 and 2, north has mask 3; each is one pixel of that class. */
+class ReleaseTest {
+
+    private static final SiteId MERCY = new SiteId("mercy");
+    private static final SiteId NORTH = new SiteId("north");
+
+    private final List<String> drawn = new ArrayList<>();
+    private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
+
+    @Test
+    void drawsEveryMaskOnceInTheStyleOfItsSiteAndPublishesWholePasses() {
+        assertThat(release(0)).extracting(List::size).containsExactly(3, 1);
+
+        assertThat(drawn).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
+    }
+
+    @Test
+    void drawsEveryMaskInTheStylesOfTheOtherSitesBeforeItBeginsAgain() {
+        assertThat(release(12).stream().flatMap(List::stream).map(SyntheticSample::index))
+                .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+        assertThat(drawn.subList(0, 3)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
+        assertThat(drawn.subList(3, 6)).containsExactlyInAnyOrder("0 as north", "1 as north", "2 as north");
+        assertThat(drawn.subList(6, 9)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
+        assertThat(drawn.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as north");
+    }
+
+    @Test
+    void promisesNoMoreThanTheWeakestSite() {
+        Optional<PrivacyStatement> strong = Optional.of(new PrivacyStatement("patient", 9, 1, 1e-5, 8, 0.1, 0.5));
+        Optional<PrivacyStatement> weak = Optional.of(new PrivacyStatement("image", 9, 3, 1e-5, 8, 0.1, 0.5));
+        promise(MERCY, true, strong);
+
+        promise(NORTH, false, Optional.empty());
+        assertThat(release(0).get(0).get(0).origin()).isEqualTo(new SampleOrigin(1, 2, false, Optional.empty()));
+
+        promise(NORTH, true, weak);
+        assertThat(release(0).get(0).get(0).origin()).isEqualTo(new SampleOrigin(1, 2, true, weak));
+    }
+
+    @Test
+    void takesUnitAndDeltaFromTheSiteThatIsWeakestInThem() {
+        promise(MERCY, false, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-6, 8, 0.1, 0.5)));
+        promise(NORTH, false, Optional.of(new PrivacyStatement("image", 9, 1, 1e-4, 8, 0.1, 0.5)));
+
+        assertThat(release(0).get(0).get(0).origin().privacy())
+                .contains(new PrivacyStatement("image", 9, 3, 1e-4, 8, 0.1, 0.5));
+    }
+
+    private void promise(SiteId site, boolean morphed, Optional<PrivacyStatement> privacy) {
+        promises.add(new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, morphed, privacy, 1));
+    }
+
+    private List<List<SyntheticSample>> release(int count) {
+        RunSettings run = RunSettings.DEFAULT.with(Map.of("generator.siteCode", 1, "generator.samples", count));
+        Network network = new WatchedNetwork(new LinearNetwork(8, 1, new float[8]), this::note);
+        CentralGenerator generator = new CentralGenerator(run, network, new Momentum(network.parameters()));
+        for (byte i = 0; i < 4; i++) {
+            generator
+                    .masks()
+                    .add(new SharedMask(i < 3 ? MERCY : NORTH, "m" + i, LabelMap.of(1, 1, 4, new byte[] {i})), i % 3);
+        }
+        generator.apply(CentralGeneratorTest.joining(MERCY, 3));
+        generator.apply(CentralGeneratorTest.joining(NORTH, 1));
+        List<List<SyntheticSample>> passes = new ArrayList<>();
+        var promised = new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), promises, List.of(), Map.of(), 0);
+        generator.apply(new FoldStep(promised, Map.of()));
+        new Release(generator).samples(passes::add);
+        return passes;
+    }
+
+    /** A row is the one-hot mask, then the same times the site's code. */
+    private void note(FloatTensor input) {
+        float ofMercy = new SiteCode(new Seed(1), 1).of(MERCY)[0];
+        for (int at = 0; at < input.size(); at++) {
+            if (at % 8 < 4 && input.at(at) == 1) {
+                drawn.add(at % 8 + " as " + (input.at(at + 4) == ofMercy ? MERCY : NORTH));
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package org.asyndgan.core.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.asyndgan.core.protocol.RunSettings.DEFAULT;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RunSettingsTest {
+
+    @Test
+    void aFileChangesWhatItNamesAndSurvivesTheWayThroughJson() {
+        RunSettings run = RunSettings.fromJson("{\"mode\": \"sync\", \"image\": {\"labels\": [0, 1, 4]}}");
+
+        assertThat(run).isEqualTo(DEFAULT.with("mode", FoldMode.SYNC).with("image.labels", List.of(0, 1, 4)));
+        assertThat(run.classes()).isEqualTo(3);
+        assertThat(RunSettings.fromJson(run.toJson()).toJson())
+                .isEqualTo(run.toJson())
+                .isNotEqualTo(DEFAULT.toJson());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            textBlock =
+                    """
+            {"sendRealScores": true}           | A run has no setting 'sendRealScores'
+            {"image": null}                    | A run has no setting 'image'
+            {"a\\nb": 1}                       | A run has no setting 'a?b'
+            {"name": "../state"}               | '../state' cannot name a run
+            {"mode": "fast"}                   | mode cannot be 'fast'; give a value such as ASYNC
+            {"steps": 1.5}                     | steps cannot be '1.5'
+            {"batchSize": 4294967297}          | batchSize cannot be '4294967297'
+            {"learningRate": "NaN"}            | learningRate NaN is out of range
+            {"learningRate": 1e12}             | learningRate 1.0E12 is out of range; choose above 0, up to 1
+            {"image": {"labels": [0, null]}}   | image.labels cannot be
+            {"image": {"labels": [0, 0]}}      | image.labels repeats a value
+            {"batchSize": 17, "image": {"size": 2048}} | A batch of 17 images of size 2048 is larger
+            {"steps": 1, "steps": 2}           | The run file is not valid JSON
+            {} {}                              | The run file is not valid JSON
+            []                                 | The run file is not a JSON object
+            """)
+    void refusesAWrongFileWithASentence(String json, String sentence) {
+        assertThatThrownBy(() -> RunSettings.fromJson(json))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith(sentence);
+    }
+
+    @Test
+    void refusesALongFileAndADeepOne() {
+        assertThatThrownBy(() -> RunSettings.fromJson(" ".repeat(16_384) + "{}"))
+                .hasMessageContaining("at most 16384");
+        assertThatThrownBy(() -> RunSettings.fromJson("[".repeat(16_000))).hasMessageContaining("not valid JSON");
+    }
+
+    @Test
+    void noSettingMayBeNullAndEveryNumberButTheSeedIsBounded() {
+        DEFAULT.values().forEach((path, value) -> {
+            boolean isBounded = value instanceof Number && !path.equals("seed");
+            for (String wrong : isBounded ? List.of("null", "-1", "2000000000") : List.of("null")) {
+                assertThatThrownBy(() -> RunSettings.fromJson("{\"" + path + "\": " + wrong + "}"), path)
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageStartingWith(path + " ");
+            }
+        });
+    }
+
+    @Test
+    void comparesImagesAndNetworksOnlyWhenAsked() {
+        RunSettings odd = DEFAULT.with("image.size", 20);
+        RunSettings deep = DEFAULT.with("discriminator.kind", "PATCH").with("discriminator.layers", 5);
+
+        DEFAULT.requireNetworksFit();
+        assertThat(DEFAULT.with("image.size", 1).rowsPerPass()).isEqualTo(32);
+        assertThatThrownBy(odd::requireNetworksFit)
+                .hasMessage(
+                        "image.size 20 does not fit the networks, which halve it; choose a multiple of 8, at least 16");
+        assertThatThrownBy(deep::requireNetworksFit).hasMessageEndingWith("a size of 128 or more");
+    }
+}

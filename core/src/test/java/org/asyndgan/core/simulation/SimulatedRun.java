@@ -1,0 +1,219 @@
+package org.asyndgan.core.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotStore;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorLoop;
+import org.asyndgan.core.generator.GeneratorObserver;
+import org.asyndgan.core.generator.RunAudit;
+import org.asyndgan.core.memory.MemoryLog;
+import org.asyndgan.core.memory.MemoryTopic;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.PrivacyAccount;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.core.site.SiteDiscriminator;
+import org.asyndgan.core.site.SiteLoop;
+import org.asyndgan.core.site.SiteObserver;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.network.Network;
+
+/** A generator and some sites on a {@link MemoryLog}. Each can die and come back at any moment, on a clock that a test moves. */
+public final class SimulatedRun {
+
+    private static final int SIZE = 8;
+
+    public final FailingWriter writer = new FailingWriter();
+    public final MemoryLog log = new MemoryLog(writer);
+    private final RunSettings run;
+    private final Map<SiteId, SiteDataset> datasets = new TreeMap<>();
+    private final Map<SiteId, MemorySnapshots> siteSnapshots = new TreeMap<>();
+    private final MemorySnapshots generatorSnapshots = new MemorySnapshots();
+    private final Map<SiteId, SiteLoop> sites = new TreeMap<>();
+    private final Map<SiteId, PrivacyAccount> accounts = new TreeMap<>();
+    private final SplittableRandom random;
+    private Supplier<Network> network = () -> new LinearNetwork(2, 1, 0.3f, -0.2f);
+    private CentralGenerator generator;
+    private GeneratorLoop loop;
+    private long nanos;
+
+    /** @param folders one a site, with 8 x 8 grey images and labels 0 and 255 */
+    public SimulatedRun(RunSettings run, List<Path> folders, long seed) {
+        this.run = run;
+        this.random = new SplittableRandom(seed);
+        for (Path folder : folders) {
+            SiteId site = new SiteId(folder.getFileName().toString());
+            datasets.put(site, TinySites.read(folder, SIZE));
+            siteSnapshots.put(site, new MemorySnapshots());
+        }
+    }
+
+    /** Settings of a small run. */
+    public static RunSettings settings(long steps, FoldMode mode) {
+        return RunSettings.DEFAULT
+                .with(Map.of("seed", 7, "steps", steps, "mode", mode, "batchSize", 2, "learningRate", 0.05))
+                .with(Map.of("image.size", SIZE, "image.symmetry", "DIHEDRAL"))
+                .with(Map.of("generator.siteCode", 0, "generator.averaging", 0.9))
+                .with(Map.of("discriminator.kind", "PATCH", "discriminator.learningRate", 0.02));
+    }
+
+    /** Has a site's D trained under differential privacy from its next start on, with this account. */
+    public void makePrivate(SiteId site, PrivacyAccount account) {
+        accounts.put(site, account);
+    }
+
+    /** Has the generator be another network, from its next start on. */
+    public void generateBy(Supplier<Network> generators) {
+        network = generators;
+    }
+
+    public List<SiteId> siteIds() {
+        return List.copyOf(datasets.keySet());
+    }
+
+    public int images(SiteId site) {
+        return datasets.get(site).trainSize();
+    }
+
+    public SimulatedRun startAll() {
+        siteIds().forEach(this::startSite);
+        startGenerator();
+        return this;
+    }
+
+    /** Starts the generator, or lets it die and start again from snapshot and log. */
+    public void startGenerator(SiteId... without) {
+        startGenerator(run, generatorSnapshots, without);
+    }
+
+    public void startGenerator(RunSettings settings, SnapshotStore snapshots, SiteId... without) {
+        generator = newGenerator(settings);
+        writer.failNext(FailingWriter.Fault.NONE);
+        var link = log.generatorEnd(() -> random.nextInt(3));
+        var cadence = new SnapshotCadence(snapshots, () -> nanos, GeneratorObserver.NONE);
+        loop = new GeneratorLoop(
+                generator, siteIds(), List.of(without), link, cadence, () -> nanos, GeneratorObserver.NONE);
+        loop.recover();
+    }
+
+    public CentralGenerator newGenerator(RunSettings settings) {
+        Network initial = network.get();
+        return new CentralGenerator(settings, initial, new Momentum(initial.parameters()));
+    }
+
+    /** Starts a site, or lets it die and start again from snapshot and log. */
+    public void startSite(SiteId site) {
+        LinearNetwork linear = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f);
+        byte[] secret = LocalSite.secretOf(3, site);
+        SharedMasks masks = SharedMasks.of(run, datasets.get(site), MaskSource.OWN, secret);
+        var discriminator = new SiteDiscriminator(
+                run,
+                linear,
+                new Momentum(linear.parameters()),
+                masks,
+                org.asyndgan.core.site.RealPairs.of(run, masks, secret),
+                Optional.ofNullable(accounts.get(site)));
+        writer.failNext(FailingWriter.Fault.NONE);
+        var link = log.siteEnd(site, () -> random.nextInt(3));
+        var cadence = new SnapshotCadence(siteSnapshots.get(site), () -> nanos, SiteObserver.NONE);
+        sites.put(site, new SiteLoop(discriminator, "session", false, link, cadence, () -> 0, SiteObserver.NONE));
+        sites.get(site).recover();
+    }
+
+    /** Lets a site die without a word. */
+    public void kill(SiteId site) {
+        sites.remove(site);
+    }
+
+    /** Has a site publish one mask more, and something else under the first id that it has published. */
+    public void shareOtherMasks(SiteId site) {
+        LabelMap blank = LabelMap.of(SIZE, SIZE, 2, new byte[SIZE * SIZE]);
+        MemoryTopic<SharedMask> masks = log.of(site).masks;
+        masks.add(new SharedMask(site, "another", blank));
+        shareAnotherMaskUnderTheFirstId(site);
+    }
+
+    public void shareAnotherMaskUnderTheFirstId(SiteId site) {
+        MemoryTopic<SharedMask> masks = log.of(site).masks;
+        masks.add(new SharedMask(site, masks.all().get(0).id(), LabelMap.of(SIZE, SIZE, 2, new byte[SIZE * SIZE])));
+    }
+
+    public MemorySnapshots generatorSnapshots() {
+        return generatorSnapshots;
+    }
+
+    public MemorySnapshots siteSnapshots(SiteId site) {
+        return siteSnapshots.get(site);
+    }
+
+    /** All take their turns until the generator has come so far. */
+    public void runTo(long step) {
+        for (int turn = 0; generator.version().step() < step; turn++) {
+            assertThat(turn).as("turns at %s", generator.version()).isLessThan(20_000);
+            loop.turn();
+            sites.values().forEach(SiteLoop::turn);
+        }
+    }
+
+    /** Enough turns for everything that can happen within a step. */
+    public void turnAWhile(Runnable worker) {
+        for (int turn = 0; turn < 50; turn++) {
+            worker.run();
+            sites.values().forEach(SiteLoop::turn);
+        }
+    }
+
+    public SiteLoop site(SiteId site) {
+        return sites.get(site);
+    }
+
+    public GeneratorLoop loop() {
+        return loop;
+    }
+
+    public CentralGenerator generator() {
+        return generator;
+    }
+
+    public void pass(Duration time) {
+        nanos += time.toNanos();
+    }
+
+    /** The batches that the journal folds, in order. */
+    public List<BatchId> folded() {
+        return log.journal().all().stream()
+                .flatMap(record -> record.folds().stream())
+                .map(FoldRecord.Fold::batch)
+                .toList();
+    }
+
+    public RunAudit audit() {
+        return RunAudit.of(run, log.generatorEnd(() -> 0));
+    }
+
+    /** The weights that the journal leads to, from the initial ones on. */
+    public long replayedChecksum() {
+        CentralGenerator fresh = newGenerator(run);
+        var link = log.generatorEnd(() -> 0);
+        new GeneratorLoop(fresh, siteIds(), List.of(), link, SnapshotCadence.none(), () -> 0, GeneratorObserver.NONE)
+                .recover();
+        return fresh.checksum();
+    }
+}

@@ -1,0 +1,67 @@
+package org.asyndgan.core.site;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.simulation.LinearNetwork;
+import org.asyndgan.core.simulation.Momentum;
+import org.asyndgan.core.simulation.TinySites;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.nn.network.Network;
+
+/** A site of four images of 8 x 8, and batches for it. */
+public final class TinySite {
+
+    public static final SiteId MERCY = new SiteId("mercy");
+    public static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "steps",
+            10,
+            "image.size",
+            8,
+            "image.symmetry",
+            "NONE",
+            "discriminator.kind",
+            "PATCH",
+            "discriminator.learningRate",
+            0.02));
+
+    public final SharedMasks masks;
+
+    public TinySite(Path root) {
+        SiteDataset dataset = TinySites.read(TinySites.in(root, "mercy").get(0), 8);
+        masks = SharedMasks.of(RUN, dataset, MaskSource.OWN, new byte[16]);
+    }
+
+    public SiteDiscriminator discriminator(RunSettings run) {
+        return discriminator(run, Optional.empty());
+    }
+
+    public SiteDiscriminator discriminator(RunSettings run, Optional<PrivacyAccount> account) {
+        Network network = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f);
+        RealPairs pairs = RealPairs.of(run, masks, new byte[16]);
+        return new SiteDiscriminator(run, network, new Momentum(network.parameters()), masks, pairs, account);
+    }
+
+    /** One grey image, brighter with each step. */
+    public SyntheticBatch batch(int step) {
+        float[] pixels = new float[64];
+        Arrays.fill(pixels, 0.1f * step);
+        return batch(new GeneratorVersion(1, step), FloatTensor.adopt(pixels, 1, 1, 8, 8));
+    }
+
+    public SyntheticBatch batch(GeneratorVersion version, FloatTensor images) {
+        List<MaskUse> uses =
+                Collections.nCopies(images.dim(0), new MaskUse(masks.ids().get(0), 0));
+        return new SyntheticBatch(new BatchId(MERCY, version.step()), version, uses, images);
+    }
+}

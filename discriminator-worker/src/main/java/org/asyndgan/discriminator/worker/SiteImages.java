@@ -1,0 +1,92 @@
+package org.asyndgan.discriminator.worker;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.core.generator.MaskLibrary;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.PairMemory;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.inspect.InspectedSite;
+import org.asyndgan.imaging.volume.SliceCache;
+import org.asyndgan.worker.EnoughMemory;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.SettingsException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A site's images, read as one run asks.
+ *
+ * @param patients of the training images, in their order; empty unless all are named
+ * @param heapBytes that they take at most
+ */
+record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, long heapBytes) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
+
+    /**
+     * Lists the site's files, and checks what does not depend on a run.
+     *
+     * @param state folder of all runs; volumes are cut into slices there
+     */
+    static SiteFolder list(SiteProperties properties, Path state) {
+        if (properties
+                .ledger()
+                .filter(ledger -> ledger.startsWith(state.toAbsolutePath().normalize()))
+                .isPresent()) {
+            throw SettingsException.refused(
+                    "privacy-ledger " + properties.privacyLedger() + " lies within the state folder " + state
+                            + ", which may be deleted or restored from a backup; put the ledger elsewhere");
+        }
+        LabelMapping mapping =
+                Settings.mapped(SiteProperties.PREFIX + ".label-map", () -> LabelMapping.parse(properties.labelMap()));
+        Path slices = state.resolve("site-" + properties.site() + ".slices");
+        Path data = SliceCache.of(Path.of(properties.data()), slices, report -> LOG.info("Cut {}", report));
+        SiteFolder folder = SiteFolder.open(data).named(properties.name()).with(mapping);
+        folder.require(Split.TRAIN, 1);
+        if (properties.privacyUnit() == PrivacyUnit.PATIENT
+                && patientsIn(folder).isEmpty()) {
+            throw SettingsException.refused("privacy-unit=patient needs the patient of every training image; add a"
+                    + " column patient to manifest.csv, or set privacy-unit=image, which protects less");
+        }
+        return folder;
+    }
+
+    /**
+     * @param heldBytes of the heap that another run's images take meanwhile
+     * @throws CodedException if memory or files do not fit the run
+     */
+    static SiteImages read(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
+        run.requireNetworksFit();
+        SiteFolder folder = list(properties, state);
+        long masks = (long) folder.pairs(Split.TRAIN).size() * run.image().views();
+        if (masks > MaskLibrary.maxMasksOfASite(run)) {
+            throw SettingsException.refused("The site would share " + masks + " masks, but the generator takes "
+                    + MaskLibrary.maxMasksOfASite(run)
+                    + " of this size; use fewer images, or a run with fewer --image-views");
+        }
+        int size = run.image().size();
+        long bytes = PairMemory.of(folder, run.dataset()).loading() + masks * size * size;
+        EnoughMemory.require(
+                run.discriminatorNetwork().memory(run.batchSize(), size, size).plusImages(bytes + heldBytes));
+
+        var classes = Optional.of(new ClassTable(run.image().labels()));
+        InspectedSite read = InspectedSite.load(Path.of(properties.data()), folder, classes, run.dataset());
+        read.inspection().doubts().forEach(doubt -> LOG.warn("Doubt site={} text=\"{}\"", folder.name(), doubt.text()));
+        read.inspection().requireAccepted(properties.acceptDoubts(), "--accept-doubts");
+        return new SiteImages(run, read.dataset(), patientsIn(folder), bytes);
+    }
+
+    private static List<String> patientsIn(SiteFolder folder) {
+        List<PairFile> files = folder.pairs(Split.TRAIN);
+        List<String> named =
+                files.stream().flatMap(file -> file.patient().stream()).toList();
+        return named.size() == files.size() ? named : List.of();
+    }
+}

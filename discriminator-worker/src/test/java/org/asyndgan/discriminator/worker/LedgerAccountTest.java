@@ -1,0 +1,110 @@
+package org.asyndgan.discriminator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.privacy.PrivacyPlan;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.PrivateTraining;
+import org.asyndgan.core.site.TrainingHistory;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.image.LabelMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LedgerAccountTest {
+
+    private static final int PAIRS = 12;
+    private static final List<String> PATIENTS =
+            IntStream.range(0, PAIRS).mapToObj(i -> "p" + i % 3).toList();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void protectsPatientsWhereAllAreNamed() {
+        PrivateTraining training = plan("run", 3, PATIENTS, null);
+
+        assertThat(training.unit()).isEqualTo("patient");
+        assertThat(training.units()).containsExactly(List.of(0, 3, 6, 9), List.of(1, 4, 7, 10), List.of(2, 5, 8, 11));
+    }
+
+    @Test
+    void protectsImagesWhereNobodyIsNamedOrTheSiteSaysSo() {
+        assertThat(plan("run", 3).unit()).isEqualTo("image");
+        assertThat(plan("run", 3).units()).hasSize(PAIRS);
+        assertThat(plan("run", 3, PATIENTS, PrivacyUnit.IMAGE)).isEqualTo(plan("run", 3));
+    }
+
+    /** 100 steps, a fiftieth and 64 more. */
+    @Test
+    void takesTheNoiseThatTheBudgetAsksFor() {
+        assertThat(plan("run", 3).noise())
+                .isEqualTo(new PrivacyPlan(2.0 / PAIRS, 3, 1e-5).noiseFor(166).orElseThrow());
+    }
+
+    @Test
+    void aLaterRunGetsWhatIsLeftAndIsRefusedWhenThatIsLittle() {
+        double first = plan("first", 3).noise();
+        spend("first", 80);
+
+        assertThat(plan("second", 3).noise()).isBetween(1.3 * first, 1.5 * first);
+        assertThat(spend("second", 166)).isBetween(2.95, 3.0);
+        assertThatThrownBy(() -> plan("third", 3)).hasMessageEndingWith("larger --privacy-epsilon. (ADG-425)");
+        assertThat(plan("third", 5).noise()).isLessThan(first);
+        assertThat(plan("first", 5).noise()).as("a run keeps its noise").isEqualTo(first);
+    }
+
+    @Test
+    void aRepeatedStepHasTheSameCoinsAndIsFree() {
+        double spent = spend("run", 2);
+        long coin = coin();
+
+        assertThat(spend("run", 2))
+                .isEqualTo(spent)
+                .isEqualTo(new PrivacyPlan(2.0 / PAIRS, 3, 1e-5)
+                        .spent(plan("run", 3).noise(), 2));
+        assertThat(coin()).isEqualTo(coin);
+    }
+
+    private long coin() {
+        try (var account = new LedgerAccount(folder, "run", plan("run", 3))) {
+            return account.coins().at("noise", 0).nextLong();
+        }
+    }
+
+    private double spend(String run, int steps) {
+        try (var account = new LedgerAccount(folder, run, plan(run, 3))) {
+            for (int step = 0; step < steps; step++) {
+                assertThat(account.charge(TrainingHistory.beginning(run + step)))
+                        .isTrue();
+            }
+        }
+        return LedgerBook.read(folder).epsilon(1e-5);
+    }
+
+    private PrivateTraining plan(String run, double epsilon) {
+        return plan(run, epsilon, List.of(), null);
+    }
+
+    private PrivateTraining plan(String name, double epsilon, List<String> patients, PrivacyUnit unit) {
+        RunSettings run = RunSettings.DEFAULT.with(Map.of("name", name, "steps", 100, "image.size", 8));
+        var pair = new TrainingPair(FloatTensor.zeros(1, 8, 8), LabelMap.of(8, 8, 2, new byte[64]));
+        var dataset = SiteDataset.of(
+                "mercy", new ClassTable(List.of(0, 255)), run.dataset(), Collections.nCopies(PAIRS, pair));
+        var properties = new SiteProperties(
+                "mercy", "data", null, false, MaskSource.OWN, false, epsilon, 1e-5, unit, 2, "ledger");
+        return LedgerAccount.plan(
+                properties, new SiteImages(run, dataset, patients, 0), LedgerBook.readOrEmpty(folder));
+    }
+}

@@ -1,0 +1,395 @@
+package org.asyndgan.discriminator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.avro.Schema;
+import org.apache.avro.specific.SpecificRecord;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.FolderTree;
+import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SiteManifest.Presence;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.transport.codec.PositionedAnswer;
+import org.asyndgan.transport.codec.SchemaRegistry;
+import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.codec.Topics;
+import org.asyndgan.transport.link.GeneratorLink;
+import org.asyndgan.transport.link.RunAdmin;
+import org.asyndgan.transport.log.LinkSettings;
+import org.asyndgan.transport.log.LogReader;
+import org.asyndgan.worker.StopSignal;
+import org.asyndgan.worker.Worker;
+import org.asyndgan.worker.setting.WorkerArguments;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A site's worker on a real broker; the test is the generator. */
+@Timeout(600)
+class SiteWorkerIT {
+
+    private static final SiteId MERCY = new SiteId("mercy");
+    private static final Path SAMPLES = Path.of("../samples/nuclei/fluorescence-a");
+    private static final int SIDE = 64;
+    private static final int PAIRS = 8;
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of("steps", 10, "discriminator.width", 4));
+    private static final AtomicInteger FEDERATIONS = new AtomicInteger();
+
+    private static LocalStack stack;
+
+    private final ObjectMapper mapper = new ObjectMapper();
+    private final List<Started> workers = new ArrayList<>();
+    private LinkSettings link;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void openStack(@TempDir Path shared) {
+        stack = LocalStack.open(shared.resolve("stack"));
+    }
+
+    @BeforeEach
+    void openFederation() throws IOException {
+        LinkSettings plain = LinkSettings.plain(
+                stack.broker().bootstrapServers(), stack.registry().url());
+        link = new LinkSettings("f" + FEDERATIONS.incrementAndGet(), plain.broker(), plain.registry());
+        copyEightImagesOfFourPatients();
+    }
+
+    @AfterEach
+    void endWorkers() {
+        workers.forEach(Started::stop);
+    }
+
+    @AfterAll
+    static void closeStack() {
+        stack.close();
+    }
+
+    @Test
+    void servesTheNewestRunThatFitsAndComesBackToAnOlderOne() throws IOException {
+        RunSettings first = open(RUN.with("name", "first"));
+        Started site = start(Map.of());
+        answer(site, first, 0, 1);
+        List<RunSettings> misfits = List.of(
+                open(RUN.with(Map.of("name", "unwanted", "image.views", 2))),
+                open(RUN.with(Map.of("name", "labels", "image.labels", List.of(0, 7)))),
+                open(RUN.with(
+                        Map.of("name", "huge", "image.size", 1024, "batchSize", 16, "discriminator.width", 256))));
+        RunSettings second = open(RUN.with(Map.of("name", "second", "image.size", 32)));
+        answer(site, second, 0, 1);
+        RunAdmin.finish(link, second);
+        answer(site, first, 1, 2);
+
+        assertThat(presences(first)).containsExactly(Presence.JOINED, Presence.LEFT, Presence.JOINED);
+        assertThat(misfits).allSatisfy(run -> assertThat(read(link.topics(run).masks(MERCY)))
+                .isEmpty());
+        assertThat(((SiteGradient) answers(first).get(1).answer()).report().discriminatorSteps())
+                .isEqualTo(2);
+
+        Started newer = start(Map.of());
+        assertThat(site.exit().join()).as("the older worker is replaced").isEqualTo(3);
+        assertThat(newer.stop()).isZero();
+        assertThat(presences(first)).as("neither has left").hasSize(4).endsWith(Presence.JOINED);
+        assertThat(start(Map.of("asyndgan.run", "second")).exit().join())
+                .as("a finished run")
+                .isZero();
+
+        Started changed = start(Map.of("asyndgan.site.mask-source", "morphed"));
+        changed.until(() -> retirements(first).contains("ADG-306"));
+        assertThat(changed.stop())
+                .as("a run that it cannot go on with does not end it")
+                .isZero();
+    }
+
+    /** Noise is planned for 10 + 64 steps; this generator sends more batches than that. */
+    @Test
+    @Tag("long")
+    void anOlderStateIsRepeatedForFreeAnOlderLedgerIsRefusedAndASpentBudgetEndsAllRuns() throws IOException {
+        Path ledger = folder.resolve("ledger/ledger.log");
+        RunSettings abandoned = open(RUN.with(Map.of("name", "abandoned", "image.size", 16)));
+        RunSettings run = open(abandoned.with("name", "private"));
+        answer(start(privacy()), run, 0, 2).stop();
+        byte[] older = Files.readAllBytes(ledger);
+        answer(start(privacy()), run, 2, 4).stop();
+        byte[] newer = Files.readAllBytes(ledger);
+
+        Files.write(ledger, older);
+        assertThat(start(privacy()).exit().join()).isEqualTo(Worker.FAILED);
+        Files.write(ledger, newer);
+        FolderTree.remove(folder.resolve("state/private"));
+        Started site = start(privacy());
+        draw(run, 4, 90);
+        site.until(() -> retirements(run).contains("ADG-425"));
+        site.stop();
+
+        LedgerBook book = LedgerBook.read(ledger.getParent());
+        assertThat(book.steps()).isEqualTo(answers(run).size()).isBetween(74L, 75L);
+        assertThat(book.epsilon(1e-5)).isBetween(2.95, 3.0);
+        assertThat(presences(run)).endsWith(Presence.LEFT);
+        Map<String, Object> named = new HashMap<>(privacy());
+        named.put("asyndgan.run", "abandoned");
+        assertThat(start(named).exit().join()).isEqualTo(Worker.FAILED);
+        assertThat(presences(abandoned)).isEmpty();
+    }
+
+    @Test
+    void aDryRunShowsWhatTheSiteThenPublishes() throws Exception {
+        String summary = DiscriminatorWorker.dryRun(
+                new WorkerArguments(settings(privacy()), Map.of(), defaults -> RUN), folder.resolve("leaves"));
+        Topics topics = link.topics(open(RUN));
+        // The event is the last of what joining writes.
+        start(privacy()).until(() -> !read(topics.events(MERCY)).isEmpty());
+
+        assertThat(answers(RUN)).isEmpty();
+        assertThat(read(topics.dead(MERCY))).isEmpty();
+        assertSame(json("manifest.json"), records(topics.sites(MERCY)).get(0), Set.of("session"));
+        assertSameMasks(topics.masks(MERCY));
+        assertThat(json("events.json")).hasSameSizeAs(read(topics.events(MERCY)));
+        assertSame(json("events.json").get(0), records(topics.events(MERCY)).get(0), Set.of("at"));
+        assertThat(summary)
+                .isEqualTo(
+                        Files.readString(folder.resolve("leaves/summary.txt")).strip())
+                .contains("site mercy would publish 8 masks of 8 images of 4 patients."
+                        + " Each mask is 64 x 64 pixels of 2 classes")
+                .contains(
+                        "protected by differential privacy: epsilon 3 at delta 1.0E-5 by patient (zero-out), 0.00 spent,"
+                                + " for 4 patients. The masks are not.");
+        assertThat(Files.readString(folder.resolve("leaves/later.txt"))).contains("realScore");
+        assertThat(Files.readString(folder.resolve("leaves/settings.txt")))
+                .contains("asyndgan.site.privacy-epsilon=3.0");
+    }
+
+    /** The folder's pictures, read as the labels of a data set, are the masks of the topic, and no file is beside them. */
+    private void assertSameMasks(Topic<SharedMask> topic) throws IOException {
+        Map<String, SharedMask> published = new TreeMap<>();
+        read(topic).forEach(mask -> published.put(mask.id(), mask));
+        JsonNode listed = json("masks.json");
+        assertThat(listed).hasSize(PAIRS);
+        assertThat(published).hasSize(PAIRS);
+        for (JsonNode one : listed) {
+            assertSame(one, topic.encode(published.get(one.get("id").asText())), Set.of("labels"));
+            assertThat(one.get("labels").toString())
+                    .contains("masks/" + one.get("id").asText() + ".png");
+        }
+
+        Path set = folder.resolve("read");
+        List<String> pictures = copy(folder.resolve("leaves/masks"), set.resolve("images"), PAIRS + 1);
+        copy(folder.resolve("leaves/masks"), set.resolve("labels"), PAIRS + 1);
+        manifest(set, pictures);
+        SiteFolder files = SiteFolder.open(set).named("read");
+        SiteDataset read = SiteDataset.load(
+                files,
+                new ClassTable(List.of(0, 1)),
+                DatasetSettings.resized(SIDE).withChannels(3).with(Augmentation.NONE));
+        List<String> names =
+                files.pairs(Split.TRAIN).stream().map(pair -> pair.name()).toList();
+        assertThat(names).hasSize(PAIRS);
+        for (int i = 0; i < names.size(); i++) {
+            byte[] labels = published.get(names.get(i)).labels().toArray();
+            var mask = read.mask(i, 0);
+            assertThat(IntStream.range(0, labels.length).filter(p -> mask.at(p) != labels[p]))
+                    .isEmpty();
+            assertThat(mask.histogram()[1]).isPositive();
+        }
+    }
+
+    /** Every field, so that one that is new to the record must be in the folder too. */
+    private static void assertSame(JsonNode shown, SpecificRecord written, Set<String> drawnAnew) {
+        List<String> fields =
+                written.getSchema().getFields().stream().map(Schema.Field::name).toList();
+        List<String> names = new ArrayList<>();
+        shown.fieldNames().forEachRemaining(names::add);
+        assertThat(names).isEqualTo(fields);
+        for (Schema.Field field : written.getSchema().getFields()) {
+            if (!drawnAnew.contains(field.name())) {
+                assertThat(flat(shown.get(field.name())))
+                        .as(field.name())
+                        .isEqualTo(flat(String.valueOf(written.get(field.pos()))));
+            }
+        }
+    }
+
+    /** Numbers and texts of a value, without the signs that Avro and JSON write differently. */
+    private static String flat(Object value) {
+        return value.toString().replaceAll("[\"\\s]", "").replace('=', ':');
+    }
+
+    private JsonNode json(String file) throws IOException {
+        return mapper.readTree(folder.resolve("leaves").resolve(file).toFile());
+    }
+
+    private RunSettings open(RunSettings run) {
+        RunAdmin.open(link, run, List.of(MERCY));
+        return run;
+    }
+
+    /** Its condition is one mask an image. */
+    private Started start(Map<String, Object> more) {
+        StopSignal stop = new StopSignal();
+        var arguments = new WorkerArguments(settings(more), Map.of(), run -> run.with("image.views", 1));
+        var exit = CompletableFuture.supplyAsync(
+                () -> Worker.run("site", arguments, SiteRole::new, stop), work -> new Thread(work).start());
+        Started started = new Started(stop, exit);
+        workers.add(started);
+        return started;
+    }
+
+    private Started answer(Started site, RunSettings run, int from, int to) {
+        site.until(() -> !presences(run).isEmpty());
+        draw(run, from, to);
+        site.until(() -> answers(run).size() == to);
+        return site;
+    }
+
+    private void draw(RunSettings run, int from, int to) {
+        List<MaskUse> uses =
+                List.of(new MaskUse(read(link.topics(run).masks(MERCY)).get(0).id(), 0));
+        FloatTensor images =
+                FloatTensor.zeros(1, 1, run.image().size(), run.image().size());
+        try (GeneratorLink generator = new GeneratorLink(link, run, List.of(MERCY))) {
+            generator.commit(
+                    new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), List.of(), List.of(), Map.of(), 0),
+                    IntStream.range(from, to)
+                            .mapToObj(n ->
+                                    new SyntheticBatch(new BatchId(MERCY, n), GeneratorVersion.INITIAL, uses, images))
+                            .toList());
+        }
+    }
+
+    private List<Presence> presences(RunSettings run) {
+        return read(link.topics(run).sites(MERCY)).stream()
+                .map(SiteManifest::presence)
+                .toList();
+    }
+
+    private List<PositionedAnswer> answers(RunSettings run) {
+        return read(link.topics(run).gradients(MERCY));
+    }
+
+    private List<String> retirements(RunSettings run) {
+        return read(link.topics(run).events(MERCY)).stream()
+                .map(event -> event.texts().getOrDefault("code", ""))
+                .toList();
+    }
+
+    private <T> List<SpecificRecord> records(Topic<T> topic) {
+        return read(topic).stream().map(topic::encode).toList();
+    }
+
+    private <T> List<T> read(Topic<T> topic) {
+        List<T> all = new ArrayList<>();
+        try (var registry = new SchemaRegistry(link.registry());
+                var reader = LogReader.scanning(link.broker(), "test")) {
+            reader.scan(
+                    topic,
+                    0,
+                    reader.end(topic),
+                    record ->
+                            all.add(registry.read(topic, record.value()).valid().orElseThrow()));
+        }
+        return all;
+    }
+
+    private Map<String, Object> privacy() {
+        return Map.of(
+                "asyndgan.site.privacy-epsilon", 3,
+                "asyndgan.site.privacy-batch", 2,
+                "asyndgan.site.privacy-ledger", folder.resolve("ledger").toString());
+    }
+
+    private Map<String, Object> settings(Map<String, Object> more) {
+        Map<String, Object> settings = new HashMap<>(more);
+        settings.put("asyndgan.link.federation", link.federation());
+        settings.put("asyndgan.link.brokers", link.broker().bootstrapServers());
+        settings.put("asyndgan.link.registry", link.registry().url());
+        settings.put("asyndgan.http.port", 0);
+        settings.put("asyndgan.state", folder.resolve("state").toString());
+        settings.put("asyndgan.site.name", "mercy");
+        settings.put("asyndgan.site.data", folder.resolve("data").toString());
+        settings.put("asyndgan.site.accept-doubts", true);
+        return settings;
+    }
+
+    private void copyEightImagesOfFourPatients() throws IOException {
+        Path data = folder.resolve("data");
+        List<String> files = copy(SAMPLES.resolve("images"), data.resolve("images"), PAIRS);
+        copy(SAMPLES.resolve("labels"), data.resolve("labels"), PAIRS);
+        manifest(data, files);
+    }
+
+    private static List<String> copy(Path from, Path to, int most) throws IOException {
+        Files.createDirectories(to);
+        try (Stream<Path> all = Files.list(from)) {
+            List<Path> files = all.sorted().limit(most).toList();
+            for (Path file : files) {
+                Files.copy(file, to.resolve(file.getFileName()));
+            }
+            return files.stream().map(file -> file.getFileName().toString()).toList();
+        }
+    }
+
+    /** All for training, two of each patient. */
+    private static void manifest(Path set, List<String> files) throws IOException {
+        StringBuilder csv = new StringBuilder("file,split,patient\n");
+        for (int i = 0; i < files.size(); i++) {
+            csv.append(files.get(i)).append(",train,p").append(i / 2).append('\n');
+        }
+        Files.writeString(set.resolve("manifest.csv"), csv);
+    }
+
+    private record Started(StopSignal signal, CompletableFuture<Integer> exit) {
+
+        void until(Callable<Boolean> isSo) {
+            await().forever()
+                    .pollInterval(Duration.ofMillis(300))
+                    .failFast("the site has ended", exit::isDone)
+                    .until(isSo);
+        }
+
+        int stop() {
+            signal.request("the test is over");
+            return exit.join();
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package org.asyndgan.generator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.transport.BrokerSettings;
+import org.asyndgan.transport.RegistrySettings;
+import org.asyndgan.transport.link.RunAdmin;
+import org.asyndgan.transport.link.RunCatalog;
+import org.asyndgan.transport.link.SampleLink;
+import org.asyndgan.transport.log.LinkSettings;
+import org.asyndgan.worker.StopSignal;
+import org.asyndgan.worker.Worker;
+import org.asyndgan.worker.WorkerRole;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.WorkerArguments;
+import org.asyndgan.worker.telemetry.WorkerHealth;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The life cycle of generator and sites on a real broker. Each test has a federation of its own; workers are threads. */
+class GeneratorWorkerIT {
+
+    private static final PrintStream STDERR = System.err;
+    private static final String SITES = "asyndgan.generator.sites";
+    private static final Map<String, Object> TINY =
+            Map.of("image.size", 16, "generator.width", 4, "generator.blocks", 1, "mode", "sync", "steps", 4);
+
+    private static LocalStack stack;
+
+    private final String federation = "f" + UUID.randomUUID().toString().substring(0, 8);
+    private final ByteArrayOutputStream stderr = new ByteArrayOutputStream();
+    private final List<Running> started = new ArrayList<>();
+    private final ScriptedSite mercy = new ScriptedSite("mercy");
+
+    @TempDir
+    Path state;
+
+    @BeforeAll
+    static void startStack(@TempDir Path folder) {
+        stack = LocalStack.open(folder);
+    }
+
+    @AfterAll
+    static void stopStack() {
+        stack.close();
+    }
+
+    @BeforeEach
+    void listen() {
+        System.setErr(new PrintStream(stderr, true, StandardCharsets.UTF_8));
+    }
+
+    @AfterEach
+    void stopWorkers() {
+        started.forEach(Running::stop);
+        System.setErr(STDERR);
+    }
+
+    @Test
+    void aRunResumesWithoutItsFlagsIsReleasedOnceAndReplays() {
+        mercy.holdAt = 2;
+        Running site = site(mercy, Map.of("asyndgan.run", "one"), Map.of());
+        Running first = generator("one", Map.of(SITES, "mercy"), TINY);
+        until(() -> mercy.newestStep == 2, site, first);
+        first.stop();
+        ends(first, Worker.DONE);
+        assertThat(state.resolve("one/generator/snapshot-000000000002.safetensors"))
+                .exists();
+
+        mercy.holdAt = Long.MAX_VALUE;
+        ends(generator("one", Map.of(), Map.of()), Worker.DONE);
+        ends(site, Worker.DONE);
+
+        Running again = generator("one", Map.of("asyndgan.http.linger", "1h"), Map.of());
+        until(() -> again.waitingFor().equals("nothing: the run is over"), again);
+        ends(generator("one", Map.of(), Map.of("steps", 7)), Worker.FAILED);
+        assertThat(errors())
+                .contains(
+                        "Run one does not fit. It has steps=4, but 7 was asked for. A run's settings never change:"
+                                + " leave the flag out, or start a new run, which --initial-weights lets go on from this one. (ADG-505)");
+        try (RunCatalog catalog = new RunCatalog(link());
+                SampleLink samples =
+                        new SampleLink(link(), catalog.require(Optional.empty()).settings())) {
+            assertThat(samples.readToEnd()).hasSize(1);
+        }
+
+        List<String> lines = new ArrayList<>();
+        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, lines::add);
+        assertThat(String.join("\n", lines))
+                .contains("steps 0 to 4", "4 folded", "0 lost")
+                .endsWith("equal, at every step.");
+    }
+
+    @Test
+    void aSiteTakesPartInTheNewestRunThatFitsAndComesBackToAnOlderOne() {
+        Running site = site(mercy, Map.of(), Map.of("image.size", 16));
+        until(() -> site.waitingFor().equals("the generator to open a run with site mercy"), site);
+        RunSettings tiny = RunSettings.DEFAULT.with(TINY);
+        RunAdmin.open(link(), tiny.with("name", "abandoned"), List.of(new SiteId("mercy")));
+        until(() -> !mercy.calls.isEmpty(), site);
+
+        RunAdmin.open(link(), tiny.with("name", "large").with("image.size", 32), List.of(new SiteId("mercy")));
+        RunAdmin.open(link(), tiny.with("name", "foreign"), List.of(new SiteId("other")));
+        ends(generator("next", Map.of(SITES, "mercy"), TINY), Worker.DONE);
+
+        until(() -> mercy.calls.size() >= 5, site);
+        assertThat(mercy.calls)
+                .containsExactly("open abandoned", "leave abandoned", "open next", "finish next", "open abandoned");
+    }
+
+    @Test
+    void aSecondGeneratorGoesOnWithoutASiteAndTheFirstEndsAsReplaced() {
+        ScriptedSite gone = new ScriptedSite("gone");
+        gone.holdAt = 1;
+        Running stays = site(mercy, Map.of(), Map.of());
+        Running goes = site(gone, Map.of(), Map.of());
+        Running first = generator("one", Map.of(SITES, "mercy,gone"), TINY);
+        until(() -> gone.newestStep == 1 && first.waitingFor().equals("sites gone"), first, stays, goes);
+
+        mercy.holdAt = 3;
+        Running second = generator("one", Map.of("asyndgan.generator.without", "gone"), Map.of());
+        until(() -> mercy.newestStep == 3, second, stays);
+        gone.holdAt = Long.MAX_VALUE;
+
+        ends(first, Worker.REPLACED);
+        mercy.holdAt = Long.MAX_VALUE;
+        ends(second, Worker.DONE);
+    }
+
+    @Test
+    void aStopEndsALongReleaseAndLeavesTheRunOpen() {
+        Running site = site(mercy, Map.of(), Map.of());
+        Map<String, Object> endless = new HashMap<>(TINY);
+        endless.put("generator.samples", 1_000_000);
+        Running generator = generator("one", Map.of(SITES, "mercy"), endless);
+        until(() -> generator.waitingFor().equals("its own release"), generator, site);
+
+        generator.stop();
+
+        ends(generator, Worker.DONE);
+        try (RunCatalog catalog = new RunCatalog(link())) {
+            assertThat(catalog.isFinished("one")).isFalse();
+        }
+    }
+
+    @Test
+    void aRunThatCouldNotBeginIsNotAnnounced() {
+        ends(generator("one", Map.of(SITES, "mercy"), Map.of("quorum", 2)), Worker.FAILED);
+        ends(
+                generator("one", Map.of(SITES, "mercy", "asyndgan.generator.initial-weights", "none"), TINY),
+                Worker.FAILED);
+
+        assertThat(errors())
+                .contains(
+                        "--quorum 2 cannot be met by the sites [mercy]; lower it or add sites. (ADG-503)", "(ADG-616)");
+        try (RunCatalog catalog = new RunCatalog(link())) {
+            assertThat(catalog.runs()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void workersWaitForARegistryThatIsAwayAtTheirStart() {
+        stack.registry().stop();
+        site(mercy, Map.of(), Map.of());
+        Running generator = generator("one", Map.of(SITES, "mercy"), TINY);
+        try {
+            until(() -> generator.waitingFor().equals("brokers and registry"), generator);
+        } finally {
+            stack.registry().start();
+        }
+
+        ends(generator, Worker.DONE);
+    }
+
+    private Running generator(String run, Map<String, Object> own, Map<String, Object> runFlags) {
+        WorkerArguments arguments = arguments(own, runFlags);
+        arguments.flags().put("asyndgan.run", run);
+        return start("generator", arguments, settings -> new GeneratorWorker(settings, arguments));
+    }
+
+    private Running site(ScriptedSite site, Map<String, Object> own, Map<String, Object> conditions) {
+        return start("site", arguments(own, conditions), settings -> site);
+    }
+
+    private Running start(String kind, WorkerArguments arguments, Function<Settings, WorkerRole> role) {
+        Running worker = new Running(new StopSignal(), new CompletableFuture<>(), new CompletableFuture<>());
+        Function<Settings, WorkerRole> observed = settings -> {
+            worker.health().complete(settings.bean(WorkerHealth.class));
+            return role.apply(settings);
+        };
+        new Thread(() -> worker.code().complete(Worker.run(kind, arguments, observed, worker.signal())), kind).start();
+        started.add(worker);
+        return worker;
+    }
+
+    private WorkerArguments arguments(Map<String, Object> own, Map<String, Object> runFlags) {
+        Map<String, Object> flags = new HashMap<>(own);
+        flags.put("asyndgan.link.federation", federation);
+        flags.put("asyndgan.link.brokers", stack.broker().bootstrapServers());
+        flags.put("asyndgan.link.registry", stack.registry().url());
+        flags.put("asyndgan.state", state.toString());
+        flags.put("asyndgan.threads", 1);
+        return new WorkerArguments(flags, Map.of(), run -> run.with(runFlags));
+    }
+
+    private LinkSettings link() {
+        return new LinkSettings(
+                federation,
+                BrokerSettings.plain(stack.broker().bootstrapServers()),
+                RegistrySettings.plain(stack.registry().url()));
+    }
+
+    /** Waits for the condition, and fails if one of the workers ends. */
+    private void until(Callable<Boolean> condition, Running... alive) {
+        await().forever()
+                .until(() -> condition.call()
+                        || Stream.of(alive).anyMatch(worker -> worker.code().isDone()));
+        assertThat(alive).as(this::errors).noneMatch(worker -> worker.code().isDone());
+    }
+
+    private void ends(Running worker, int code) {
+        assertThat(worker.code().join()).as(this::errors).isEqualTo(code);
+    }
+
+    private String errors() {
+        return stderr.toString(StandardCharsets.UTF_8);
+    }
+
+    private record Running(StopSignal signal, CompletableFuture<Integer> code, CompletableFuture<WorkerHealth> health) {
+
+        String waitingFor() {
+            return health.thenApply(WorkerHealth::waitingFor).getNow("");
+        }
+
+        void stop() {
+            signal.request("the test says so");
+            code.join();
+        }
+    }
+}

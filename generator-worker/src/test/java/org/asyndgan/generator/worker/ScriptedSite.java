@@ -1,0 +1,98 @@
+package org.asyndgan.generator.worker;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SiteReport;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.site.SiteInbox;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.transport.link.SiteLink;
+import org.asyndgan.worker.RunContext;
+import org.asyndgan.worker.RunTask;
+import org.asyndgan.worker.WorkerRole;
+
+/** A site's worker without a discriminator: it answers each batch with the batch's own images, and notes its life cycle. */
+final class ScriptedSite implements WorkerRole {
+
+    /** Such as {@code open first}. */
+    final List<String> calls = new CopyOnWriteArrayList<>();
+
+    /** Batches of this step and later ones stay unanswered. */
+    volatile long holdAt = Long.MAX_VALUE;
+
+    volatile long newestStep = -1;
+
+    private final SiteId site;
+
+    ScriptedSite(String name) {
+        this.site = new SiteId(name);
+    }
+
+    @Override
+    public Optional<SiteId> site() {
+        return Optional.of(site);
+    }
+
+    @Override
+    public RunTask open(RunContext context) {
+        int side = context.run().image().size();
+        byte[] labels = new byte[side * side];
+        Arrays.fill(labels, 0, side, (byte) 1);
+        SiteLink link = context.own(new SiteLink(context.link(), context.run(), site));
+        link.share(
+                List.of(new SharedMask(site, "0123456789abcdef0123456789abcdef", LabelMap.of(side, side, 2, labels))));
+        link.present(new SiteManifest(
+                site, UUID.randomUUID().toString(), SiteManifest.Presence.JOINED, 1, 1, false, Optional.empty()));
+        link.startAt(link.answered());
+        calls.add("open " + context.run().name());
+        return new Answering(link, context.run().name());
+    }
+
+    private final class Answering implements RunTask {
+
+        private final ArrayDeque<SiteInbox.Drawn> waiting = new ArrayDeque<>();
+        private final SiteLink link;
+        private final String run;
+
+        Answering(SiteLink link, String run) {
+            this.link = link;
+            this.run = run;
+        }
+
+        @Override
+        public int turn() {
+            link.poll().forEach(delivery -> waiting.add((SiteInbox.Drawn) delivery));
+            if (waiting.isEmpty()) {
+                return 0;
+            }
+            SyntheticBatch batch = waiting.peek().batch();
+            newestStep = batch.drawnBy().step();
+            if (newestStep >= holdAt) {
+                return 0;
+            }
+            SiteReport report = new SiteReport(0.5, 0.5, 0.5, 0.5, 1, 1);
+            link.answer(
+                    new SiteGradient(batch.id(), batch.drawnBy(), batch.images(), report),
+                    waiting.remove().offset() + 1);
+            return 1;
+        }
+
+        @Override
+        public void finish() {
+            calls.add("finish " + run);
+        }
+
+        @Override
+        public void leave() {
+            calls.add("leave " + run);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package org.asyndgan.imaging.dataset;
+
+import java.io.Serial;
+import org.asyndgan.base.CodedException;
+
+/** A data set's files are missing, unreadable or inconsistent. */
+public final class DatasetException extends CodedException {
+
+    @Serial
+    private static final long serialVersionUID = 1L;
+
+    public DatasetException(String code, String message) {
+        this(code, message, null);
+    }
+
+    public DatasetException(String code, String message, Throwable cause) {
+        super(code, message, cause);
+    }
+}

@@ -1,0 +1,214 @@
+package org.asyndgan.imaging.dataset;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * A data set: one folder per site, each with {@code images} and {@code labels}.
+ *
+ * <p>A {@code manifest.csv} with a site column lists the sites. Without it, every subfolder that has {@code images} or
+ * {@code labels}, or the nnU-Net v2 layout, is a site. The root itself may be the only site.
+ *
+ * @param sites in the order of names
+ * @param leftAside names of the subfolders that are not sites
+ */
+public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> leftAside) {
+
+    public DatasetFolder {
+        sites = List.copyOf(sites);
+        leftAside = List.copyOf(leftAside);
+    }
+
+    public DatasetFolder(Path root, List<SiteFolder> sites) {
+        this(root, sites, List.of());
+    }
+
+    /**
+     * Finds the sites and their pairs; opens no image.
+     *
+     * @throws DatasetException ADG-201 to 204 or 211 to 213 if folders, files or manifest do not fit, ADG-218 if a
+     *     folder's name cannot name a site
+     */
+    public static DatasetFolder open(Path root) {
+        return open(root, HeldOut.FIFTH);
+    }
+
+    /** As {@link #open(Path)}, with other test pairs where no manifest names them. */
+    public static DatasetFolder open(Path root, HeldOut heldOut) {
+        requireFolder(root);
+        if (isSite(root)) {
+            return new DatasetFolder(root, List.of(SiteFolder.open(root, heldOut)));
+        }
+        Optional<Manifest> manifest = Manifest.in(root);
+        if (manifest.isPresent() && !manifest.get().has("site")) {
+            throw new DatasetException(
+                    "ADG-212",
+                    "Manifest " + manifest.get().path() + " has no column site, but stands above the sites' folders."
+                            + " Add the column, or put a manifest into each site's folder.");
+        }
+        List<String> names = manifest.isPresent()
+                ? List.copyOf(new TreeSet<>(manifest.get().bySite().keySet()))
+                : siteFolders(root);
+        if (names.isEmpty()) {
+            throw new DatasetException(
+                    "ADG-202",
+                    "Folder " + root + " holds no site. Each site is a folder with the folders images and labels in"
+                            + " it.");
+        }
+        if (manifest.isEmpty()) {
+            requireNoSplitFolders(root, names);
+        }
+        List<SiteFolder> sites = new ArrayList<>();
+        for (String name : names) {
+            sites.add(site(root, name, manifest, heldOut));
+        }
+        sites.sort(Comparator.comparing(SiteFolder::name));
+        requireUniqueNames(root, sites);
+        return new DatasetFolder(root, sites, others(root, names));
+    }
+
+    /** Rejects folders named train, val and test: as sites, all splits would be trained on. */
+    private static void requireNoSplitFolders(Path root, List<String> names) {
+        List<Split> splits =
+                names.stream().flatMap(name -> Split.ofWord(name).stream()).toList();
+        if (names.size() > 1 && splits.size() == names.size() && splits.contains(Split.TRAIN)) {
+            throw new DatasetException(
+                    "ADG-202",
+                    "The folders " + names + " in " + root
+                            + " are splits of one data set, not sites: each would be"
+                            + " trained on. Put their images into one site's folder, and a manifest.csv beside them with the"
+                            + " columns file and split.");
+        }
+    }
+
+    /** nnU-Net data sets that differ only in their number would get the same site name. */
+    private static void requireUniqueNames(Path root, List<SiteFolder> sites) {
+        Set<String> names = new HashSet<>();
+        for (SiteFolder site : sites) {
+            if (!names.add(site.name())) {
+                throw new DatasetException(
+                        "ADG-218",
+                        "Two folders in " + root + " would be the site " + site.name()
+                                + ", because nnU-Net's data set number is not part of a site name. Rename one of them.");
+            }
+        }
+    }
+
+    private static void requireAllowed(Path root, String name) {
+        if (!SiteName.isAllowed(name)) {
+            throw new DatasetException(
+                    "ADG-218",
+                    SiteName.refusal(name) + ". Rename its folder in " + root + ", and its lines in a manifest.");
+        }
+    }
+
+    private static List<String> others(Path root, List<String> sites) {
+        return SiteScanner.listing(root).stream()
+                .filter(entry -> !Files.isRegularFile(entry))
+                .map(entry -> entry.getFileName().toString())
+                .filter(name -> !name.startsWith(".") && !sites.contains(Manifest.composed(name)))
+                .toList();
+    }
+
+    /**
+     * A copy that applies a label mapping.
+     *
+     * @throws DatasetException ADG-219 if the rules name a site that is not here
+     */
+    public DatasetFolder with(LabelMapping mapping) {
+        for (String site : mapping.sites()) {
+            if (sites.stream().noneMatch(folder -> folder.name().equals(site))) {
+                throw new DatasetException(
+                        "ADG-219",
+                        "The rules for label values name the site " + site + ", but " + root + " has only "
+                                + sites.stream().map(SiteFolder::name).collect(Collectors.joining(", "))
+                                + ". Use the site's folder name in --label-map.");
+            }
+        }
+        return new DatasetFolder(
+                root, sites.stream().map(site -> site.with(mapping)).toList(), leftAside);
+    }
+
+    /** Class names by label value; the first site wins if sites disagree. */
+    public Map<Integer, String> classNames() {
+        Map<Integer, String> names = new TreeMap<>();
+        sites.forEach(site -> site.classNames().forEach(names::putIfAbsent));
+        return names;
+    }
+
+    private static SiteFolder site(Path root, String name, Optional<Manifest> manifest, HeldOut heldOut) {
+        Path folder = root.resolve(name);
+        if (manifest.isPresent() && (name.isEmpty() || !Files.isDirectory(folder))) {
+            throw new DatasetException(
+                    "ADG-211",
+                    "Manifest " + manifest.get().path() + " names the site \"" + name + "\", but " + root
+                            + " has no folder of that name. Add the folder, or remove the site's lines.");
+        }
+        requireAllowed(root, NnUnet.site(folder, name));
+        manifest.ifPresent(above -> above.requireOnly(folder));
+        return manifest.isEmpty()
+                ? SiteFolder.open(folder, heldOut)
+                : new SiteScanner(folder).scan(name, manifest, heldOut);
+    }
+
+    private static List<String> siteFolders(Path root) {
+        List<Path> entries = SiteScanner.listing(root);
+        entries.stream().filter(entry -> Files.isDirectory(entry)).forEach(DatasetFolder::requireLowerCase);
+        return entries.stream()
+                .filter(entry -> Files.isDirectory(entry.resolve("images"))
+                        || Files.isDirectory(entry.resolve("labels"))
+                        || NnUnet.isOne(entry))
+                .map(entry -> entry.getFileName().toString())
+                .filter(name -> !name.startsWith(".") && !name.equals("__MACOSX"))
+                .toList();
+    }
+
+    /** Rejects {@code Images} and {@code Labels}, because the site would otherwise be skipped. */
+    private static void requireLowerCase(Path folder) {
+        for (String written : List.of("Images", "IMAGES", "Labels", "LABELS")) {
+            String wanted = written.toLowerCase(Locale.ROOT);
+            if (Files.isDirectory(folder.resolve(written)) && !Files.isDirectory(folder.resolve(wanted))) {
+                throw new DatasetException(
+                        "ADG-202",
+                        "Folder " + folder + " has a folder " + written + " where one named " + wanted
+                                + " is expected. Rename it.");
+            }
+        }
+    }
+
+    private static boolean isSite(Path folder) {
+        return NnUnet.isOne(folder)
+                || (Files.isDirectory(folder.resolve("images")) && Files.isDirectory(folder.resolve("labels")));
+    }
+
+    static void requireFolder(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            throw new DatasetException(
+                    "ADG-201",
+                    "There is no folder " + folder + ". Name a folder with images and labels in it, or one with"
+                            + " several such folders, one a site.");
+        }
+    }
+
+    /** The sites that train, each {@linkplain SiteFolder#forTuning with training pairs in place of its test pairs}. */
+    public DatasetFolder forTuning() {
+        return new DatasetFolder(
+                root, trainingSites().stream().map(SiteFolder::forTuning).toList(), leftAside);
+    }
+
+    /** The sites that have training pairs. */
+    public List<SiteFolder> trainingSites() {
+        return sites.stream().filter(site -> !site.pairs(Split.TRAIN).isEmpty()).toList();
+    }
+}

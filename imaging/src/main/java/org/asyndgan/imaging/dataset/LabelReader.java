@@ -1,0 +1,117 @@
+package org.asyndgan.imaging.dataset;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.asyndgan.imaging.file.ImageHeader;
+import org.asyndgan.imaging.file.Palette;
+import org.asyndgan.imaging.file.StoredImage;
+import org.asyndgan.imaging.image.RawImage;
+
+/**
+ * Converts a site's label files to label values, by one rule for the whole site.
+ *
+ * <p>If any palette has a colour, all indexed files are read as palette indices, as annotation tools store classes. If
+ * all palettes are grey, they are read as grey values.
+ */
+public final class LabelReader {
+
+    private final LabelMapping mapping;
+    private final Optional<Reference> reference;
+
+    private LabelReader(LabelMapping mapping, Optional<Reference> reference) {
+        this.mapping = mapping;
+        this.reference = reference;
+    }
+
+    private record Reference(Path file, Palette palette) {}
+
+    /**
+     * Reads the headers of all label files.
+     *
+     * @throws DatasetException ADG-206 if one is no image
+     */
+    public static LabelReader of(SiteFolder site) {
+        Optional<Reference> longest = Optional.empty();
+        for (PairFile pair : site.pairs()) {
+            ImageHeader header = ImageFile.header(pair.label());
+            Optional<Palette> coloured = header.palette().filter(Palette::isColoured);
+            // Some tools store only the colours that a file uses, so take the fullest palette.
+            if (coloured.isPresent()
+                    && longest.map(known -> known.palette().colours()).orElse(0)
+                            < coloured.get().colours()) {
+                longest = Optional.of(new Reference(pair.label(), coloured.get()));
+            }
+        }
+        return new LabelReader(site.labelMapping(), longest);
+    }
+
+    /** Whether indexed files are read as palette indices. */
+    public boolean isByIndex() {
+        return reference.isPresent();
+    }
+
+    /**
+     * The label values after the site's mapping.
+     *
+     * @return one channel
+     * @throws DatasetException ADG-215 if the label has colour, floats or meaningful alpha, ADG-216 if its palette
+     *     differs from the site's, ADG-217 if it is a JPEG
+     */
+    public RawImage numbers(StoredImage label, Path file) {
+        if (label.isLossy()) {
+            throw new DatasetException(
+                    "ADG-217",
+                    "Label " + file
+                            + " is compressed as a JPEG, which corrupts label values near edges."
+                            + " Export the labels again as PNG or TIFF.");
+        }
+        if (label.isFloat()) {
+            throw new DatasetException(
+                    "ADG-215",
+                    "Label " + file
+                            + " holds floating-point numbers. A label holds one whole number a pixel, its class:"
+                            + " save it with 8 or 16 bits a sample.");
+        }
+        requireHarmlessAlpha(label, file);
+        RawImage numbers = label.numbers(isByIndex());
+        if (numbers.channels() != 1) {
+            throw new DatasetException(
+                    "ADG-215",
+                    "Label " + file + " is in colour. A label holds one number a pixel, its class: save it as grey or"
+                            + " with a palette.");
+        }
+        label.palette().ifPresent(palette -> requireSamePalette(palette, numbers, file));
+        return mapping.apply(numbers);
+    }
+
+    private static void requireHarmlessAlpha(StoredImage label, Path file) {
+        StoredImage.Alpha alpha = label.alpha();
+        if (alpha != StoredImage.Alpha.HARMLESS) {
+            throw new DatasetException(
+                    "ADG-215",
+                    "Label " + file
+                            + (alpha == StoredImage.Alpha.CARRIES_ALL
+                                    ? " has its mask only in the alpha channel; its colour is the same everywhere."
+                                    : " is partly transparent where it has values, so its classes are" + " ambiguous.")
+                            + " Flatten it onto black and save it as grey without alpha.");
+        }
+    }
+
+    private void requireSamePalette(Palette palette, RawImage numbers, Path file) {
+        if (reference.isEmpty() || palette.equals(reference.get().palette())) {
+            return;
+        }
+        int[] histogram = numbers.histogram();
+        Palette first = reference.get().palette();
+        for (int index = 0; index < histogram.length; index++) {
+            if (histogram[index] > 0 && !palette.agreesAt(index, first)) {
+                throw new DatasetException(
+                        "ADG-216",
+                        "Label " + file + " shows index " + index + " of its palette as " + palette.colour(index)
+                                + ", but " + reference.get().file() + " shows it as " + first.colour(index)
+                                + ". An index is a class and must mean the same in all files: save the site's labels with"
+                                + " one palette, or as grey.");
+            }
+        }
+    }
+}

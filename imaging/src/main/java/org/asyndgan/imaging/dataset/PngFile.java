@@ -1,0 +1,79 @@
+package org.asyndgan.imaging.dataset;
+
+import java.awt.Point;
+import java.awt.color.ColorSpace;
+import java.awt.image.BufferedImage;
+import java.awt.image.ComponentColorModel;
+import java.awt.image.DataBuffer;
+import java.awt.image.Raster;
+import java.awt.image.WritableRaster;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import javax.imageio.ImageIO;
+import org.asyndgan.base.FileTrouble;
+
+/** Writes images and label maps as the files that {@link SiteDataset} reads. */
+public final class PngFile {
+
+    private static final int LARGEST_BYTE = 255;
+
+    private PngFile() {}
+
+    /**
+     * Writes 8 bits per sample if the image is grey and all values fit, otherwise 16. Creates parent folders.
+     *
+     * @param values [C, H, W], row-major, 0 … 65535
+     * @param channels C: 1 for grey, 3 for colour
+     * @throws UncheckedIOException if writing fails; an existing file is then unchanged
+     */
+    public static void write(Path file, int[] values, int channels, int height, int width) {
+        boolean isWide = channels == 3 || Arrays.stream(values).max().orElse(0) > LARGEST_BYTE;
+        write(file, values, channels, height, width, isWide);
+    }
+
+    public static void write(Path file, int[] values, int channels, int height, int width, boolean isWide) {
+        int type = isWide ? DataBuffer.TYPE_USHORT : DataBuffer.TYPE_BYTE;
+        WritableRaster raster = Raster.createInterleavedRaster(type, width, height, channels, new Point(0, 0));
+        for (int i = 0; i < values.length; i++) {
+            int p = i % (height * width);
+            raster.setSample(p % width, p / width, i / (height * width), values[i]);
+        }
+        ColorSpace space = ColorSpace.getInstance(channels == 3 ? ColorSpace.CS_sRGB : ColorSpace.CS_GRAY);
+        var model = new ComponentColorModel(space, false, false, ComponentColorModel.OPAQUE, type);
+        write(file, new BufferedImage(model, raster, false, null));
+    }
+
+    public static void write(Path file, BufferedImage image) {
+        try {
+            ImageIO.setUseCache(false);
+            // Encode in memory: ImageIO does not report a full or read-only disk.
+            ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+            ImageIO.write(image, "png", encoded);
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            writeWhole(file, encoded.toByteArray());
+        } catch (IOException e) {
+            throw new UncheckedIOException("The image cannot be written to " + file + ": " + FileTrouble.reason(e), e);
+        }
+    }
+
+    /** Writes atomically, so that a full disk leaves no truncated image. */
+    private static void writeWhole(Path file, byte[] bytes) throws IOException {
+        Path fresh = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            Files.write(fresh, bytes);
+            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException failed) {
+            try {
+                Files.deleteIfExists(fresh);
+            } catch (IOException kept) {
+                failed.addSuppressed(kept);
+            }
+            throw failed;
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package org.asyndgan.imaging.dataset;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, or the {@link NnUnet} layout.
+ *
+ * <p>A {@code manifest.csv} in the folder or its parent selects the images and defines the split. Otherwise nnU-Net's
+ * test folders or {@link HeldOut} define it.
+ *
+ * @param name of the site: the folder's name
+ * @param pairs in the order of base names
+ * @param classes label values by class name, from {@code dataset.json} if there is one
+ */
+public record SiteFolder(
+        String name,
+        List<PairFile> pairs,
+        LabelMapping labelMapping,
+        Map<String, Integer> classes,
+        SkippedFiles leftAside) {
+
+    private static final Set<String> EXTENSIONS = Set.of("png", "tif", "tiff", "jpg", "jpeg");
+
+    /** The index, among every five, that is held out for tuning; 2 lets a site with three patients hold one out. */
+    private static final int STAND_IN = 2;
+
+    public SiteFolder {
+        pairs = List.copyOf(pairs);
+        classes = Map.copyOf(classes);
+    }
+
+    /**
+     * Finds the pairs of a site; opens no image.
+     *
+     * @throws DatasetException ADG-201 to 204 or 211 to 213 if folders, files or manifest do not fit
+     */
+    public static SiteFolder open(Path folder) {
+        return open(folder, HeldOut.FIFTH);
+    }
+
+    static SiteFolder open(Path folder, HeldOut heldOut) {
+        DatasetFolder.requireFolder(folder);
+        Path called = folder.toAbsolutePath().normalize().getFileName();
+        if (called == null) {
+            throw new DatasetException(
+                    "ADG-201",
+                    "Folder " + folder
+                            + " is the file system root, not a site folder. Name the folder that holds the"
+                            + " site's images and labels.");
+        }
+        String name = called.toString();
+        Optional<Manifest> own = Manifest.in(folder);
+        Optional<Manifest> shared = above(folder, name, own.isPresent());
+        shared.ifPresent(manifest -> manifest.requireOnly(folder));
+        return new SiteScanner(folder).scan(name, own.or(() -> shared), heldOut);
+    }
+
+    /** The parent folder's manifest, if it lists the site. */
+    private static Optional<Manifest> above(Path folder, String name, boolean hasOwn) {
+        Path above = folder.toAbsolutePath().normalize().getParent();
+        if (above == null) {
+            return Optional.empty();
+        }
+        try {
+            return Manifest.in(above).filter(manifest -> manifest.bySite().containsKey(name));
+        } catch (DatasetException unreadable) {
+            // The parent's manifest.csv may be an unrelated file.
+            if (hasOwn) {
+                return Optional.empty();
+            }
+            throw unreadable;
+        }
+    }
+
+    public SiteFolder with(LabelMapping mapping) {
+        return new SiteFolder(name, pairs, mapping.of(name), classes, leftAside);
+    }
+
+    public SiteFolder named(String other) {
+        return new SiteFolder(other, pairs, labelMapping, classes, leftAside);
+    }
+
+    /** The patient's index by first appearance, or the pair's position if no patient is named. */
+    static int turnOf(String patient, int position, Map<String, Integer> patients) {
+        return patient.isBlank() ? position : patients.computeIfAbsent(patient, unknown -> patients.size());
+    }
+
+    /** Whether the path is a visible regular file with an image extension. */
+    public static boolean isImage(Path file) {
+        String name = file.getFileName().toString();
+        int dot = name.lastIndexOf('.');
+        return dot > 0
+                && !name.startsWith(".")
+                && EXTENSIONS.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT))
+                && Files.isRegularFile(file);
+    }
+
+    /**
+     * A split for hyperparameter tuning, which never sees the real test pairs.
+     *
+     * <p>Every fifth training patient becomes the test set, or every fifth training pair if no patients are named.
+     */
+    public SiteFolder forTuning() {
+        List<PairFile> left = new ArrayList<>();
+        Map<String, Integer> patients = new HashMap<>();
+        int position = 0;
+        for (PairFile pair : pairs) {
+            if (pair.split() == Split.TRAIN) {
+                int turn = turnOf(pair.patient().orElse(""), position++, patients);
+                left.add(turn % HeldOut.EVERY == STAND_IN ? pair.with(Split.TEST) : pair);
+            } else if (pair.split() == Split.VALIDATION) {
+                left.add(pair);
+            }
+        }
+        return new SiteFolder(name, left, labelMapping, classes, leftAside);
+    }
+
+    /** Class names by mapped label value; empty if there are none. */
+    public Map<Integer, String> classNames() {
+        Map<Integer, String> names = new TreeMap<>();
+        new TreeMap<>(classes)
+                .forEach((label, value) -> names.merge(labelMapping.becomes(value), label, (a, b) -> a + " or " + b));
+        return names;
+    }
+
+    public List<PairFile> pairs(Split split) {
+        return pairs.stream().filter(pair -> pair.split() == split).toList();
+    }
+
+    /** The named patients of a split, as a new mutable set. */
+    public Set<String> patients(Split split) {
+        Set<String> patients = new TreeSet<>();
+        for (PairFile pair : pairs(split)) {
+            pair.patient().ifPresent(patients::add);
+        }
+        return patients;
+    }
+
+    /** The patient of each pair of a split, in order; empty unless every pair has one. */
+    public List<String> patientOfEach(Split split) {
+        List<PairFile> pairs = pairs(split);
+        List<String> named =
+                pairs.stream().flatMap(pair -> pair.patient().stream()).toList();
+        return named.size() == pairs.size() ? named : List.of();
+    }
+
+    /**
+     * Requires a minimum number of pairs in a split.
+     *
+     * @throws DatasetException ADG-208 if the site has fewer pairs for this purpose
+     */
+    public void require(Split split, int least) {
+        int found = pairs(split).size();
+        if (found < least) {
+            String purpose = split.name().toLowerCase(Locale.ROOT);
+            throw new DatasetException(
+                    "ADG-208",
+                    "Site " + name + " has " + found + " " + purpose + " pairs, but " + least
+                            + " or more are needed. Add"
+                            + " images with labels, or mark more of them \"" + purpose
+                            + "\" in the manifest's column split; without that column every fifth pair is a test pair.");
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package org.asyndgan.imaging.dataset;
+
+import java.util.regex.Pattern;
+
+/** Validates site names, which appear in topic names, record keys and paths. */
+public final class SiteName {
+
+    /** Reserved: the centre's topics use it in place of a site name. */
+    public static final String CENTRE = "centre";
+
+    private static final Pattern SLUG = Pattern.compile("[a-z0-9][a-z0-9_-]{0,59}");
+
+    private SiteName() {}
+
+    public static boolean isAllowed(String name) {
+        return SLUG.matcher(name).matches() && !name.equals(CENTRE);
+    }
+
+    /** The error message for an invalid name, without a full stop. */
+    public static String refusal(String name) {
+        if (name.equals(CENTRE)) {
+            return "\"centre\" cannot name a site, because the generator's topics have that name: choose another";
+        }
+        return "\"" + name + "\" cannot name a site: use lower-case letters, digits, '-' and '_', at most 60, starting"
+                + " with a letter or digit";
+    }
+}

@@ -1,0 +1,26 @@
+package org.asyndgan.imaging.dataset;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/** The data split of a pair. */
+public enum Split {
+    /** Seen by the site's discriminator; its mask may be drawn. */
+    TRAIN,
+    /** Used only to select the segmentation network's checkpoint. */
+    VALIDATION,
+    /** Used only to score segmentation. */
+    TEST;
+
+    /** Parses by prefix, such as {@code val} or {@code Testing}; empty for other words. */
+    static Optional<Split> ofWord(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        if (lower.startsWith("train")) {
+            return Optional.of(TRAIN);
+        }
+        if (lower.startsWith("val")) {
+            return Optional.of(VALIDATION);
+        }
+        return lower.startsWith("test") ? Optional.of(TEST) : Optional.empty();
+    }
+}

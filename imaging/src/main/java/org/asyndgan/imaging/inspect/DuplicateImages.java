@@ -1,0 +1,84 @@
+package org.asyndgan.imaging.inspect;
+
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.imaging.dataset.Doubt;
+import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.image.RawImage;
+
+/** Finds duplicate images and shared masks by hashing their pixels. Constant images are not counted as duplicates. */
+final class DuplicateImages {
+
+    private static final int MOST_NOTES = 3;
+
+    private final Map<BigInteger, Place> seen = new HashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private final DuplicateMasks masks = new DuplicateMasks();
+    private int across;
+    private int within;
+
+    /** Where an image was seen first. */
+    private record Place(String site, String name, Split split) {
+
+        @Override
+        public String toString() {
+            return site + "/" + name;
+        }
+    }
+
+    void add(String site, PairFile file, RawImage image, RawImage label) {
+        BigInteger digest = digest(image);
+        masks.add(file.split(), digest, label);
+        if (image.isUniform()) {
+            return;
+        }
+        Place place = new Place(site, file.name(), file.split());
+        Place twin = seen.putIfAbsent(digest, place);
+        if (twin == null) {
+            return;
+        }
+        boolean isAcross = (twin.split() == Split.TEST) != (place.split() == Split.TEST);
+        across += isAcross ? 1 : 0;
+        within += isAcross ? 0 : 1;
+        if (notes.size() < MOST_NOTES) {
+            notes.add("The same picture twice: " + twin + " and " + place);
+        }
+    }
+
+    static BigInteger digest(RawImage image) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update(image.toString().getBytes(StandardCharsets.UTF_8));
+            image.digestInto(digest);
+            return new BigInteger(1, digest.digest());
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("Every Java has SHA-256", impossible);
+        }
+    }
+
+    /** Names the first few duplicates. */
+    List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** The warnings name no images, so they are safe to log. */
+    List<Doubt> doubts() {
+        List<Doubt> doubts = new ArrayList<>();
+        if (across > 0) {
+            doubts.add(Doubt.serious(across + " images are pixel for pixel the same in training and test; this leakage"
+                    + " inflates test scores. Remove the duplicates."));
+        }
+        if (within > 0) {
+            doubts.add(Doubt.aside(within + " images are there more than once, pixel for pixel."));
+        }
+        masks.doubt().ifPresent(doubts::add);
+        return doubts;
+    }
+}

@@ -1,0 +1,59 @@
+package org.asyndgan.imaging.inspect;
+
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.asyndgan.imaging.dataset.Doubt;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.image.RawImage;
+
+/**
+ * Finds identical masks in training and test. They indicate leakage: scans of one patient, such as T1 and FLAIR, listed
+ * as two patients.
+ */
+final class DuplicateMasks {
+
+    /** Smaller masks, in pixels, may be alike by chance. */
+    private static final int LEAST_LABELLED = 100;
+
+    /** A mask shared by more images is not patient-specific; it may be a camera's field of view. */
+    private static final int MOST_IMAGES = 8;
+
+    private final Map<BigInteger, Group> groups = new HashMap<>();
+
+    /** Images with one mask. */
+    private static final class Group {
+
+        private final Set<BigInteger> images = new HashSet<>();
+        private int tested;
+        private int learned;
+    }
+
+    /** @param image its digest */
+    void add(Split split, BigInteger image, RawImage label) {
+        if (label.size() - label.histogram()[0] < LEAST_LABELLED) {
+            return;
+        }
+        Group group = groups.computeIfAbsent(DuplicateImages.digest(label), none -> new Group());
+        if (group.images.add(image)) {
+            group.tested += split == Split.TEST ? 1 : 0;
+            group.learned += split == Split.TEST ? 0 : 1;
+        }
+    }
+
+    Optional<Doubt> doubt() {
+        int shared = groups.values().stream()
+                .filter(group -> group.learned > 0 && group.images.size() <= MOST_IMAGES)
+                .mapToInt(group -> group.tested)
+                .sum();
+        return shared == 0
+                ? Optional.empty()
+                : Optional.of(
+                        Doubt.serious(shared + " test images have, pixel for pixel, the mask of a training image, which"
+                                + " suggests the same patient; this leakage inflates test scores. Give scans of one patient the"
+                                + " same name in the column patient of a manifest.csv, or keep one scan of each."));
+    }
+}

@@ -1,0 +1,109 @@
+package org.asyndgan.imaging.inspect;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.IntensityWindow;
+import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.image.Resize;
+
+/** Computes a site's {@link OrientationEvidence} from greyscale thumbnails. */
+final class OrientationSurvey {
+
+    /** Thumbnail size: it resolves a head, but hardly a microscope's vignetting. */
+    private static final int SIDE = 16;
+
+    private static final int MOST = 512;
+    private static final Dihedral QUARTER_TURN = new Dihedral(1);
+
+    private final List<Small> images = new ArrayList<>();
+    private int offered;
+    private int stride = 1;
+
+    /** @param image [1, SIDE, SIDE] of mean 0 and length 1 */
+    private record Small(String patient, FloatTensor image) {
+
+        double correlation(float[] pixels) {
+            float product = 0;
+            for (int p = 0; p < pixels.length; p++) {
+                product += pixels[p] * image.at(p);
+            }
+            return product;
+        }
+    }
+
+    /** @param patient the patient id, or the image name if there is none */
+    void add(String patient, RawImage image) {
+        if (image.isUniform()) {
+            return;
+        }
+        if (offered++ % stride == 0) {
+            images.add(new Small(patient, small(image)));
+            if (images.size() == MOST) {
+                thin();
+            }
+        }
+    }
+
+    /** Halves the sample and the sampling rate, so that a large site is sampled evenly. */
+    private void thin() {
+        stride *= 2;
+        List<Small> left = new ArrayList<>();
+        for (int i = 0; i < images.size(); i += 2) {
+            left.add(images.get(i));
+        }
+        images.clear();
+        images.addAll(left);
+    }
+
+    OrientationEvidence found() {
+        if (images.stream().map(Small::patient).distinct().count() < 2) {
+            return new OrientationEvidence(0, 0, 0);
+        }
+        int overUpsideDown = 0;
+        int overTurned = 0;
+        for (Small small : images) {
+            double asItIs = likeness(small, small.image());
+            overUpsideDown += asItIs > likeness(small, Dihedral.UP_DOWN.of(small.image())) ? 1 : 0;
+            overTurned += asItIs > likeness(small, QUARTER_TURN.of(small.image())) ? 1 : 0;
+        }
+        return new OrientationEvidence(images.size(), overUpsideDown, overTurned);
+    }
+
+    /**
+     * The highest correlation with an image of another patient. The maximum compares a slice with slices at a similar
+     * level.
+     */
+    private double likeness(Small small, FloatTensor shown) {
+        float[] pixels = shown.toArray();
+        double most = -1;
+        for (Small other : images) {
+            if (!other.patient().equals(small.patient())) {
+                most = Math.max(most, other.correlation(pixels));
+            }
+        }
+        return most;
+    }
+
+    private static FloatTensor small(RawImage image) {
+        int cells = SIDE * SIDE;
+        FloatTensor scaled =
+                new Resize(SIDE, SIDE).of(image, new IntensityWindow(0, image.ceiling()), image.channels());
+        double[] grey = new double[cells];
+        double mean = 0;
+        for (int i = 0; i < scaled.size(); i++) {
+            grey[i % cells] += scaled.at(i);
+            mean += scaled.at(i) / cells;
+        }
+        double square = 0;
+        for (double value : grey) {
+            square += (value - mean) * (value - mean);
+        }
+        float[] unit = new float[cells];
+        for (int cell = 0; cell < cells; cell++) {
+            unit[cell] = square == 0 ? 0 : (float) ((grey[cell] - mean) / Math.sqrt(square));
+        }
+        return FloatTensor.adopt(unit, 1, SIDE, SIDE);
+    }
+}

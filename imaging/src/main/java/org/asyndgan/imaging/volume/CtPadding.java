@@ -1,0 +1,53 @@
+package org.asyndgan.imaging.volume;
+
+import java.util.Optional;
+
+/**
+ * Detects CT padding that no header declares: -2000 and -32768, with or without the intercept of -1024.
+ *
+ * <p>Such a value counts as padding only if it is the lowest of a volume and far below the next one.
+ */
+final class CtPadding {
+
+    private static final float[] USUAL = {-2000, -3024, -32768, -33792};
+    private static final float FAR = 256;
+
+    private CtPadding() {}
+
+    /**
+     * Replaces padding with NaN.
+     *
+     * @return the padding values found, if any
+     */
+    static Optional<String> clear(float[] voxels) {
+        StringBuilder cleared = new StringBuilder();
+        Optional<Float> value = lowest(voxels);
+        while (value.isPresent()) {
+            for (int i = 0; i < voxels.length; i++) {
+                voxels[i] = voxels[i] == value.get() ? Float.NaN : voxels[i];
+            }
+            cleared.append(cleared.isEmpty() ? "" : ", ").append(Math.round(value.get()));
+            value = lowest(voxels);
+        }
+        return cleared.isEmpty() ? Optional.empty() : Optional.of(cleared.toString());
+    }
+
+    private static Optional<Float> lowest(float[] voxels) {
+        float lowest = Float.POSITIVE_INFINITY;
+        float next = Float.POSITIVE_INFINITY;
+        for (float voxel : voxels) {
+            if (voxel < lowest) {
+                next = lowest;
+                lowest = voxel;
+            } else if (voxel > lowest && voxel < next) {
+                next = voxel;
+            }
+        }
+        for (float usual : USUAL) {
+            if (lowest == usual && next - lowest > FAR && next < Float.POSITIVE_INFINITY) {
+                return Optional.of(lowest);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,228 @@
+package org.asyndgan.imaging.volume;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Maps voxel indices to patient coordinates (DICOM LPS, mm).
+ *
+ * <p>Voxel (i, j, k) is at corner_k + i · across + j · down. Each slice has its own corner, because a DICOM series may
+ * have uneven spacing or gantry tilt. Immutable.
+ */
+final class Geometry {
+
+    /** The largest offset between label and image voxels, as a fraction of the image's smallest spacing. */
+    static final double TOLERANCE = 0.1;
+
+    /** The LPS axes. */
+    private static final double[][] BODY = {{1, 0, 0}, {0, 1, 0}, {0, 0, 1}};
+
+    /** Relative tolerance for equal spacings. */
+    private static final double SAME_SPACING = 0.01;
+
+    private final int[] size;
+    private final double[][] axes;
+    private final double[][] corners;
+
+    private Geometry(int[] size, double[][] axes, double[][] corners) {
+        this.size = size;
+        this.axes = axes;
+        this.corners = corners;
+    }
+
+    /**
+     * @param size [3] voxels along i, j and k
+     * @param toPatient [3][4], takes (i, j, k, 1) to the patient
+     */
+    static Geometry ofAffine(int[] size, double[][] toPatient) {
+        double[][] columns = new double[4][3];
+        for (int row = 0; row < 3; row++) {
+            for (int column = 0; column < 4; column++) {
+                columns[column][row] = toPatient[row][column];
+            }
+        }
+        double[][] corners = new double[size[2]][];
+        for (int k = 0; k < corners.length; k++) {
+            corners[k] = Vector.plus(columns[3], k, columns[2]);
+        }
+        return new Geometry(size.clone(), Arrays.copyOf(columns, 3), corners);
+    }
+
+    /**
+     * @param across [3], from a voxel to the next of its row
+     * @param down [3], from a voxel to the next of its column
+     * @param corners [slices][3], the first voxel of each slice
+     * @param thickness mm; used only for a single slice
+     */
+    static Geometry ofSlices(
+            int width, int height, double[] across, double[] down, double[][] corners, double thickness) {
+        int last = corners.length - 1;
+        double[] through = last == 0
+                ? Vector.plus(new double[3], thickness, Vector.normal(across, down))
+                : Vector.plus(new double[3], 1.0 / last, Vector.minus(corners[last], corners[0]));
+        return new Geometry(
+                new int[] {width, height, corners.length},
+                new double[][] {across.clone(), down.clone(), through},
+                Arrays.stream(corners).map(double[]::clone).toArray(double[][]::new));
+    }
+
+    /** Voxels along an axis. */
+    int size(int axis) {
+        return size[axis];
+    }
+
+    /** Whether the affine is finite and non-singular. */
+    boolean isProper() {
+        double volume = Vector.dot(Vector.normal(axes[0], axes[1]), axes[2]);
+        return Double.isFinite(volume) && volume != 0 && Double.isFinite(Vector.length(corners[0]));
+    }
+
+    private double[] at(int[] voxel) {
+        return Vector.plus(Vector.plus(corners[voxel[2]], voxel[0], axes[0]), voxel[1], axes[1]);
+    }
+
+    private double spacing(int axis) {
+        return Vector.length(axes[axis]);
+    }
+
+    /** The tolerance in mm. It ignores the thickness of a single slice, which many files omit. */
+    double tolerance() {
+        double shortest = Math.min(spacing(0), spacing(1));
+        for (int k = 1; k < corners.length; k++) {
+            shortest = Math.min(shortest, Vector.length(Vector.minus(corners[k], corners[k - 1])));
+        }
+        return TOLERANCE * shortest;
+    }
+
+    /** The permutation and flips from these axes to another volume's. */
+    AxisOrder along(Geometry other) {
+        return AxisOrder.nearest(axes, other.axes);
+    }
+
+    /**
+     * Describes a mismatch between two voxel grids.
+     *
+     * @param along how these axes run along the other's
+     * @return completes "They differ in …"; empty if they match within the tolerance
+     */
+    Optional<String> differenceTo(Geometry other, AxisOrder along) {
+        double tolerance = tolerance();
+        for (int axis = 0; axis < 3; axis++) {
+            if (size[axis] != other.size[along.axis(axis)]) {
+                return Optional.of("size: " + voxels() + " and " + other.voxels() + " voxels");
+            }
+        }
+        for (int axis = 0; axis < 3; axis++) {
+            double off = Math.abs(spacing(axis) - other.spacing(along.axis(axis)));
+            if (off * (size[axis] - 1) > tolerance) {
+                return Optional.of("spacing: " + spacings() + " and " + other.spacings() + " mm");
+            }
+        }
+        for (int axis = 0; axis < 3; axis++) {
+            double angle = angle(axes[axis], other.axes[along.axis(axis)]);
+            if (angle * spacing(axis) * (size[axis] - 1) > tolerance) {
+                return Optional.of(text(
+                        "direction: they are rotated by %.2f degrees", //
+                        Math.toDegrees(angle)));
+            }
+        }
+        double farthest = farthest(other, along);
+        return farthest <= tolerance
+                ? Optional.empty()
+                : Optional.of(text("place: corresponding voxels are %.2f mm apart", farthest));
+    }
+
+    /**
+     * The angle between two lines, 0 … π/2, from the chord, which is more accurate than the cosine for small angles.
+     */
+    private static double angle(double[] a, double[] b) {
+        double sign = Vector.dot(a, b) < 0 ? -1 : 1;
+        double[] one = Vector.plus(new double[3], 1 / Vector.length(a), a);
+        return 2 * Math.asin(Math.min(1, Vector.length(Vector.plus(one, -sign / Vector.length(b), b)) / 2));
+    }
+
+    /** The largest distance between corresponding voxels, mm; it occurs at a slice corner. */
+    private double farthest(Geometry other, AxisOrder along) {
+        double farthest = 0;
+        for (int k = 0; k < size[2]; k++) {
+            for (int corner = 0; corner < 4; corner++) {
+                int[] here = {(corner & 1) * (size[0] - 1), (corner >> 1) * (size[1] - 1), k};
+                int[] there = new int[3];
+                for (int axis = 0; axis < 3; axis++) {
+                    there[along.axis(axis)] = along.isReversed(axis) ? size[axis] - 1 - here[axis] : here[axis];
+                }
+                double apart = Vector.length(Vector.minus(at(here), other.at(there)));
+                farthest = Math.max(farthest, apart);
+            }
+        }
+        return farthest;
+    }
+
+    /**
+     * Infers the acquisition's slice axis.
+     *
+     * <p>An axis of length 1 is the slice axis. Otherwise, if two spacings are equal, it is the third axis; if all
+     * differ, the one with the largest spacing. Isotropic volumes are sliced axially.
+     */
+    int sliceAxis() {
+        for (int axis = 2; axis >= 0; axis--) {
+            if (size[axis] == 1 && size[(axis + 1) % 3] > 1 && size[(axis + 2) % 3] > 1) {
+                return axis;
+            }
+        }
+        int equal = 0;
+        int odd = 0;
+        int largest = 2;
+        for (int axis = 2; axis >= 0; axis--) {
+            if (isSquareAcross(axis, SAME_SPACING)) {
+                equal++;
+                odd = axis;
+            }
+            largest = spacing(axis) > spacing(largest) ? axis : largest;
+        }
+        return switch (equal) {
+            case 0 -> largest;
+            case 1 -> odd;
+            default -> sliceAxis(Plane.AXIAL);
+        };
+    }
+
+    /** The voxel axis nearest to a plane's normal. */
+    int sliceAxis(Plane plane) {
+        return body().inverse().axis(plane.body().axis(2));
+    }
+
+    /** The anatomical plane of slices along a voxel axis. */
+    Plane plane(int sliceAxis) {
+        return Plane.across(body().axis(sliceAxis));
+    }
+
+    /** Maps display columns, rows and slices to voxel axes. */
+    AxisOrder pictures(int sliceAxis) {
+        return plane(sliceAxis).body().then(body().inverse());
+    }
+
+    private AxisOrder body() {
+        return AxisOrder.nearest(axes, BODY);
+    }
+
+    /** Whether the in-plane spacings are equal within a relative tolerance. */
+    boolean isSquareAcross(int sliceAxis, double part) {
+        double one = spacing((sliceAxis + 1) % 3);
+        double other = spacing((sliceAxis + 2) % 3);
+        return Math.abs(one - other) <= part * Math.max(one, other);
+    }
+
+    String voxels() {
+        return size[0] + " x " + size[1] + " x " + size[2];
+    }
+
+    String spacings() {
+        return text("%.3f x %.3f x %.3f", spacing(0), spacing(1), spacing(2));
+    }
+
+    private static String text(String format, Object... values) {
+        return String.format(Locale.ROOT, format, values);
+    }
+}

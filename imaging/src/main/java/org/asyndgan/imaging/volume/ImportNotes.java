@@ -1,0 +1,18 @@
+package org.asyndgan.imaging.volume;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Notes collected during an import.
+ *
+ * @param unused skipped files
+ * @param doubts warnings for the user
+ * @param facts the processing of each patient, for {@code intake.txt}
+ */
+record ImportNotes(UnusedFiles unused, List<String> doubts, List<String> facts) {
+
+    ImportNotes() {
+        this(new UnusedFiles(), new ArrayList<>(), new ArrayList<>());
+    }
+}

@@ -1,0 +1,102 @@
+package org.asyndgan.imaging.volume;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.imaging.dataset.NnUnet;
+
+/** Imports nnU-Net data sets of NIfTI volumes on demand and caches their slices. */
+public final class SliceCache {
+
+    private SliceCache() {}
+
+    /**
+     * Returns the folder to load: {@code data} itself if it has no volumes, otherwise the cache.
+     *
+     * <p>Volumes are imported again when their files change.
+     *
+     * @param data a site's folder, or one with the folders of several
+     * @param slices the cache folder of this data set; created if needed
+     * @param told receives the report of each import
+     * @throws ImportException ADG-630 to 637 as an import does
+     */
+    public static Path of(Path data, Path slices, Consumer<ImportReport> told) {
+        if (hasVolumes(data)) {
+            return cut(data, slices, told);
+        }
+        List<Path> inside = Files.isDirectory(data) ? listing(data) : List.of();
+        if (inside.stream().noneMatch(SliceCache::hasVolumes)) {
+            return data;
+        }
+        for (Path entry : inside) {
+            if (hasVolumes(entry)) {
+                cut(entry, slices, told);
+            } else {
+                link(slices.resolve(entry.getFileName()), entry);
+            }
+        }
+        return slices;
+    }
+
+    private static boolean hasVolumes(Path folder) {
+        return NnUnet.isOne(folder)
+                && listing(folder.resolve("imagesTr")).stream()
+                        .anyMatch(file -> NiftiFile.baseName(Listing.name(file)).isPresent());
+    }
+
+    private static List<Path> listing(Path folder) {
+        return Listing.of(folder, "", new UnusedFiles());
+    }
+
+    private static Path cut(Path dataset, Path slices, Consumer<ImportReport> told) {
+        String site = NnUnet.site(dataset);
+        Path cut = slices.resolve(site);
+        Path cutOf = slices.resolve(site + ".files");
+        try {
+            List<String> files = files(dataset);
+            if (!Files.exists(cut)
+                    || !Files.exists(cutOf)
+                    || !Files.readAllLines(cutOf).equals(files)) {
+                told.accept(new VolumeImport(ImportSettings.usual(site), slices).take(dataset));
+                Files.write(cutOf, files);
+            }
+            return cut;
+        } catch (IOException refused) {
+            throw unwritable(slices, refused);
+        }
+    }
+
+    /** The cache key: names, sizes and modification times of the volumes. */
+    private static List<String> files(Path dataset) throws IOException {
+        List<String> files = new ArrayList<>();
+        for (String ending : NnUnet.endings(dataset)) {
+            for (String kind : List.of("images", "labels")) {
+                for (Path file : listing(dataset.resolve(kind + ending))) {
+                    files.add(file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file));
+                }
+            }
+        }
+        return files;
+    }
+
+    private static void link(Path link, Path entry) {
+        try {
+            Files.createDirectories(link.getParent());
+            Files.deleteIfExists(link);
+            Files.createSymbolicLink(link, entry.toRealPath());
+        } catch (IOException refused) {
+            throw unwritable(link.getParent(), refused);
+        }
+    }
+
+    private static ImportException unwritable(Path slices, IOException refused) {
+        return new ImportException(
+                "ADG-637",
+                "The slices of volumes cannot be written to " + slices + ": " + FileTrouble.reason(refused) + ".",
+                refused);
+    }
+}

@@ -1,0 +1,168 @@
+package org.asyndgan.imaging.volume;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.asyndgan.base.FileTrouble;
+
+/**
+ * Stages a site folder under a hidden name and renames it when complete, so an interrupted import leaves no partial
+ * site. Only the owner can access the folder.
+ */
+final class StagedFolder {
+
+    /** Marks a folder as written by an import; other folders are never replaced. */
+    private static final String OURS = "intake.txt";
+
+    private final Path out;
+    private final Path folder;
+    private final String hidden;
+    private final boolean overwrite;
+    private Path fresh;
+
+    StagedFolder(Path out, String site, boolean overwrite) {
+        this.out = out;
+        this.folder = out.resolve(site);
+        this.hidden = "." + site + ".import-";
+        this.overwrite = overwrite;
+    }
+
+    /** @throws ImportException ADG-633 if the folder is there and may not be replaced, ADG-637 if none can be made */
+    void open() {
+        if (Files.exists(folder) && !overwrite) {
+            throw new ImportException(
+                    "ADG-633",
+                    "The folder " + folder + " is there already. Name another site or folder, or replace it with"
+                            + " --overwrite.");
+        }
+        if (Files.exists(folder) && !Files.isRegularFile(folder.resolve(OURS))) {
+            throw new ImportException(
+                    "ADG-633",
+                    "The folder " + folder + " was not written by an import: it has no " + OURS + ". --overwrite"
+                            + " replaces only what an import wrote; remove it yourself, or name another site or"
+                            + " folder.");
+        }
+        try {
+            fresh = out.resolve(hidden + ProcessHandle.current().pid());
+            if (Files.exists(fresh)) {
+                delete(fresh);
+            }
+            Files.createDirectories(fresh);
+            if (fresh.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rwx------"));
+            }
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    /** A file in the folder that is being written. */
+    Path resolve(String file) {
+        return fresh.resolve(file);
+    }
+
+    /**
+     * Renames the staged folder; on failure, restores the folder that it was to replace.
+     *
+     * @return warnings about leftover folders
+     */
+    List<String> keep() throws IOException {
+        Path former = fresh.resolveSibling(fresh.getFileName() + ".former");
+        boolean isReplaced = Files.exists(folder);
+        if (isReplaced) {
+            if (Files.exists(former)) {
+                // Left by a killed import with the same pid, which is common in containers.
+                delete(former);
+            }
+            Files.move(folder, former, StandardCopyOption.ATOMIC_MOVE);
+        }
+        try {
+            Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException failed) {
+            if (isReplaced) {
+                Files.move(former, folder, StandardCopyOption.ATOMIC_MOVE);
+            }
+            throw failed;
+        }
+        List<String> left = new ArrayList<>();
+        if (isReplaced) {
+            removeFormer(former).ifPresent(left::add);
+        }
+        try (Stream<Path> entries = Files.list(out)) {
+            entries.map(entry -> entry.getFileName().toString())
+                    .filter(name ->
+                            name.startsWith(hidden) && !out.resolve(name).equals(former))
+                    .sorted()
+                    .map(name -> "An import that was stopped, or still runs, has left " + out.resolve(name)
+                            + "; nothing reads it, and it can be removed")
+                    .forEach(left::add);
+        } catch (IOException | UncheckedIOException unlisted) {
+            // The import has succeeded; only the warnings about leftovers are lost.
+        }
+        return left;
+    }
+
+    /** Deletes the replaced folder; a failure is only a warning. */
+    static Optional<String> removeFormer(Path former) {
+        try {
+            delete(former);
+            return Optional.empty();
+        } catch (IOException kept) {
+            return Optional.of("The folder that was replaced could not be removed (" + FileTrouble.reason(kept)
+                    + ") and lies in " + former + "; nothing reads it, and it can be removed");
+        }
+    }
+
+    /** Deletes the staged folder if it was not renamed. */
+    void close() {
+        try {
+            if (Files.exists(fresh)) {
+                delete(fresh);
+            }
+        } catch (IOException e) {
+            // Do not mask the import's own failure; nothing reads the hidden folder.
+        }
+    }
+
+    private static void delete(Path folder) throws IOException {
+        Files.walkFileTree(folder, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                Files.delete(file);
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult postVisitDirectory(Path inside, IOException failure) throws IOException {
+                if (failure != null) {
+                    throw failure;
+                }
+                Files.delete(inside);
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+
+    ImportException unwritable(IOException e) {
+        return new ImportException(
+                "ADG-637",
+                "The slices cannot be written to " + folder + ": " + FileTrouble.reason(e)
+                        + ". Make room or take another folder with --out; no folder of the"
+                        + " site was left behind.",
+                e);
+    }
+}

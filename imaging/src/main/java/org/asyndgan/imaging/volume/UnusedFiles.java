@@ -1,0 +1,59 @@
+package org.asyndgan.imaging.volume;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The files and folders that an import skipped, by reason. */
+public final class UnusedFiles {
+
+    private static final int NAMED = 3;
+
+    private final Map<Reason, List<String>> names = new EnumMap<>(Reason.class);
+
+    void add(Reason reason, String name) {
+        names.computeIfAbsent(reason, none -> new ArrayList<>()).add(name);
+    }
+
+    boolean isEmpty() {
+        return names.isEmpty();
+    }
+
+    /** Counts under their reasons, each with the first names: {@code "2 hidden files (.a, .b)"}. */
+    @Override
+    public String toString() {
+        return names.entrySet().stream()
+                .map(entry -> entry.getValue().size() + " "
+                        + (entry.getValue().size() == 1 ? entry.getKey().one : entry.getKey().several)
+                        + " (" + some(entry.getValue()) + ")")
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The first names, such as {@code "a, b, c, …"}. */
+    public static String some(Collection<String> names) {
+        String first = names.stream().limit(NAMED).collect(Collectors.joining(", "));
+        return names.size() > NAMED ? first + ", …" : first;
+    }
+
+    enum Reason {
+        HIDDEN("hidden file", "hidden files"),
+        BROKEN_LINK("broken link", "broken links"),
+        OTHER_KIND("file of another kind", "files of another kind"),
+        FOLDER("folder that is not looked into", "folders that are not looked into"),
+        LOOSE_SLICE("DICOM file outside of a patient's folder", "DICOM files outside of a patient's folder"),
+        NO_PIXELS("DICOM file without pixels", "DICOM files without pixels"),
+        GROUP("group of the file that is not read", "groups of the file that are not read"),
+        NO_IMAGE("label without an image", "labels without an image");
+
+        private final String one;
+        private final String several;
+
+        Reason(String one, String several) {
+            this.one = one;
+            this.several = several;
+        }
+    }
+}

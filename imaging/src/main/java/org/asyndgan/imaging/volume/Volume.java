@@ -1,0 +1,65 @@
+package org.asyndgan.imaging.volume;
+
+import java.util.List;
+
+/**
+ * The voxels and geometry of a NIfTI file or DICOM series.
+ *
+ * @param geometry in storage order if the file has no position; then comparable only with another such file of the same
+ *     format
+ * @param isPlaced whether the file has position and orientation
+ * @param sliceAxis the acquisition's slice axis
+ * @param isInverted whether the smallest value is shown white
+ * @param rounding the largest quantisation error of the stored values
+ * @param voxels i runs fastest, then j, then k; in any unit, NaN where nothing was measured
+ * @param remarks warnings for the user
+ */
+@SuppressWarnings("ArrayRecordComponent") // handed from reader to writer, never compared
+record Volume(
+        Geometry geometry,
+        boolean isPlaced,
+        int sliceAxis,
+        boolean isInverted,
+        double rounding,
+        float[] voxels,
+        List<String> remarks) {
+
+    /**
+     * Extracts one slice.
+     *
+     * @param order how columns, rows and slices run along i, j and k
+     * @return [rows · columns], row-major
+     */
+    float[] slice(AxisOrder order, int z) {
+        int[] at = positions(geometry, order, z);
+        float[] slice = new float[at.length];
+        for (int p = 0; p < slice.length; p++) {
+            slice[p] = voxels[at[p]];
+        }
+        return slice;
+    }
+
+    /**
+     * The voxel index of each pixel of a slice.
+     *
+     * @param order how columns, rows and slices run along i, j and k
+     * @return [rows · columns], row-major
+     */
+    static int[] positions(Geometry geometry, AxisOrder order, int z) {
+        int[] stride = {1, geometry.size(0), geometry.size(0) * geometry.size(1)};
+        int[] size = new int[3];
+        int[] step = new int[3];
+        int first = 0;
+        for (int n = 0; n < 3; n++) {
+            int axis = order.axis(n);
+            size[n] = geometry.size(axis);
+            step[n] = order.isReversed(n) ? -stride[axis] : stride[axis];
+            first += order.isReversed(n) ? (size[n] - 1) * stride[axis] : 0;
+        }
+        int[] positions = new int[size[0] * size[1]];
+        for (int p = 0; p < positions.length; p++) {
+            positions[p] = first + p % size[0] * step[0] + p / size[0] * step[1] + z * step[2];
+        }
+        return positions;
+    }
+}

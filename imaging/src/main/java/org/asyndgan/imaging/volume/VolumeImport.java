@@ -1,0 +1,289 @@
+package org.asyndgan.imaging.volume;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.dataset.NnUnet;
+import org.asyndgan.imaging.dataset.PngFile;
+
+/**
+ * Converts volumes to a site folder: 16-bit PNG slices, PNG labels and a manifest with patient ids.
+ *
+ * <p>A {@link PercentileWindow} per slice or volume normalises intensities. Constant slices are skipped. {@code intake.txt}
+ * records the processing. The folder appears atomically. Single-use.
+ */
+public final class VolumeImport {
+
+    private static final int CEILING = 65535;
+    private static final double HEAD_ABOVE = 0.05;
+    private static final int OUTLINE = 255;
+
+    private final ImportSettings settings;
+    private final StagedFolder target;
+    private final ImportNotes findings = new ImportNotes();
+    private final List<String> rows = new ArrayList<>();
+    private final Set<String> patients = new TreeSet<>();
+    private final Set<String> writtenPatients = new TreeSet<>();
+    private int slices;
+    private int scans;
+    private int flat;
+    private boolean withSplit;
+
+    /** @param out the parent of the site folder */
+    public VolumeImport(ImportSettings settings, Path out) {
+        this.settings = settings;
+        this.target = new StagedFolder(out, settings.site(), settings.overwrite());
+    }
+
+    /**
+     * Reads a folder of NIfTI volumes or DICOM series, or an HDF5 file.
+     *
+     * @throws ImportException ADG-630 to 637 if the source is invalid, the site exists, memory runs out or writing
+     *     fails; no output remains
+     */
+    public ImportReport take(Path from) {
+        target.open();
+        try {
+            read(from);
+            finish(from);
+            findings.doubts().addAll(target.keep());
+            return report();
+        } catch (OutOfMemoryError exhausted) {
+            throw new ImportException(
+                    "ADG-636",
+                    "A volume of " + from + " does not fit into the "
+                            + (Runtime.getRuntime().maxMemory() >> 20)
+                            + " MiB that Java has. Give Java more with JDK_JAVA_OPTIONS=-Xmx4g and import again.",
+                    exhausted);
+        } catch (UncheckedIOException e) {
+            throw target.unwritable(e.getCause());
+        } catch (IOException e) {
+            throw target.unwritable(e);
+        } finally {
+            target.close();
+        }
+    }
+
+    private void read(Path from) {
+        if (Files.isDirectory(from.resolve("images")) || NnUnet.isOne(from)) {
+            new VolumeSource(from, settings, findings).read(this::write);
+        } else if (Files.isRegularFile(from)
+                && NiftiFile.baseName(from.toString()).isPresent()) {
+            throw new ImportException(
+                    "ADG-634",
+                    from
+                            + " is a single NIfTI volume. Name the folder above images/PATIENT.nii.gz and labels/PATIENT.nii.gz.");
+        } else if (Files.isRegularFile(from)) {
+            new Hdf5Source(from, settings.modality(), findings).read(this::write);
+        } else {
+            throw new ImportException(
+                    "ADG-634",
+                    from + (Files.exists(from) ? " is" : " is not there; it should be")
+                            + (Files.exists(from) ? " neither an HDF5 file nor" : " an HDF5 file or")
+                            + " a folder with images/PATIENT.nii.gz or DICOM files in images/PATIENT, and with labels of"
+                            + " the same names in labels.");
+        }
+    }
+
+    private void write(Scan scan) {
+        withSplit |= !scan.split().isEmpty();
+        PercentileWindow whole = settings.perVolume()
+                ? PercentileWindow.of(scan.height(), scan.width(), scan.images())
+                : new PercentileWindow(Float.NaN, Float.NaN, Float.NaN, Float.NaN);
+        int flatBefore = flat;
+        patients.add(scan.patient());
+        for (int z = 0; z < scan.slices(); z++) {
+            scans++;
+            if (labelled(scan.labels()[z]) >= settings.leastLabelled()) {
+                write(
+                        scan,
+                        z,
+                        settings.perVolume()
+                                ? whole
+                                : PercentileWindow.of(scan.height(), scan.width(), scan.images()[z]));
+            }
+        }
+        if (settings.perVolume() && scan.slices() > 1) {
+            findings.facts().add(scan.patient() + ": window " + whole);
+        }
+        if (flat > flatBefore) {
+            findings.doubts()
+                    .add("labelled slices of patient " + scan.patient()
+                            + " that show one value only and were left out: " + (flat - flatBefore));
+        }
+    }
+
+    private void write(Scan scan, int z, PercentileWindow window) {
+        int[] levels = new int[scan.images()[z].length];
+        int darkest = CEILING;
+        int brightest = 0;
+        for (int i = 0; i < levels.length; i++) {
+            float value = scan.images()[z][i];
+            levels[i] = window.level(value);
+            if (Float.isFinite(value)) {
+                darkest = Math.min(darkest, levels[i]);
+                brightest = Math.max(brightest, levels[i]);
+            }
+        }
+        if (!window.hasContrast() || darkest >= brightest) {
+            flat++;
+            return;
+        }
+        String name = String.format(Locale.ROOT, "%05d.png", slices++);
+        int[] labels = scan.labels()[z].clone();
+        if (settings.outline()) {
+            mark(labels, scan.images()[z], window, scan.height(), scan.width());
+        }
+        // Always 16 bits: a dark slice stored in 8 would be read as a bright one.
+        PngFile.write(target.resolve("images/" + name), levels, scan.channels(), scan.height(), scan.width(), true);
+        PngFile.write(target.resolve("labels/" + name), labels, 1, scan.height(), scan.width());
+        writtenPatients.add(scan.patient());
+        rows.add(name + "," + quoted(scan.patient()) + "," + z + "," + scan.split());
+    }
+
+    private static int labelled(int[] labels) {
+        return (int) Arrays.stream(labels).filter(value -> value > 0).count();
+    }
+
+    /** Labels the head's outline on background pixels. */
+    private void mark(int[] labels, float[] image, PercentileWindow window, int height, int width) {
+        int largest = Arrays.stream(labels).max().orElse(0);
+        if (largest >= OUTLINE) {
+            throw new ImportException(
+                    "ADG-634",
+                    "A label has the value " + largest + ", but the outline is marked with " + OUTLINE
+                            + ". Omit --outline, or renumber the labels below it.");
+        }
+        boolean[] outside = outside(image, window, height, width);
+        for (int p = 0; p < labels.length; p++) {
+            if (labels[p] == 0 && !outside[p] && touches(outside, p, height, width)) {
+                labels[p] = OUTLINE;
+            }
+        }
+    }
+
+    /** Flood-fills dark pixels from the border to find the area outside the head. */
+    private static boolean[] outside(float[] image, PercentileWindow window, int height, int width) {
+        float threshold = window.above(HEAD_ABOVE);
+        boolean[] outside = new boolean[height * width];
+        int[] waiting = new int[outside.length];
+        int count = 0;
+        for (int p = 0; p < outside.length; p++) {
+            int y = p / width;
+            int x = p % width;
+            if ((y == 0 || x == 0 || y == height - 1 || x == width - 1) && !(image[p] > threshold)) {
+                outside[p] = true;
+                waiting[count++] = p;
+            }
+        }
+        while (count > 0) {
+            int p = waiting[--count];
+            for (int next : neighbours(p, height, width)) {
+                if (next >= 0 && !outside[next] && !(image[next] > threshold)) {
+                    outside[next] = true;
+                    waiting[count++] = next;
+                }
+            }
+        }
+        return outside;
+    }
+
+    private static boolean touches(boolean[] outside, int p, int height, int width) {
+        for (int next : neighbours(p, height, width)) {
+            if (next >= 0 && outside[next]) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The 4-neighbours; -1 outside the image. */
+    private static int[] neighbours(int p, int height, int width) {
+        int y = p / width;
+        int x = p % width;
+        return new int[] {
+            y > 0 ? p - width : -1, y < height - 1 ? p + width : -1, x > 0 ? p - 1 : -1, x < width - 1 ? p + 1 : -1
+        };
+    }
+
+    private static String quoted(String text) {
+        return "\"" + text.replace("\"", "\"\"") + "\"";
+    }
+
+    private void finish(Path from) throws IOException {
+        if (rows.isEmpty()) {
+            throw new ImportException(
+                    "ADG-634",
+                    "None of the " + scans + " slices of " + from + " is worth keeping: "
+                            + (flat > 0
+                                    ? flat + " with labels show one value only, and the others have fewer than "
+                                            + settings.leastLabelled() + " labelled pixels. Look at the images."
+                                    : "all have fewer than " + settings.leastLabelled()
+                                            + " labelled pixels. Lower --least-labelled, or look at the labels."));
+        }
+        patients.removeAll(writtenPatients);
+        if (!patients.isEmpty()) {
+            findings.doubts()
+                    .add("patients without a slice of " + settings.leastLabelled()
+                            + " labelled pixels (--least-labelled), of whom nothing was written: " + patients.size()
+                            + " ("
+                            + UnusedFiles.some(patients) + ")");
+        }
+        StringBuilder manifest = new StringBuilder("file,patient,slice" + (withSplit ? ",split" : "") + "\n");
+        for (String row : rows) {
+            manifest.append(withSplit ? row : row.substring(0, row.lastIndexOf(',')))
+                    .append('\n');
+        }
+        Files.writeString(target.resolve("intake.txt"), provenance(from));
+        Files.writeString(target.resolve("manifest.csv"), manifest);
+        Optional<DatasetJson> named = DatasetJson.foundIn(from);
+        if (named.isPresent()) {
+            Map<String, Integer> labels = new LinkedHashMap<>(named.get().labels());
+            if (settings.outline()) {
+                labels.put("outline", OUTLINE);
+            }
+            new DatasetJson(named.get().channelNames(), labels, slices, ".png").writeTo(target.resolve(""));
+        }
+    }
+
+    private String provenance(Path from) {
+        List<String> lines = new ArrayList<>();
+        lines.add("from " + from.getFileName());
+        lines.add("slices " + slices + " of " + scans);
+        lines.add(settings.toString());
+        lines.add("intensities windowed to percentiles 0.5 and 99.5 of what was measured in each "
+                + (settings.perVolume() ? "volume" : "slice")
+                + ", without NaN, infinities, padding and background; 16 bits");
+        if (settings.outline()) {
+            lines.add("outline of the head marked with " + OUTLINE);
+        }
+        lines.add("labels aligned to images by position, at most " + Geometry.TOLERANCE
+                + " of a voxel's shortest edge off");
+        lines.addAll(findings.facts());
+        findings.doubts().forEach(doubt -> lines.add("doubt: " + doubt));
+        if (!findings.unused().isEmpty()) {
+            lines.add("left aside: " + findings.unused());
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    private ImportReport report() {
+        return new ImportReport(
+                slices,
+                scans,
+                target.folder(),
+                findings.unused().isEmpty() ? "" : findings.unused().toString(),
+                findings.doubts());
+    }
+}

@@ -1,0 +1,166 @@
+package org.asyndgan.imaging.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data sets in the layout of nnU-Net v2, read as they are. */
+class NnUnetTest {
+
+    @TempDir
+    Path root;
+
+    @Test
+    void aDataSetIsASite() throws IOException {
+        Path mercy = dataset("Dataset001_Mercy", "Tr", 5, "\"background\": 0, \"edema\": 1, \"core\": 2");
+
+        SiteFolder site = DatasetFolder.open(mercy).sites().get(0);
+
+        assertThat(site.name()).isEqualTo("mercy");
+        assertThat(site.pairs()).extracting(PairFile::name).containsExactly("c_0", "c_1", "c_2", "c_3", "c_4");
+        assertThat(site.pairs(Split.TEST)).extracting(PairFile::name).containsExactly("c_4");
+        assertThat(site.pairs().get(1).image()).isEqualTo(mercy.resolve("imagesTr/c_1_0000.png"));
+        assertThat(site.pairs().get(1).label()).isEqualTo(mercy.resolve("labelsTr/c_1.png"));
+        assertThat(site.classNames()).isEqualTo(Map.of(0, "background", 1, "edema", 2, "core"));
+        assertThat(site.leftAside().words()).isEmpty();
+    }
+
+    @Test
+    void testImagesWithLabelsAreTheTestPairs() throws IOException {
+        Path mercy = dataset("Dataset001_Mercy", "Tr", 5, "\"background\": 0, \"cell\": 1");
+        pair(mercy, "Ts", "t_9");
+
+        SiteFolder site = DatasetFolder.open(mercy).sites().get(0);
+
+        assertThat(site.pairs(Split.TRAIN)).hasSize(5);
+        assertThat(site.pairs(Split.TEST)).extracting(PairFile::name).containsExactly("t_9");
+    }
+
+    @Test
+    void testImagesWithoutLabelsAreLeftAside() throws IOException {
+        Path mercy = dataset("Dataset001_Mercy", "Tr", 5, "\"background\": 0, \"cell\": 1");
+        TestImages.grey(mercy.resolve("imagesTs/t_0000.png"), 2, 1, 2, 3, 4);
+
+        SiteFolder site = SiteFolder.open(mercy);
+
+        assertThat(site.pairs(Split.TEST)).hasSize(1);
+        assertThat(site.leftAside().words()).isEqualTo("1 beside images and labels");
+    }
+
+    @Test
+    void aFolderOfSeveralHasSoManySitesBesideOthers() throws IOException {
+        dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"cell\": 1");
+        dataset("Dataset002_StMary", "Tr", 2, "\"background\": 0, \"cell\": 1");
+        TestImages.site(root.resolve("charite"), 2);
+
+        DatasetFolder data = DatasetFolder.open(root);
+
+        assertThat(data.sites()).extracting(SiteFolder::name).containsExactly("charite", "mercy", "stmary");
+        assertThat(data.leftAside()).isEmpty();
+    }
+
+    @Test
+    void aManifestSaysWhatItsImagesAreFor() throws IOException {
+        Path mercy = dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"cell\": 1");
+        TestImages.text(mercy.resolve("manifest.csv"), "file,split", "c_0_0000.png,test", "c_1_0000.png,train");
+
+        assertThat(SiteFolder.open(mercy).pairs()).extracting(PairFile::split).containsExactly(Split.TEST, Split.TRAIN);
+    }
+
+    @Nested
+    class Refuses {
+
+        @Test
+        void severalChannelsACase() throws IOException {
+            Path mercy = dataset("Dataset001_Mercy", "Tr", 1, "\"background\": 0, \"cell\": 1");
+            TestImages.grey(mercy.resolve("imagesTr/c_0_0001.png"), 2, 1, 2, 3, 4);
+
+            assertThatThrownBy(() -> SiteFolder.open(mercy))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessage(
+                            "Image " + mercy.resolve("imagesTr/c_0_0001.png") + " is an additional channel of case c_0,"
+                                    + " but only one file per case is supported, grey or RGB. Keep the channel that matters most, as"
+                                    + " c_0_0000. (ADG-222)");
+        }
+
+        @Test
+        void twoDataSetsThatWouldBeOneSite() throws IOException {
+            dataset("Dataset001_Brain", "Tr", 1, "\"background\": 0, \"cell\": 1");
+            dataset("Dataset002_Brain", "Tr", 1, "\"background\": 0, \"cell\": 1");
+
+            assertThatThrownBy(() -> DatasetFolder.open(root))
+                    .hasMessage("Two folders in " + root + " would be the site brain, because nnU-Net's data set number"
+                            + " is not part of a site name. Rename one of them. (ADG-218)");
+        }
+    }
+
+    @Nested
+    class Doubts {
+
+        @Test
+        void aClassThatHasAnotherValueAtAnotherSite() throws IOException {
+            dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"edema\": 1, \"core\": 2");
+            dataset("Dataset002_North", "Tr", 2, "\"background\": 0, \"Core\": 1, \"edema\": 2");
+
+            assertThat(seriousDoubts())
+                    .contains("Sites mercy and north give the class Core the values 2 and 1. Remap one of them with"
+                            + " --label-map, such as north:1=2.");
+            assertThat(seriousDoubts("north:1=2", "north:2=1")).isEmpty();
+        }
+
+        @Test
+        void valuesWithoutANameAndThoseThatNnUNetIgnores() throws IOException {
+            dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"ignore\": 1");
+
+            assertThat(seriousDoubts())
+                    .contains(
+                            "Site mercy: its dataset.json names no class of the label values 2. Name them, or map them"
+                                    + " with --label-map.")
+                    .contains(
+                            "Site mercy: nnU-Net ignores the pixels of label value 1, and here they would be a class. Make"
+                                    + " them background with --label-map 1=0, or another class.");
+        }
+
+        private List<String> seriousDoubts(String... rules) {
+            return Inspection.of(root, LabelMapping.parse(List.of(rules))).seriousDoubts().stream()
+                    .map(Doubt::text)
+                    .toList();
+        }
+    }
+
+    /** Cases c_0, c_1 and so on whose labels hold 0, 1 and 2. */
+    private Path dataset(String name, String ending, int cases, String labels) throws IOException {
+        Path folder = root.resolve(name);
+        for (int number = 0; number < cases; number++) {
+            pair(folder, ending, "c_" + number);
+        }
+        Files.writeString(
+                folder.resolve("dataset.json"),
+                """
+                {"channel_names": {"0": "grey"}, "labels": {%s}, "numTraining": %d, "file_ending": ".png"}
+                """
+                        .formatted(labels, cases));
+        return folder;
+    }
+
+    private static void pair(Path folder, String ending, String name) {
+        int[] image = IntStream.range(0, 64)
+                .map(p -> (p * 37 + folder.getFileName().hashCode() + name.hashCode()) & 255)
+                .toArray();
+        int[] label = IntStream.range(0, 64)
+                .map(p -> p / 8 < 2 ? 1 : p / 8 < 4 ? 2 : 0)
+                .toArray();
+        TestImages.grey(folder.resolve("images" + ending + "/" + name + "_0000.png"), 8, image);
+        TestImages.grey(folder.resolve("labels" + ending + "/" + name + ".png"), 8, label);
+    }
+}

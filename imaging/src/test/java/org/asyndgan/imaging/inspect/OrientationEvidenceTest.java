@@ -1,0 +1,102 @@
+package org.asyndgan.imaging.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.image.RawImage;
+import org.junit.jupiter.api.Test;
+
+class OrientationEvidenceTest {
+
+    private static final int SIDE = 40;
+
+    private final SplittableRandom random = new SplittableRandom(3);
+
+    /** What an image shows at a place, from -1 to 1. */
+    private interface Scene {
+        double at(double y, double x);
+    }
+
+    @Test
+    void bodiesAreMirroredAlone() {
+        assertThat(symmetryOf(60, (y, x) -> y * 0.4 + Math.abs(x))).isEqualTo(Augmentation.MIRROR);
+    }
+
+    /** Slices of a head at many heights: what is bright in front at one is bright in the back at another. */
+    @Test
+    void bodiesAreComparedWithSlicesOfTheSameHeight() {
+        OrientationSurvey survey = new OrientationSurvey();
+        for (int i = 0; i < 60; i++) {
+            double sign = i % 2 == 0 ? 1 : -1;
+            survey.add("patient " + i / 4, image((y, x) -> sign * y - sign * 2 * Math.abs(x) + 3 * x * x * (y - 0.4)));
+        }
+
+        assertThat(OrientationEvidence.symmetryOf(List.of(survey.found()))).isEqualTo(Augmentation.MIRROR);
+    }
+
+    @Test
+    void whatIsLongIsTurnedByHalf() {
+        assertThat(symmetryOf(60, (y, x) -> y * y - x * x)).isEqualTo(Augmentation.FLIPS);
+    }
+
+    @Test
+    void cellsAreTurnedAsWell() {
+        assertThat(symmetryOf(60, (y, x) -> 0)).isEqualTo(Augmentation.DIHEDRAL);
+        assertThat(DatasetSummary.of(DatasetFolder.open(Path.of("../samples/nuclei")))
+                        .symmetry())
+                .isEqualTo(Augmentation.DIHEDRAL);
+    }
+
+    /** Neighbouring slices are alike whichever way up they are. */
+    @Test
+    void imagesOfOnePatientTellNothing() {
+        OrientationSurvey survey = new OrientationSurvey();
+        for (int i = 0; i < 20; i++) {
+            survey.add("one", image((y, x) -> y));
+        }
+
+        assertThat(survey.found().images()).isZero();
+        assertThat(OrientationEvidence.symmetryOf(List.of(survey.found()))).isEqualTo(Augmentation.DIHEDRAL);
+    }
+
+    @Test
+    void fewImagesThatAgreeMayDoSoByChance() {
+        assertThat(OrientationEvidence.symmetryOf(List.of(new OrientationEvidence(6, 5, 5))))
+                .isEqualTo(Augmentation.DIHEDRAL);
+        assertThat(OrientationEvidence.symmetryOf(List.of(new OrientationEvidence(60, 50, 50))))
+                .isEqualTo(Augmentation.MIRROR);
+    }
+
+    @Test
+    void ofManyImagesSomeAreEnough() {
+        assertThat(symmetryOf(2000, (y, x) -> y)).isEqualTo(Augmentation.MIRROR);
+    }
+
+    private Augmentation symmetryOf(int images, Scene scene) {
+        OrientationSurvey survey = new OrientationSurvey();
+        for (int i = 0; i < images; i++) {
+            survey.add("patient " + i, image(scene));
+        }
+        return OrientationEvidence.symmetryOf(List.of(survey.found()));
+    }
+
+    /** The scene under blobs of its own that are as bright. */
+    private RawImage image(Scene scene) {
+        double phase = random.nextDouble(7);
+        double turn = random.nextDouble(7);
+        RawImage.Builder builder = RawImage.builder(1, SIDE, SIDE, 8);
+        for (int row = 0; row < SIDE; row++) {
+            for (int column = 0; column < SIDE; column++) {
+                double y = 2.0 * row / SIDE - 1;
+                double x = 2.0 * column / SIDE - 1;
+                double blobs = Math.sin(3 * (y * Math.cos(turn) + x * Math.sin(turn)) + phase);
+                builder.set(0, row, column, (int) (128 + 50 * scene.at(y, x) + 50 * blobs));
+            }
+        }
+        return builder.build();
+    }
+}

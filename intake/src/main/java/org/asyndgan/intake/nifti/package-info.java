@@ -1,2 +1,0 @@
-/** NIfTI volumes, plain or compressed. */
-package org.asyndgan.intake.nifti;

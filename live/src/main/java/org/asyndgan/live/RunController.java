@@ -1,0 +1,84 @@
+package org.asyndgan.live;
+
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.Produces;
+import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.worker.page.Drawing;
+import org.asyndgan.worker.page.Json;
+import org.asyndgan.worker.page.PageFiles;
+
+/** The page's files, and the run's summary, series and previews. */
+@Requires(env = "live")
+@Controller
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class RunController {
+
+    private static final int MOST_NAMES = 2000;
+
+    private final PageFiles files = new PageFiles(
+            RunController.class,
+            "/org/asyndgan/live/page/",
+            Set.of("index.html", "live.js", "sites.js", "strip.js", "view.js"));
+    private final ShownRun shown;
+    private final InstantSource clock;
+
+    RunController(ShownRun shown, InstantSource clock) {
+        this.shown = shown;
+        this.clock = clock;
+    }
+
+    @Get
+    HttpResponse<byte[]> page() {
+        return files.of("index.html");
+    }
+
+    @Get("/page/{+name}")
+    HttpResponse<byte[]> file(@PathVariable String name) {
+        return files.of(name);
+    }
+
+    @Get("/api/run")
+    String run() {
+        return Json.of(shown.view().summary(clock.instant()));
+    }
+
+    /** @param names separated by commas */
+    @Get("/api/series")
+    String series(@QueryValue String names) {
+        return Json.of(shown.view().series(List.of(names.split(",", MOST_NAMES))));
+    }
+
+    @Get("/api/across/{kind}")
+    String across(@PathVariable String kind) {
+        return Json.of(shown.view().across(kind));
+    }
+
+    @Get("/api/segmentation")
+    String segmentation() {
+        return Json.of(shown.view().segmentation());
+    }
+
+    /** @param kind image, mask or overlay */
+    @Get("/api/previews/{step}/{probe}/{kind}.png")
+    @Produces(MediaType.IMAGE_PNG)
+    HttpResponse<byte[]> preview(@PathVariable long step, @PathVariable int probe, @PathVariable String kind) {
+        return shown.view()
+                .previewAt(step, probe)
+                .flatMap(preview -> Drawing.of(kind)
+                        .map(drawing -> drawing.png(
+                                preview.labels(), preview.image().dim(0), EightBit.encode(preview.image()))))
+                .map(png -> HttpResponse.ok(png).header("Cache-Control", "private, max-age=3600"))
+                .orElseGet(HttpResponse::notFound);
+    }
+}

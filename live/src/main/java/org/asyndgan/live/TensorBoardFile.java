@@ -1,0 +1,129 @@
+package org.asyndgan.live;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Set;
+import java.util.zip.CRC32C;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.core.protocol.Preview;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.worker.WorkerException;
+import org.asyndgan.worker.page.Drawing;
+
+/**
+ * An event file of TensorBoard: a scalar for every number of a step, an image for every probe.
+ *
+ * <p>The format is TensorFlow's TFRecord (length, masked CRC-32C of the length, data, masked CRC-32C of the data, all
+ * little-endian) of {@code Event} messages (tensorflow/core/util/event.proto). A tag is the name of a value with a
+ * slash for its first dot. The trainer's tags begin with {@code segmentation/} and count its own steps.
+ */
+public final class TensorBoardFile implements AutoCloseable {
+
+    static final String NAME = "events.out.tfevents.0000000000.asyndgan";
+
+    private static final int MASK_DELTA = 0xa282ead8;
+    private static final Set<String> PLOTTED = Set.of("stepped", "trained", "validated", "scored");
+
+    private final Path folder;
+    private final OutputStream out;
+
+    /** @throws WorkerException ADG-512, here and in all methods, if the folder cannot be written */
+    public TensorBoardFile(Path folder) {
+        this.folder = folder;
+        try {
+            Files.createDirectories(folder);
+            out = new BufferedOutputStream(Files.newOutputStream(folder.resolve(NAME)));
+        } catch (IOException e) {
+            throw unwritten(e);
+        }
+        write(new ProtoMessage().number(1, 0.0).text(3, "brain.Event:2"));
+    }
+
+    /** Writes the numbers of a step or a score. Other events, and all of sites, are ignored. */
+    public void event(RunEvent event) {
+        if (!PLOTTED.contains(event.type()) || event.source().startsWith("site/")) {
+            return;
+        }
+        boolean isOfGenerator = event.type().equals("stepped");
+        ProtoMessage summary = new ProtoMessage();
+        event.values().forEach((name, value) -> {
+            String tag = (isOfGenerator ? "" : "segmentation/") + name.replaceFirst("\\.", "/");
+            summary.message(1, new ProtoMessage().text(1, tag).number(2, value.floatValue()));
+        });
+        double step = isOfGenerator ? (double) event.step() : event.values().getOrDefault("segmentationStep", 0.0);
+        write(event(event.at(), (long) step).message(5, summary));
+    }
+
+    public void preview(Preview preview, Instant at) {
+        int channels = preview.image().dim(0);
+        ProtoMessage image = new ProtoMessage()
+                .number(1, (long) preview.labels().height())
+                .number(2, (long) preview.labels().width())
+                .number(3, (long) channels)
+                .bytes(4, Drawing.IMAGE.png(preview.labels(), channels, EightBit.encode(preview.image())));
+        ProtoMessage value = new ProtoMessage()
+                .text(1, "probe/" + (preview.probe() + 1) + "-" + preview.site())
+                .message(4, image);
+        write(event(at, preview.drawnBy().step()).message(5, new ProtoMessage().message(1, value)));
+    }
+
+    private static ProtoMessage event(Instant at, long step) {
+        return new ProtoMessage().number(1, at.toEpochMilli() / 1000.0).number(2, step);
+    }
+
+    private void write(ProtoMessage event) {
+        byte[] data = event.toByteArray();
+        ByteBuffer head = ByteBuffer.allocate(Long.BYTES + Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        head.putLong(data.length);
+        head.putInt(masked(head.array(), Long.BYTES));
+        ByteBuffer tail = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        tail.putInt(masked(data, data.length));
+        try {
+            out.write(head.array());
+            out.write(data);
+            out.write(tail.array());
+        } catch (IOException e) {
+            throw unwritten(e);
+        }
+    }
+
+    /** CRC-32C, rotated and shifted as TFRecord has it. */
+    static int masked(byte[] bytes, int length) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, 0, length);
+        int value = (int) crc.getValue();
+        return Integer.rotateRight(value, 15) + MASK_DELTA;
+    }
+
+    public void flush() {
+        try {
+            out.flush();
+        } catch (IOException e) {
+            throw unwritten(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            out.close();
+        } catch (IOException e) {
+            throw unwritten(e);
+        }
+    }
+
+    private WorkerException unwritten(IOException why) {
+        return new WorkerException(
+                "ADG-512",
+                "The TensorBoard file in " + folder + " cannot be written (" + FileTrouble.reason(why)
+                        + "). Free space or name another folder with --tensorboard.",
+                why);
+    }
+}

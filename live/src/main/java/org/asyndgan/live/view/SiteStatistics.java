@@ -1,0 +1,103 @@
+package org.asyndgan.live.view;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.PrivacyStatement;
+
+/** Status and counts of one site, from the journal. Not thread-safe. */
+final class SiteStatistics {
+
+    private static final int MAX_TRIPS = 256;
+
+    private final Deque<Long> tripMillis = new ArrayDeque<>();
+    private final TreeMap<BatchId, Instant> open = new TreeMap<>();
+    private final Map<String, Long> drops = new TreeMap<>();
+    private FoldRecord.Status status = FoldRecord.Status.JOINED;
+    private Optional<Integer> images = Optional.empty();
+    private Optional<Instant> heard = Optional.empty();
+    private Optional<FoldRecord.Fold> newest = Optional.empty();
+    private Optional<String> privacy = Optional.empty();
+    private long folded;
+
+    void changed(FoldRecord.MemberChange change, Instant at) {
+        status = change.status();
+        images = Optional.of(change.images());
+        privacy = privacy.or(() -> change.privacy().map(PrivacyStatement::words));
+        if (status == FoldRecord.Status.JOINED) {
+            heard = Optional.of(at);
+        }
+    }
+
+    void drawn(BatchId batch, Instant at) {
+        open.put(batch, at);
+    }
+
+    void folded(FoldRecord.Fold fold, Instant at) {
+        folded++;
+        newest = Optional.of(fold);
+        heard = Optional.of(at);
+        if (open.containsKey(fold.batch())) {
+            tripMillis.addLast(Duration.between(open.get(fold.batch()), at).toMillis());
+        }
+        if (tripMillis.size() > MAX_TRIPS) {
+            tripMillis.removeFirst();
+        }
+        open.headMap(fold.batch(), true).clear();
+    }
+
+    void dropped(FoldRecord.Drop drop, Instant at) {
+        open.remove(drop.batch());
+        drops.merge(drop.why().kind().label(), 1L, Long::sum);
+        if (drop.offset() >= 0) {
+            heard = Optional.of(at);
+        }
+    }
+
+    /** The site's own events tell what it has spent since it joined. */
+    void statesPrivacy(String words) {
+        privacy = Optional.of(WorkerMessages.cut(words));
+    }
+
+    /** @param end time of the run's last step; empty while it trains */
+    RunSummary.SiteRow row(String name, Instant now, Optional<Instant> end) {
+        return new RunSummary.SiteRow(
+                name,
+                state(now, end),
+                images.orElse(null),
+                heard.map(at -> Math.max(0, Duration.between(at, now).toMillis()))
+                        .orElse(null),
+                newest.map(FoldRecord.Fold::lag).orElse(null),
+                tripQuantile(0.5).orElse(null),
+                tripQuantile(0.95).orElse(null),
+                folded,
+                Map.copyOf(drops),
+                newest.map(FoldRecord.Fold::weight).orElse(null),
+                privacy.orElse(null));
+    }
+
+    private String state(Instant now, Optional<Instant> end) {
+        if (status != FoldRecord.Status.JOINED) {
+            return status.name().toLowerCase(Locale.ROOT);
+        }
+        if (heard.isEmpty()) {
+            return "not joined";
+        }
+        if (heard.get().plus(RunView.OVERDUE).isBefore(end.orElse(now))) {
+            return "no answer";
+        }
+        return end.isPresent() ? "finished" : "active";
+    }
+
+    private Optional<Long> tripQuantile(double share) {
+        long rank = (long) Math.ceil(share * tripMillis.size());
+        return tripMillis.stream().sorted().skip(Math.max(0, rank - 1)).findFirst();
+    }
+}

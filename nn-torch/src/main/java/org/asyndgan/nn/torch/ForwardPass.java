@@ -1,0 +1,236 @@
+package org.asyndgan.nn.torch;
+
+import java.util.Optional;
+import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.layer.Activation;
+import org.asyndgan.nn.layer.ChannelBypass;
+import org.asyndgan.nn.layer.ConcatInput;
+import org.asyndgan.nn.layer.Conv2d;
+import org.asyndgan.nn.layer.ConvTranspose2d;
+import org.asyndgan.nn.layer.Dropout;
+import org.asyndgan.nn.layer.InstanceNorm;
+import org.asyndgan.nn.layer.Layer;
+import org.asyndgan.nn.layer.MaxPool;
+import org.asyndgan.nn.layer.Noise;
+import org.asyndgan.nn.layer.Padding;
+import org.asyndgan.nn.layer.PixelShuffle;
+import org.asyndgan.nn.layer.Pointwise;
+import org.asyndgan.nn.layer.Residual;
+import org.asyndgan.nn.layer.Sequential;
+import org.asyndgan.nn.layer.Skip;
+import org.asyndgan.nn.layer.SpectralConv2d;
+import org.asyndgan.nn.layer.Upsample;
+import org.bytedeco.pytorch.Scalar;
+import org.bytedeco.pytorch.Tensor;
+import org.bytedeco.pytorch.TensorOptional;
+import org.bytedeco.pytorch.TensorVector;
+import org.bytedeco.pytorch.global.torch;
+import org.bytedeco.pytorch.global.torch.ScalarType;
+
+/** Evaluates layers with libtorch's operations, which autograd records. All maps are [B, C, H, W]. */
+final class ForwardPass {
+
+    private static final int CHANNELS = 1;
+    private static final int HEIGHT = 2;
+    private static final int WIDTH = 3;
+    private static final double LEAST_NORM = 1e-12;
+
+    private final Libtorch libtorch;
+    private final TorchWeights weights;
+    private final long[] sampleSeeds;
+
+    /** @param sampleSeeds one for each row, or none to turn dropout and noise off */
+    ForwardPass(Libtorch libtorch, TorchWeights weights, long[] sampleSeeds) {
+        this.libtorch = libtorch;
+        this.weights = weights;
+        this.sampleSeeds = sampleSeeds;
+    }
+
+    /** The layer's output; x is not changed. */
+    Tensor apply(Layer layer, Tensor x) {
+        if (layer instanceof Sequential sequential) {
+            return sequential(sequential, x);
+        } else if (layer instanceof Conv2d conv) {
+            return convolve(conv.geometry(), x, weights.leaf(conv.weight()), bias(conv.bias()));
+        } else if (layer instanceof ConvTranspose2d conv) {
+            return convolveTransposed(conv, x);
+        } else if (layer instanceof SpectralConv2d conv) {
+            return convolve(conv.convolution().geometry(), x, spectralNorm(conv), bias(Optional.of(conv.bias())));
+        } else if (layer instanceof InstanceNorm norm) {
+            return instanceNorm(norm, x);
+        } else if (layer instanceof Pointwise pointwise) {
+            return activateInPlace(pointwise.activation(), x.clone());
+        } else if (layer instanceof Dropout dropout) {
+            return sampleSeeds.length == 0 ? x : x.mul(dropoutFactors(dropout, x));
+        } else if (layer instanceof Noise noise) {
+            return concat(x, noise(noise, x));
+        } else if (layer instanceof Residual residual) {
+            return apply(residual.inner(), x).add(x);
+        } else if (layer instanceof Skip skip) {
+            return concat(x, apply(skip.inner(), x));
+        } else if (layer instanceof ConcatInput join) {
+            Tensor y = apply(join.inner(), x);
+            return concat(y, averagePool(x, x.size(HEIGHT) / y.size(HEIGHT)));
+        } else if (layer instanceof ChannelBypass bypass) {
+            return bypass(bypass, x);
+        } else if (layer instanceof MaxPool) {
+            return maxPool(x);
+        } else if (layer instanceof Upsample) {
+            return upsample(x, 2);
+        } else if (layer instanceof PixelShuffle) {
+            return torch.pixel_shuffle(x, 2);
+        }
+        throw new IllegalArgumentException("The torch backend does not support the layer " + layer);
+    }
+
+    private Tensor sequential(Sequential sequential, Tensor x) {
+        Tensor y = x;
+        boolean mayOverwrite = false;
+        for (Layer layer : sequential.layers()) {
+            y = mayOverwrite && layer instanceof Pointwise pointwise
+                    ? activateInPlace(pointwise.activation(), y)
+                    : apply(layer, y);
+            // The gradient of a convolution does not need its output.
+            mayOverwrite =
+                    layer instanceof Conv2d || layer instanceof ConvTranspose2d || layer instanceof SpectralConv2d;
+        }
+        return y;
+    }
+
+    private static Tensor convolve(Conv2d.Geometry geometry, Tensor x, Tensor kernel, TensorOptional bias) {
+        int margin = geometry.margin();
+        boolean reflects = geometry.padding() == Padding.REFLECT && margin > 0;
+        Tensor padded = reflects ? reflect(reflect(x, WIDTH, margin), HEIGHT, margin) : x;
+        long[] zeros = pair(reflects ? 0 : margin);
+        return torch.convolution(padded, kernel, bias, pair(geometry.stride()), zeros, pair(1), false, pair(0), 1);
+    }
+
+    /** Reflection padding along one axis. It is made of slices, whose gradient is deterministic on every device. */
+    private static Tensor reflect(Tensor x, int axis, int margin) {
+        Tensor before = x.narrow(axis, 1, margin).flip(axis);
+        Tensor after = x.narrow(axis, x.size(axis) - 1 - margin, margin).flip(axis);
+        return torch.cat(new TensorVector(before, x, after), axis);
+    }
+
+    private Tensor convolveTransposed(ConvTranspose2d layer, Tensor x) {
+        Tensor kernel = weights.leaf(layer.weight());
+        long[] stride = pair(ConvTranspose2d.STRIDE);
+        long[] margin = pair(ConvTranspose2d.MARGIN);
+        return torch.convolution(x, kernel, bias(layer.bias()), stride, margin, pair(1), true, pair(1), 1);
+    }
+
+    private TensorOptional bias(Optional<Parameter> bias) {
+        return bias.map(b -> new TensorOptional(weights.leaf(b))).orElseGet(TensorOptional::new);
+    }
+
+    private static long[] pair(long value) {
+        return new long[] {value, value};
+    }
+
+    /**
+     * W / σ, where σ = uᵀ W v is the largest singular value.
+     *
+     * <p>Power iteration finds u and v as in the nd4j backend: in float64, from a constant vector. Autograd takes them as
+     * constants.
+     */
+    private Tensor spectralNorm(SpectralConv2d layer) {
+        Tensor w = weights.leaf(layer.convolution().weight());
+        Tensor matrix = w.to(ScalarType.Double).view(w.size(0), -1);
+        Tensor detached = matrix.detach();
+        Tensor u = unit(torch.ones_like(detached.select(1, 0)));
+        Tensor v = u;
+        for (int i = 0; i < layer.iterations(); i++) {
+            v = unit(detached.t().mv(u));
+            u = unit(detached.mv(v));
+        }
+        Tensor sigma = u.dot(matrix.mv(v)).clamp_min(new Scalar(LEAST_NORM));
+        return w.mul(sigma.reciprocal());
+    }
+
+    private static Tensor unit(Tensor vector) {
+        return vector.div(vector.norm().clamp_min(new Scalar(LEAST_NORM)));
+    }
+
+    /**
+     * Instance norm as PyTorch computes it: batch norm of one sample with B · C channels. Group norm would leave rounding
+     * errors in the zero gradient of a 1 × 1 map, which Adam scales up to full steps.
+     */
+    private Tensor instanceNorm(InstanceNorm layer, Tensor x) {
+        Tensor merged = x.contiguous().view(1, -1, x.size(HEIGHT), x.size(WIDTH));
+        var scale = new TensorOptional(weights.leaf(layer.scale()).repeat(x.size(0)));
+        var shift = new TensorOptional(weights.leaf(layer.shift()).repeat(x.size(0)));
+        var none = new TensorOptional();
+        Tensor y = torch.native_batch_norm(merged, scale, shift, none, none, true, 0, InstanceNorm.EPSILON)
+                .get0();
+        // The activation comes first: autograd copies the gradient of a view that is changed in place.
+        return activateInPlace(layer.activation(), y).view_as(x);
+    }
+
+    private static Tensor activateInPlace(Activation activation, Tensor x) {
+        return switch (activation) {
+            case NONE -> x;
+            case RELU -> torch.relu_(x);
+            case LEAKY_RELU -> torch.leaky_relu_(x, new Scalar(Activation.SLOPE));
+            case SLIGHTLY_LEAKY_RELU -> torch.leaky_relu_(x, new Scalar(Activation.SLIGHT_SLOPE));
+            case TANH -> torch.tanh_(x);
+        };
+    }
+
+    /** 0 or 1 / (1 − p) for each element. A GPU draws them itself: the paper's generator needs 9 million an image. */
+    private Tensor dropoutFactors(Dropout layer, Tensor x) {
+        if (libtorch.isOnGpu()) {
+            return DeviceDropout.factors(libtorch, layer, sampleSeeds, x.numel() / x.size(0))
+                    .view_as(x);
+        }
+        float[] factors = new float[Math.toIntExact(x.numel())];
+        int plane = Math.toIntExact(x.size(HEIGHT) * x.size(WIDTH));
+        layer.draw(sampleSeeds, Math.toIntExact(x.size(CHANNELS)), plane, factors);
+        return libtorch.upload(factors, factors.length).view_as(x);
+    }
+
+    private Tensor noise(Noise layer, Tensor x) {
+        int perRow = Math.toIntExact(layer.maps() * x.size(HEIGHT) * x.size(WIDTH));
+        float[] noise = new float[Math.toIntExact(x.size(0) * perRow)];
+        for (int row = 0; row < sampleSeeds.length; row++) {
+            layer.draw(sampleSeeds[row], perRow, noise, row * perRow);
+        }
+        return libtorch.upload(noise, x.size(0), layer.maps(), x.size(HEIGHT), x.size(WIDTH));
+    }
+
+    /** y = [f(a), b] for x = [a, b]; b is upsampled to the size of f(a). */
+    private Tensor bypass(ChannelBypass layer, Tensor x) {
+        long[] channels = {x.size(CHANNELS) - layer.bypassed(), layer.bypassed()};
+        TensorVector parts = x.split_with_sizes(channels, CHANNELS);
+        Tensor y = apply(layer.inner(), parts.get(0).contiguous());
+        return concat(y, upsample(parts.get(1), y.size(HEIGHT) / x.size(HEIGHT)));
+    }
+
+    private static Tensor concat(Tensor first, Tensor second) {
+        return torch.cat(new TensorVector(first, second), CHANNELS);
+    }
+
+    private static Tensor upsample(Tensor x, long factor) {
+        return factor == 1 ? x : torch.upsample_nearest2d(x, factor * x.size(HEIGHT), factor * x.size(WIDTH));
+    }
+
+    private static Tensor averagePool(Tensor x, long side) {
+        return side == 1 ? x : squares(x, side).sum(3, 5).mul(new Scalar(1.0 / (side * side)));
+    }
+
+    /** The maximum of each 2 × 2 square; in a tie the first in row-major order gets the gradient. */
+    private static Tensor maxPool(Tensor x) {
+        return larger(larger(squares(x, 2).unbind(5)).unbind(3));
+    }
+
+    /** Selects by weights of 0 and 1: {@code maximum} would split a tie's gradient, {@code where} would hide NaN. */
+    private static Tensor larger(TensorVector two) {
+        Tensor first = two.get(0);
+        Tensor second = two.get(1);
+        return first.lerp(second, second.gt(first).to(first.scalar_type()));
+    }
+
+    /** [B, C, H / side, side, W / side, side]. */
+    private static Tensor squares(Tensor x, long side) {
+        return x.reshape(x.size(0), x.size(CHANNELS), x.size(HEIGHT) / side, side, x.size(WIDTH) / side, side);
+    }
+}

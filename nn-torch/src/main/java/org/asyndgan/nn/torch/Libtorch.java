@@ -1,0 +1,245 @@
+package org.asyndgan.nn.torch;
+
+import java.util.function.Supplier;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.kernel.EngineException;
+import org.asyndgan.nn.kernel.Threads;
+import org.bytedeco.javacpp.FloatPointer;
+import org.bytedeco.javacpp.Loader;
+import org.bytedeco.javacpp.PointerScope;
+import org.bytedeco.openblas.presets.openblas_nolapack;
+import org.bytedeco.pytorch.BoolOptional;
+import org.bytedeco.pytorch.Context;
+import org.bytedeco.pytorch.Device;
+import org.bytedeco.pytorch.DeviceOptional;
+import org.bytedeco.pytorch.Scalar;
+import org.bytedeco.pytorch.Tensor;
+import org.bytedeco.pytorch.TensorOptions;
+import org.bytedeco.pytorch.global.torch;
+import org.bytedeco.pytorch.global.torch.ScalarType;
+
+/**
+ * Loads libtorch for one device, in deterministic mode, and copies tensors to and from the device.
+ *
+ * <p>In this mode libtorch refuses operations that are not deterministic. oneDNN is off where {@link ConvolutionCheck} finds
+ * its gradients wrong. Copies to and from a GPU use pinned memory.
+ */
+final class Libtorch {
+
+    private static final String CUDA = "cuda";
+
+    /** The thread count last set from this thread; OpenMP keeps one for each calling thread. */
+    private static final ThreadLocal<Integer> THREAD_COUNT = ThreadLocal.withInitial(() -> 0);
+
+    private final Device device;
+    private final ScalarType type;
+    private final boolean isOnGpu;
+    private final TensorOptions hostMemory;
+    private final String description;
+
+    private Libtorch(String device, ScalarType type) {
+        this.device = new Device(device);
+        this.type = type;
+        this.isOnGpu = device.equals(CUDA);
+        this.hostMemory = new TensorOptions(ScalarType.Float).pinned_memory(new BoolOptional(isOnGpu));
+        String place = isOnGpu
+                ? "CUDA, cuDNN " + Context.versionCuDNN()
+                : "CPU " + torch.get_cpu_capability().getString()
+                        + (torch.globalContext().userEnabledMkldnn() ? "" : " without oneDNN");
+        this.description = "libtorch " + version() + " " + place;
+    }
+
+    /**
+     * Loads the native libraries.
+     *
+     * @param type of all numbers: float32, or float64 to compare derivatives
+     * @throws EngineException ADG-639 if there is no such device, or the natives cannot be loaded
+     */
+    static Libtorch load(String device, ScalarType type) {
+        setUnlessGiven("org.bytedeco.javacpp.maxBytes", "0");
+        // Tensors are freed by their owner; JavaCPP's own limit would stop at the heap's size.
+        setUnlessGiven("org.bytedeco.javacpp.maxPhysicalBytes", "0");
+        try {
+            if (device.equals(CUDA)) {
+                requireGpu();
+            }
+            Context context = torch.globalContext();
+            context.setDeterministicAlgorithms(true, false);
+            // Every element is written before it is read.
+            context.setDeterministicFillUninitializedMemory(false);
+            if (device.equals(CUDA)) {
+                context.setDeterministicCuDNN(true);
+                context.setBenchmarkCuDNN(false);
+                context.setAllowTF32CuDNN(false);
+                context.setAllowTF32CuBLAS(false);
+            } else {
+                ConvolutionCheck.configure(context);
+            }
+            return new Libtorch(device, type);
+        } catch (LinkageError broken) {
+            throw new EngineException(
+                    "ADG-639",
+                    "libtorch cannot be loaded: " + broken.getMessage() + ". It needs glibc 2.35 or later"
+                            + (device.equals(CUDA) ? ", CUDA 13 and cuDNN 9" : "")
+                            + "; see docs/gpu.md, or leave --engine out.",
+                    broken);
+        }
+    }
+
+    private static void requireGpu() {
+        try {
+            // bench/gpu/run.sh unpacks the native libraries and sets this path.
+            String path = System.getProperty("asyndgan.engine.libtorch-cuda");
+            if (path != null) {
+                System.load(path);
+            } else {
+                Loader.load(org.bytedeco.pytorch.presets.torch.class);
+            }
+        } catch (LinkageError absent) {
+            throw noGpu(absent);
+        }
+        if (!torch.cuda_is_available()) {
+            throw noGpu(null);
+        }
+    }
+
+    private static EngineException noGpu(LinkageError cause) {
+        return new EngineException(
+                "ADG-639",
+                "libtorch sees no CUDA device here" + (cause == null ? "" : " (" + cause.getMessage() + ")")
+                        + "; leave --device cuda out to compute on the CPU, or see docs/gpu.md for what a GPU needs.",
+                cause);
+    }
+
+    private static void setUnlessGiven(String property, String value) {
+        if (System.getProperty(property) == null) {
+            System.setProperty(property, value);
+        }
+    }
+
+    private static String version() {
+        String version = torch.class.getPackage().getImplementationVersion();
+        return version == null ? "of an unknown version" : version;
+    }
+
+    /** Such as {@code libtorch 2.10.0-1.5.13 CPU AVX2}. */
+    String describe() {
+        return description;
+    }
+
+    ScalarType type() {
+        return type;
+    }
+
+    boolean isOnGpu() {
+        return isOnGpu;
+    }
+
+    /**
+     * Does the work, then frees every tensor that it made and did not retain.
+     *
+     * @throws OutOfMemoryError if the device has no memory left
+     */
+    <T> T call(Supplier<T> work) {
+        setThreadCount();
+        var scope = new PointerScope();
+        try (scope) {
+            return work.get();
+        } catch (RuntimeException failed) {
+            String message = String.valueOf(failed.getMessage());
+            if (message.contains("can't allocate memory") || message.contains("out of memory")) {
+                var exhausted = new OutOfMemoryError(message.lines().findFirst().orElse(""));
+                exhausted.initCause(failed);
+                throw exhausted;
+            }
+            throw failed;
+        }
+    }
+
+    /** As {@link #call}, without a result. */
+    void run(Runnable work) {
+        call(() -> {
+            work.run();
+            return null;
+        });
+    }
+
+    private static void setThreadCount() {
+        int threads = Threads.count();
+        if (THREAD_COUNT.get() != threads) {
+            torch.set_num_threads(threads);
+            // OpenBLAS multiplies the matrices. It has its own thread count, which changes the rounding.
+            openblas_nolapack.blas_set_num_threads(threads);
+            THREAD_COUNT.set(threads);
+        }
+    }
+
+    /** An uninitialised tensor on the device. */
+    Tensor empty(long... shape) {
+        return torch.empty(shape, new TensorOptions(type), null).to(device, type);
+    }
+
+    Tensor zeros(long... shape) {
+        return torch.zeros(shape, new TensorOptions(type)).to(device, type);
+    }
+
+    /** Copies the first elements of an array to the device. */
+    Tensor upload(float[] values, long... shape) {
+        return transfer(values, shape).to(type);
+    }
+
+    Tensor upload(FloatTensor values) {
+        int[] shape = values.shape();
+        long[] sizes = new long[shape.length];
+        for (int axis = 0; axis < shape.length; axis++) {
+            sizes[axis] = shape[axis];
+        }
+        return upload(values.toArray(), sizes);
+    }
+
+    /** Copies integers to the device. */
+    Tensor upload(long[] values, long... shape) {
+        return Tensor.create(values, shape).to(device, ScalarType.Long);
+    }
+
+    /** The integers from 1 to {@code last}, on the device. */
+    Tensor count(long last) {
+        return torch.arange(
+                new Scalar(1L),
+                new Scalar(last + 1),
+                new TensorOptions(ScalarType.Long).device(new DeviceOptional(device)));
+    }
+
+    /** Copies as float32. The copy to a GPU is asynchronous; libtorch keeps the host's buffer until it ends. */
+    private Tensor transfer(float[] values, long... shape) {
+        int size = 1;
+        for (long length : shape) {
+            size = Math.multiplyExact(size, Math.toIntExact(length));
+        }
+        Tensor host = torch.empty(shape, hostMemory, null);
+        try (FloatPointer data = host.data_ptr_float()) {
+            data.put(values, 0, size);
+        }
+        return host.to(device, ScalarType.Float, true, false, null);
+    }
+
+    /** Copies a tensor of the device to an array. */
+    float[] download(Tensor values) {
+        Tensor exact = values.to(ScalarType.Float).contiguous();
+        long[] length = {exact.numel()};
+        Tensor host = isOnGpu ? torch.empty(length, hostMemory, null).copy_(exact.view(length)) : exact;
+        float[] copy = new float[Math.toIntExact(exact.numel())];
+        try (FloatPointer data = host.data_ptr_float()) {
+            data.get(copy, 0, copy.length);
+        }
+        return copy;
+    }
+
+    FloatTensor downloadShaped(Tensor values) {
+        int[] shape = new int[Math.toIntExact(values.dim())];
+        for (int axis = 0; axis < shape.length; axis++) {
+            shape[axis] = Math.toIntExact(values.size(axis));
+        }
+        return FloatTensor.adopt(download(values), shape);
+    }
+}

@@ -1,0 +1,287 @@
+package org.asyndgan.nn.torch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.backend.NetworkDefinition;
+import org.asyndgan.nn.kernel.CounterRandom;
+import org.asyndgan.nn.kernel.Initializer.Normal;
+import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.kernel.ParameterVector;
+import org.asyndgan.nn.layer.Activation;
+import org.asyndgan.nn.layer.ChannelBypass;
+import org.asyndgan.nn.layer.ConcatInput;
+import org.asyndgan.nn.layer.Conv2d;
+import org.asyndgan.nn.layer.Conv2d.Geometry;
+import org.asyndgan.nn.layer.ConvTranspose2d;
+import org.asyndgan.nn.layer.Dropout;
+import org.asyndgan.nn.layer.InstanceNorm;
+import org.asyndgan.nn.layer.Layer;
+import org.asyndgan.nn.layer.MaxPool;
+import org.asyndgan.nn.layer.Noise;
+import org.asyndgan.nn.layer.Padding;
+import org.asyndgan.nn.layer.PixelShuffle;
+import org.asyndgan.nn.layer.Pointwise;
+import org.asyndgan.nn.layer.Residual;
+import org.asyndgan.nn.layer.Sequential;
+import org.asyndgan.nn.layer.Skip;
+import org.asyndgan.nn.layer.SpectralConv2d;
+import org.asyndgan.nn.layer.Upsample;
+import org.bytedeco.javacpp.DoublePointer;
+import org.bytedeco.javacpp.PointerScope;
+import org.bytedeco.pytorch.Tensor;
+import org.bytedeco.pytorch.global.torch.ScalarType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Checks each layer's input and parameter gradients against (L(x + h) − L(x − h)) / 2h in float64. L is a random linear
+ * function of the output.
+ */
+class AutogradGraphTest {
+
+    private static final Normal WEIGHTS = new Normal(0, 0.5);
+    private static final Normal SCALES = new Normal(1, 0.3);
+    private static final int CHANNELS = 3;
+    static final long[] SEEDS = {5, 6};
+
+    /** A short step drowns a derivative of 0 in rounding, a long one steps over a kink; a wrong derivative fails both. */
+    private static final double[] STEPS = {1e-6, 6e-6};
+
+    private static final double TOLERANCE = 1e-5;
+    private static final double SMALL = 1e-3;
+    private static final int TRIED = 100;
+
+    static Stream<TestedLayer> cases() {
+        return Stream.of(
+                        convolutions(),
+                        Stream.of(new TestedLayer(
+                                "norm", 6, v -> new InstanceNorm(v, "a", CHANNELS, Activation.TANH, SCALES))),
+                        Stream.of(Activation.values())
+                                .map(activation -> new TestedLayer(
+                                        "activation " + activation,
+                                        6,
+                                        v -> Sequential.of(
+                                                conv(v), new Pointwise(activation), new Pointwise(activation)))),
+                        joins(),
+                        resizings())
+                .flatMap(kinds -> kinds);
+    }
+
+    private static Stream<TestedLayer> convolutions() {
+        return Stream.of(
+                convolution(1, 1, 0, Padding.ZERO),
+                convolution(3, 2, 1, Padding.ZERO),
+                convolution(4, 2, 1, Padding.ZERO),
+                convolution(4, 1, 1, Padding.ZERO),
+                convolution(3, 1, 1, Padding.REFLECT),
+                convolution(7, 1, 3, Padding.REFLECT),
+                convolution(3, 2, 1, Padding.REFLECT),
+                convolution(3, 1, 0, Padding.REFLECT),
+                new TestedLayer(
+                        "transposed convolution", 4, v -> new ConvTranspose2d(v, "a", CHANNELS, 2, true, WEIGHTS)),
+                new TestedLayer(
+                        "convolution with spectral norm",
+                        8,
+                        v -> Sequential.of(
+                                new SpectralConv2d(v, "a", Geometry.strided(CHANNELS, 4, 4, 2, 1), WEIGHTS, 400),
+                                new Pointwise(Activation.LEAKY_RELU))));
+    }
+
+    private static TestedLayer convolution(int kernel, int stride, int margin, Padding padding) {
+        return new TestedLayer(
+                "convolution " + kernel + ", " + stride + ", " + margin + ", " + padding,
+                8,
+                v -> new Conv2d(v, "a", new Geometry(CHANNELS, 4, kernel, stride, margin, padding), true, WEIGHTS));
+    }
+
+    private static Stream<TestedLayer> joins() {
+        return Stream.of(
+                new TestedLayer(
+                        "residual",
+                        5,
+                        v -> Sequential.of(
+                                conv(v),
+                                new Residual(Sequential.of(
+                                        conv(v), new InstanceNorm(v, "n", CHANNELS, Activation.NONE, SCALES))))),
+                new TestedLayer(
+                        "skip",
+                        6,
+                        v -> Sequential.of(conv(v), new Skip(Sequential.of(new MaxPool(), conv(v), new Upsample())))),
+                new TestedLayer("input joined", 4, v -> new ConcatInput(conv(v))),
+                new TestedLayer(
+                        "input joined to smaller maps",
+                        8,
+                        v -> new ConcatInput(Sequential.of(conv(v), new MaxPool(), new MaxPool()))),
+                new TestedLayer(
+                        "maps that pass by",
+                        4,
+                        v -> Sequential.of(
+                                conv(v),
+                                new ChannelBypass(
+                                        Sequential.of(
+                                                new Conv2d(v, "i", Geometry.same(CHANNELS - 1, 4, 3), true, WEIGHTS),
+                                                new Upsample()),
+                                        1))));
+    }
+
+    private static Stream<TestedLayer> resizings() {
+        return Stream.of(
+                new TestedLayer("max pooling", 8, v -> Sequential.of(conv(v), new MaxPool())),
+                new TestedLayer("upsampling", 4, v -> Sequential.of(conv(v), new Upsample())),
+                new TestedLayer(
+                        "shuffling",
+                        4,
+                        v -> Sequential.of(
+                                new Conv2d(v, "a", Geometry.same(CHANNELS, 8, 3), true, WEIGHTS), new PixelShuffle())),
+                new TestedLayer("dropout", 6, v -> Sequential.of(conv(v), new Dropout(0.5, 3))),
+                new TestedLayer("noise", 6, v -> Sequential.of(new Noise(2, 1), wide(v))));
+    }
+
+    private static Layer conv(ParameterVector vector) {
+        return new Conv2d(vector, "c" + vector.tensors().size(), Geometry.same(CHANNELS, CHANNELS, 3), true, WEIGHTS);
+    }
+
+    private static Layer wide(ParameterVector vector) {
+        return new Conv2d(vector, "w", Geometry.same(CHANNELS + 2, 2, 3), true, WEIGHTS);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    @SuppressWarnings("try") // the scope frees what is made in it
+    void isTheDerivative(TestedLayer kind) {
+        try (var scope = new PointerScope();
+                var checked = new DifferenceCheck(kind)) {
+            checked.check();
+        }
+    }
+
+    @Test
+    void maxPoolingGivesATieToTheFirstAndPassesNanOn() {
+        var pooling = new NetworkDefinition("pooling", 1, new ParameterVector(), new MaxPool());
+        float[] squares = {5, 5, 5, 5, 1, 7, 7, 2, Float.NaN, 1, 2, 3, 1, 2, 3, Float.NaN};
+        try (var execution = new TorchExecution(Libtorch.load("cpu", ScalarType.Float), pooling, 1)) {
+            FloatTensor y = execution.forward(FloatTensor.adopt(squares, 4, 1, 2, 2), new long[0]);
+
+            assertThat(y.toArray()).containsExactly(5, 7, Float.NaN, Float.NaN);
+            assertThat(execution.inputGradient(y).toArray()).startsWith(5, 0, 0, 0, 0, 7, 0, 0);
+        }
+    }
+
+    @Test
+    void coversEveryKindOfLayer() {
+        Stream<String> tried = cases().map(kind -> {
+            var vector = new ParameterVector();
+            return String.valueOf(kind.layer().apply(vector));
+        });
+        String all = String.join(" ", tried.toList());
+
+        for (Class<?> kind : Layer.class.getPermittedSubclasses()) {
+            assertThat(all).contains(kind.getSimpleName());
+        }
+    }
+
+    /** One layer in double precision. */
+    private static final class DifferenceCheck implements AutoCloseable {
+
+        private final Libtorch libtorch;
+        private final Layer layer;
+        private final TorchWeights weights;
+        private final ParameterVector vector = new ParameterVector();
+        private final ForwardPass pass;
+        private final Tensor x;
+        private final Tensor slopes;
+
+        DifferenceCheck(TestedLayer kind) {
+            libtorch = Libtorch.load("cpu", ScalarType.Double);
+            layer = kind.layer().apply(vector);
+            weights = new TorchWeights(libtorch, vector.tensors(), vector.draw(7));
+            pass = new ForwardPass(libtorch, weights, SEEDS);
+            x = random(11, 2, CHANNELS, kind.size(), kind.size() + 4);
+            Tensor y = forward();
+            slopes = random(12, y.size(0), y.size(1), y.size(2), y.size(3));
+        }
+
+        void check() {
+            var graph = new AutogradGraph(pass, layer, x);
+            Tensor dx = graph.inputGradient(slopes).contiguous();
+            graph.accumulateGradients(slopes, weights);
+            graph.release();
+
+            compare("input", x, dx);
+            for (Parameter parameter : vector.tensors()) {
+                Tensor leaf = weights.leaf(parameter);
+                compare(parameter.name(), leaf, leaf.grad());
+            }
+        }
+
+        private Tensor forward() {
+            return pass.apply(layer, x);
+        }
+
+        private void compare(String what, Tensor point, Tensor gradient) {
+            DoublePointer at = point.data_ptr_double();
+            DoublePointer expected = gradient.data_ptr_double();
+            long size = point.numel();
+            assertThat(gradient.numel()).isEqualTo(size);
+            for (long i = 0; i < size; i += Math.max(1, size / TRIED)) {
+                double given = expected.get(i);
+                double error = Double.POSITIVE_INFINITY;
+                double found = Double.NaN;
+                for (int tried = 0; tried < STEPS.length && error >= TOLERANCE; tried++) {
+                    found = difference(at, i, STEPS[tried]);
+                    error = Math.abs(given - found) / Math.max(SMALL, Math.max(Math.abs(given), Math.abs(found)));
+                }
+                assertThat(error)
+                        .as("relative error of the gradient of %s[%s]: %s, by differences %s", what, i, given, found)
+                        .isLessThan(TOLERANCE);
+            }
+        }
+
+        @SuppressWarnings("try") // the scope frees what is made in it
+        private double difference(DoublePointer at, long i, double step) {
+            double kept = at.get(i);
+            try (var scope = new PointerScope()) {
+                at.put(i, kept + step);
+                Tensor above = forward();
+                at.put(i, kept - step);
+                Tensor below = forward();
+                return above.sub(below).mul(slopes).sum().item_double() / (2 * step);
+            } finally {
+                at.put(i, kept);
+            }
+        }
+
+        private Tensor random(long seed, long... shape) {
+            var random = new CounterRandom(seed, 0);
+            Tensor drawn = libtorch.empty(shape);
+            DoublePointer data = drawn.data_ptr_double();
+            for (long i = 0; i < drawn.numel(); i++) {
+                data.put(i, random.gaussian(i));
+            }
+            return drawn;
+        }
+
+        @Override
+        public void close() {
+            weights.close();
+        }
+    }
+
+    /**
+     * A layer.
+     *
+     * @param size height of its input, which is 4 wider
+     * @param layer declares and makes it
+     */
+    record TestedLayer(String name, int size, Function<ParameterVector, Layer> layer) {
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package org.asyndgan.nn.architecture;
+
+import org.asyndgan.base.FloatTensor;
+
+/** The discriminator and generator losses, computed from discriminator logits and, for some kinds, the masks. */
+public sealed interface DiscriminatorLoss permits PatchLoss, SegmentingLoss {
+
+    /**
+     * The discriminator's loss on images that are all real or all synthetic.
+     *
+     * @param logits of the discriminator, B rows
+     * @param masks one-hot, [B, K, H, W]
+     */
+    Result ofDiscriminator(FloatTensor logits, FloatTensor masks, boolean real);
+
+    /** The generator's loss on its images, shaped as in {@link #ofDiscriminator}. */
+    Result ofGenerator(FloatTensor logits, FloatTensor masks);
+
+    /** The mean predicted probability that the images are real, in [0, 1]. */
+    double realness(FloatTensor logits);
+
+    /**
+     * A loss and its gradient.
+     *
+     * @param gradient with respect to the logits, of the same shape
+     */
+    record Result(double value, FloatTensor gradient) {}
+}

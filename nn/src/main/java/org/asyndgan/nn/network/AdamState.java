@@ -1,0 +1,17 @@
+package org.asyndgan.nn.network;
+
+/**
+ * Adam's optimiser state.
+ *
+ * @param steps taken so far, t
+ * @param firstMoment m, one element per parameter
+ * @param secondMoment v, one element per parameter
+ */
+@SuppressWarnings("ArrayRecordComponent") // handed over whole between optimiser and snapshot, never compared
+public record AdamState(long steps, float[] firstMoment, float[] secondMoment) {
+
+    @Override
+    public String toString() {
+        return "AdamState[steps=" + steps + ", parameters=" + firstMoment.length + "]";
+    }
+}

@@ -1,2 +1,0 @@
-/** Turns gradients into better parameters. */
-package org.asyndgan.nn.optimizer;

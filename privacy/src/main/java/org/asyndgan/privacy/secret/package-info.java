@@ -1,2 +1,0 @@
-/** Random numbers that nobody foresees who lacks a secret. */
-package org.asyndgan.privacy.secret;

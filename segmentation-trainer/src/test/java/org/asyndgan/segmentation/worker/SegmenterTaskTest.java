@@ -1,0 +1,240 @@
+package org.asyndgan.segmentation.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.checkpoint.NetworkFile;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.SegmentationData;
+import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.worker.telemetry.Meters;
+import org.asyndgan.worker.telemetry.Telemetry;
+import org.asyndgan.worker.telemetry.WorkerHealth;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Small U-Nets, with a queue of samples for the topic. */
+class SegmenterTaskTest {
+
+    private static final int SIDE = 16;
+    private static final int STEPS = 4;
+    private static final int SAMPLES = 3;
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "image.size", SIDE,
+            "segmentation.steps", STEPS,
+            "segmentation.batchSize", 2,
+            "segmentation.width", 2,
+            "segmentation.depth", 1));
+
+    @TempDir
+    Path folder;
+
+    private final ArrayDeque<SyntheticSample> topic = new ArrayDeque<>();
+    private final List<RunEvent> events = new ArrayList<>();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private TrainerResult result;
+
+    @BeforeEach
+    void writeSite() throws IOException {
+        writeSite("mercy", 5);
+    }
+
+    @Test
+    void takesAllStepsOnceTheReleaseIsWholeAndScoresOnAllPairs() throws IOException {
+        try (SegmenterTask task = open("state", false)) {
+            SyntheticSample last = topic.removeLast();
+            assertThat(IntStream.range(0, 4).map(turn -> task.turn())).containsExactly(1, 1, 0, 0);
+
+            topic.add(last);
+            finish(task);
+        }
+
+        UNetScore score = UNetScore.read(folder.resolve("state/score.json"));
+        assertThat(result.scores()).containsExactly(score);
+        assertThat(score.pairs()).isEqualTo(SAMPLES);
+        assertThat(score.score().images()).isEqualTo(5);
+        assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
+        assertThat(meters.get("asyndgan.segmenter.score")
+                        .tags("measure", "dice", "site", "mercy")
+                        .gauge()
+                        .value())
+                .isEqualTo(score.dice());
+        assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).run())
+                .contains(RUN);
+    }
+
+    @Test
+    void comparesWithOwnPairsAndPublishesNothingOfThoseNetworks() {
+        runToEnd("state", true);
+
+        assertThat(result.scores())
+                .extracting(score -> score.name() + " " + score.pairs())
+                .containsExactly("asyndgan 3", "real-mercy 4", "asyndgan+real-mercy 7");
+        assertThat(events).extracting(RunEvent::type).containsExactly("started", "training", "trained", "scored");
+    }
+
+    @Test
+    void writesTheSameNetworksAfterAKillOrAStopAtAnyTurn() {
+        int allTurns = runToEnd("quiet", true);
+
+        for (int turns = 0; turns < allTurns; turns++) {
+            try (SegmenterTask task = open("state" + turns, true)) {
+                IntStream.range(0, turns).forEach(turn -> task.turn());
+                if (turns % 2 == 0) {
+                    task.stop();
+                }
+            }
+            runToEnd("state" + turns, true);
+
+            for (String network : List.of("network", "real-mercy", "asyndgan+real-mercy")) {
+                assertThat(folder.resolve("state" + turns + "/" + network + ".safetensors"))
+                        .hasSameBinaryContentAs(folder.resolve("quiet/" + network + ".safetensors"));
+            }
+        }
+    }
+
+    @Test
+    void repeatsOnlyTrainingsWhosePairsHaveChanged() throws IOException {
+        // A turn for each sample, step and score.
+        assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 3 * STEPS + 3);
+        assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 3);
+
+        writeSite("mercy", 6);
+        assertThat(runToEnd("state", true)).isEqualTo(SAMPLES + 2 * STEPS + 3);
+    }
+
+    @Test
+    void goesOnWhenASnapshotCannotBeWritten() throws IOException {
+        Files.createDirectories(folder.resolve("state/snapshot-000000000001.safetensors.new/in-the-way"));
+
+        runToEnd("state", false);
+
+        assertThat(events).extracting(RunEvent::type).containsSubsequence("unsnapshotted", "scored");
+    }
+
+    @Test
+    void keepsTrainingPairsOnlyIfAsked() {
+        var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), false, null, null);
+        RunSettings run = RUN.with("image.channels", 3);
+
+        SegmentationData asked = TestFolders.read(run, properties, folder, true);
+        SegmentationData scoredOn = TestFolders.read(run, properties, folder, false);
+
+        assertThat(asked.training()).hasSize(40);
+        assertThat(scoredOn.training()).isEmpty();
+        assertThat(scoredOn.test().get("tissue"))
+                .isEqualTo(asked.test().get("tissue"))
+                .hasSize(10);
+    }
+
+    @Test
+    void refusesTwoSitesOfOneName() {
+        String data = folder.resolve("data").toString();
+        var properties = new SegmenterProperties(List.of(data + "/mercy", data), false, null, null);
+
+        assertThatThrownBy(() -> TestFolders.read(RUN, properties, folder, true))
+                .hasMessage("--test names a second site mercy in " + data + ", but scores go by name; name each site"
+                        + " once, or rename a folder. (ADG-503)");
+    }
+
+    @Test
+    void refusesOwnPairsThatAreNotThere() throws IOException {
+        Path site = writeSite("north", 1);
+        Files.writeString(site.resolve("manifest.csv"), "file,split\n0.png,test\n");
+        var properties = new SegmenterProperties(List.of(site.toString()), true, null, null);
+
+        assertThatThrownBy(() -> TestFolders.read(RUN, properties, folder, true))
+                .hasMessage("--own-pairs asks to learn from the training pairs of the test folders, and they have none;"
+                        + " mark some \"train\" in the manifest, or leave the flag out. (ADG-503)");
+    }
+
+    @Test
+    void refusesAMissingFolderBeforeThereIsARun() {
+        var properties = new SegmenterProperties(List.of("nowhere"), false, null, null);
+
+        assertThatThrownBy(() -> new SegmentationTrainer(properties, Optional.empty()))
+                .hasMessage("--test names nowhere, which does not exist; check the path. (ADG-503)");
+    }
+
+    private int runToEnd(String state, boolean ownPairs) {
+        try (SegmenterTask task = open(state, ownPairs)) {
+            return finish(task);
+        }
+    }
+
+    private static int finish(SegmenterTask task) {
+        int turns = 0;
+        while (!task.isDone()) {
+            assertThat(++turns).isLessThan(100);
+            task.turn();
+        }
+        task.finish();
+        return turns;
+    }
+
+    private SegmenterTask open(String state, boolean ownPairs) {
+        topic.clear();
+        IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index)));
+        var task = new SegmenterTask(
+                RUN,
+                new SegmenterProperties(List.of(folder.resolve("data").toString()), ownPairs, null, null),
+                folder.resolve(state),
+                () -> Stream.ofNullable(topic.poll()).toList(),
+                new SegmenterTelemetry(
+                        new Telemetry("segmenter", events::add, new Meters(meters), new WorkerHealth()), RUN),
+                Optional.of(found -> result = found));
+        task.recover();
+        return task;
+    }
+
+    private static SyntheticSample sample(int index) {
+        byte[] labels = new byte[SIDE * SIDE];
+        float[] image = new float[SIDE * SIDE];
+        Arrays.fill(labels, 0, (index + 2) * SIDE, (byte) 1);
+        Arrays.fill(image, 0, (index + 2) * SIDE, 1);
+        return new SyntheticSample(
+                GeneratorVersion.INITIAL,
+                "sample-" + index,
+                index,
+                SAMPLES,
+                LabelMap.of(SIDE, SIDE, 2, labels),
+                FloatTensor.of(image, 1, SIDE, SIDE),
+                new SampleOrigin(1, 1, false, Optional.empty()));
+    }
+
+    private Path writeSite(String name, int pairs) throws IOException {
+        Path site = folder.resolve("data").resolve(name);
+        for (int pair = 0; pair < pairs; pair++) {
+            BufferedImage picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
+            for (int x = 0; x < SIDE; x++) {
+                picture.getRaster().setSample(x, pair, 0, 255);
+            }
+            for (String kind : List.of("images", "labels")) {
+                Path file = Files.createDirectories(site.resolve(kind)).resolve(pair + ".png");
+                ImageIO.write(picture, "png", file.toFile());
+            }
+        }
+        return site;
+    }
+}

@@ -1,0 +1,97 @@
+package org.asyndgan.transport.codec;
+
+import java.util.Locale;
+import java.util.Optional;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.Rejection;
+import org.asyndgan.schemas.PrivacyField;
+import org.asyndgan.schemas.RejectionField;
+import org.asyndgan.schemas.RejectionKind;
+import org.asyndgan.schemas.VersionField;
+
+/** Checks of single fields, and the small parts that several messages share. All throw {@link IllegalArgumentException}. */
+final class Fields {
+
+    /** Characters of a name or id. */
+    static final int MAX_NAME = 200;
+
+    private static final int MAX_REASON = 600;
+
+    private Fields() {}
+
+    @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
+    static void require(boolean holds, String format, Object... arguments) {
+        if (!holds) {
+            throw new IllegalArgumentException(String.format(Locale.ROOT, format, arguments));
+        }
+    }
+
+    static long atLeast(long lowest, String field, long value) {
+        require(value >= lowest, "%s is %d, less than %d", field, value, lowest);
+        return value;
+    }
+
+    static double finite(String field, double value) {
+        require(Double.isFinite(value), "%s is %s", field, value);
+        return value;
+    }
+
+    static String name(String field, String value) {
+        require(
+                !value.isBlank() && value.length() <= MAX_NAME && value.chars().noneMatch(Character::isISOControl),
+                "%s is empty, not printable or longer than %d characters",
+                field,
+                MAX_NAME);
+        return value;
+    }
+
+    static String cut(String text, int characters) {
+        return text.substring(0, Math.min(text.length(), characters));
+    }
+
+    /** A stranger's text as one short line that a log or terminal may show. */
+    static String line(String text) {
+        return cut(text, MAX_REASON).replaceAll("\\p{Cc}", "?");
+    }
+
+    static VersionField encode(GeneratorVersion version) {
+        return new VersionField(version.incarnation(), version.step());
+    }
+
+    static RejectionField encode(Rejection why) {
+        return new RejectionField(RejectionKind.valueOf(why.kind().name()), line(why.reason()));
+    }
+
+    static PrivacyField encode(Optional<PrivacyStatement> privacy) {
+        return privacy.map(stated -> new PrivacyField(
+                        stated.unit(),
+                        stated.units(),
+                        stated.epsilon(),
+                        stated.delta(),
+                        stated.noise(),
+                        stated.rate(),
+                        stated.spent()))
+                .orElse(null);
+    }
+
+    static GeneratorVersion decode(VersionField version) {
+        return new GeneratorVersion(version.getIncarnation(), version.getStep());
+    }
+
+    static Rejection decode(RejectionField why) {
+        return new Rejection(Rejection.Kind.valueOf(why.getKind().name()), line(why.getReason()));
+    }
+
+    static Optional<PrivacyStatement> decode(PrivacyField privacy) {
+        return Optional.ofNullable(privacy)
+                .map(stated -> new PrivacyStatement(
+                        name("privacy unit", stated.getUnit()),
+                        stated.getUnits(),
+                        stated.getEpsilon(),
+                        stated.getDelta(),
+                        stated.getNoise(),
+                        stated.getRate(),
+                        stated.getSpent()));
+    }
+}

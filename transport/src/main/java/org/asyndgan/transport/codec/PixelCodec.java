@@ -1,0 +1,106 @@
+package org.asyndgan.transport.codec;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.EightBitGradient;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.schemas.LabelsField;
+import org.asyndgan.schemas.TensorField;
+
+/** Masks, images and gradients of one run, one byte an element. Decoding refuses every shape but the run's. */
+record PixelCodec(int batchSize, int channels, int size, int classes) {
+
+    PixelCodec(RunSettings run) {
+        this(run.batchSize(), run.image().channels(), run.image().size(), run.classes());
+    }
+
+    long maskBytes() {
+        return (long) size * size;
+    }
+
+    long imageBytes() {
+        return channels * maskBytes();
+    }
+
+    static LabelsField encode(LabelMap labels) {
+        return new LabelsField(labels.height(), labels.classes(), ByteBuffer.wrap(labels.toArray()));
+    }
+
+    /** Values in [-1, 1] are off by at most 1/255. */
+    static TensorField encode(FloatTensor images) {
+        return tensor(images, List.of(), EightBit.encode(images));
+    }
+
+    static TensorField encode(SiteGradient answer) {
+        EightBitGradient rounded = EightBitGradient.of(answer.gradient(), answer.batch());
+        return tensor(
+                answer.gradient(), Arrays.stream(rounded.factors()).boxed().toList(), rounded.levels());
+    }
+
+    private static TensorField tensor(FloatTensor shaped, List<Double> factors, byte[] data) {
+        return new TensorField(Arrays.stream(shaped.shape()).boxed().toList(), factors, ByteBuffer.wrap(data));
+    }
+
+    LabelMap labels(LabelsField mask) {
+        Fields.require(
+                mask.getSize() == size && mask.getClasses() == classes,
+                "the mask has size %d and %d classes, the run %d and %d",
+                mask.getSize(),
+                mask.getClasses(),
+                size,
+                classes);
+        byte[] labels = bytes(mask.getData(), maskBytes());
+        int highest = 0;
+        for (byte label : labels) {
+            highest = Math.max(highest, label & 0xFF);
+        }
+        Fields.require(highest < classes, "label %d is none of %d classes", highest, classes);
+        return LabelMap.adopt(size, size, classes, labels);
+    }
+
+    /** Shape [C, H, W]. */
+    FloatTensor image(TensorField tensor) {
+        int[] shape = shape(tensor, channels, size, size);
+        return EightBit.decode(bytes(tensor.getData(), imageBytes()), shape);
+    }
+
+    /** Shape [B, C, H, W]. */
+    FloatTensor images(TensorField tensor) {
+        int[] shape = shape(tensor, batchSize, channels, size, size);
+        return EightBit.decode(bytes(tensor.getData(), batchSize * imageBytes()), shape);
+    }
+
+    /** Shape [B, C, H, W]. Elements that were not finite arrive as NaN, which the generator counts as a fault of the site. */
+    FloatTensor gradient(TensorField tensor) {
+        int[] shape = shape(tensor, batchSize, channels, size, size);
+        double[] factors =
+                tensor.getFactors().stream().mapToDouble(Double::doubleValue).toArray();
+        int maps = batchSize * channels;
+        Fields.require(factors.length == maps, "there are %d factors for %d maps", factors.length, maps);
+        for (double factor : factors) {
+            Fields.require(factor >= 0 && factor <= EightBitGradient.MOST_FACTOR, "factor %s is out of range", factor);
+        }
+        return new EightBitGradient(bytes(tensor.getData(), batchSize * imageBytes()), factors).toTensor(shape);
+    }
+
+    private static int[] shape(TensorField tensor, int... expected) {
+        List<Integer> given = tensor.getShape();
+        Fields.require(
+                given.size() == expected.length, "the tensor has %d axes, not %d", given.size(), expected.length);
+        List<Integer> ofRun = Arrays.stream(expected).boxed().toList();
+        Fields.require(ofRun.equals(given), "the tensor has shape %s, the run %s", given, ofRun);
+        return expected;
+    }
+
+    private static byte[] bytes(ByteBuffer data, long expected) {
+        Fields.require(data.remaining() == expected, "there are %d bytes for %d elements", data.remaining(), expected);
+        byte[] bytes = new byte[data.remaining()];
+        data.duplicate().get(bytes);
+        return bytes;
+    }
+}

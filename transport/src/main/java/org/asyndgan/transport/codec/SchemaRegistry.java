@@ -1,0 +1,269 @@
+package org.asyndgan.transport.codec;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.confluent.kafka.schemaregistry.ParsedSchema;
+import io.confluent.kafka.schemaregistry.avro.AvroSchema;
+import io.confluent.kafka.schemaregistry.avro.AvroSchemaProvider;
+import io.confluent.kafka.schemaregistry.avro.AvroSchemaUtils;
+import io.confluent.kafka.schemaregistry.client.CachedSchemaRegistryClient;
+import io.confluent.kafka.schemaregistry.client.SchemaRegistryClient;
+import io.confluent.kafka.schemaregistry.client.rest.exceptions.RestClientException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.EncoderFactory;
+import org.apache.avro.specific.SpecificData;
+import org.apache.avro.specific.SpecificDatumReader;
+import org.apache.avro.specific.SpecificDatumWriter;
+import org.apache.avro.specific.SpecificRecord;
+import org.apache.avro.util.ClassSecurityValidator;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.asyndgan.schemas.EventMessage;
+import org.asyndgan.transport.Decoded;
+import org.asyndgan.transport.Faults;
+import org.asyndgan.transport.RegistrySettings;
+import org.asyndgan.transport.TransportException;
+import org.asyndgan.transport.TransportException.Trouble;
+
+/**
+ * Writes and reads the values of topics with the schemas of a registry. Thread-safe.
+ *
+ * <p>Schemas are cached, so the registry is needed only for the first record of each. Every method that asks it throws a {@link
+ * TransportException} if it is away (ADG-102, retriable) or refuses (ADG-109).
+ */
+public final class SchemaRegistry implements AutoCloseable {
+
+    private static final byte MAGIC = 0;
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
+    private static final int CACHED_SCHEMAS = 1000;
+    private static final String COMPATIBILITY = "FULL_TRANSITIVE";
+
+    /** The code that Confluent's client gives to an error whose body is no JSON. */
+    private static final int NO_JSON = 50005;
+
+    /** Converts timestamps, the one logical type of our messages. */
+    private static final SpecificData DATA = new EventMessage().getSpecificData();
+
+    static {
+        // Avro instantiates only classes that one list for the whole process trusts.
+        String messages = EventMessage.class.getPackageName();
+        ClassSecurityValidator.setGlobal(
+                ClassSecurityValidator.composite(ClassSecurityValidator.getGlobal(), type -> type.getPackageName()
+                        .equals(messages)));
+    }
+
+    private final RegistrySettings settings;
+    private final SchemaRegistryClient client;
+    private final Map<Channel, Integer> ids = new ConcurrentHashMap<>();
+
+    /** Does not connect yet. */
+    public SchemaRegistry(RegistrySettings settings) {
+        Map<String, Object> properties = new HashMap<>(settings.client());
+        int timeoutMillis = Math.toIntExact(settings.timeout().toMillis());
+        properties.put("http.connect.timeout.ms", timeoutMillis);
+        properties.put("http.read.timeout.ms", timeoutMillis);
+        this.settings = settings;
+        this.client = new CachedSchemaRegistryClient(
+                Arrays.asList(settings.url().split(",")),
+                CACHED_SCHEMAS,
+                List.of(new AvroSchemaProvider()),
+                properties);
+    }
+
+    public void requireAnswer() {
+        if (ask("list its subjects", client::getAllSubjects).isEmpty()) {
+            throw noRegistry(null);
+        }
+    }
+
+    /**
+     * Registers the schemas that are missing, with FULL_TRANSITIVE compatibility. Only reads if none is.
+     *
+     * @throws TransportException ADG-104 if the registry holds an incompatible version
+     */
+    public void register() {
+        requireAnswer();
+        Arrays.stream(Channel.values())
+                .filter(channel -> lookUp(channel).isEmpty())
+                .forEach(this::register);
+    }
+
+    private void register(Channel channel) {
+        String subject = channel.subject();
+        String action = "register " + subject;
+        // Set before comparing, for the default may be NONE; and after, for some registries have no rule for a new
+        // subject.
+        ask(action, () -> client.updateCompatibility(subject, COMPATIBILITY));
+        List<String> problems = ask(action, () -> client.testCompatibilityVerbose(subject, contract(channel)))
+                .orElse(List.of());
+        if (!problems.isEmpty()) {
+            throw failure(
+                    Trouble.SCHEMA_INCOMPATIBLE,
+                    "holds versions of " + subject + " that this program is not compatible with: "
+                            + String.join("; ", problems)
+                            + ". Use the federation's version of the program, or another registry.",
+                    null);
+        }
+        if (ask(action, () -> client.register(subject, contract(channel))).isEmpty()) {
+            throw noRegistry(null);
+        }
+        ask(action, () -> client.updateCompatibility(subject, COMPATIBILITY));
+    }
+
+    /** The bytes of {@link #write} with the topic's key, ready to be sent. */
+    public <T> ProducerRecord<String, byte[]> record(Topic<T> topic, T value) {
+        return new ProducerRecord<>(
+                topic.name(), topic.partition().partition(), topic.key(value).orElse(null), write(topic, value));
+    }
+
+    /** @throws TransportException ADG-105 if the schema is not registered, ADG-122 above {@link Topic#maxBytes} */
+    public <T> byte[] write(Topic<T> topic, T value) {
+        byte[] bytes = serialise(topic.channel(), topic.encode(value));
+        if (bytes.length > topic.maxBytes()) {
+            throw new TransportException(
+                    Trouble.RECORD_TOO_LARGE,
+                    "A record for " + topic + " has " + bytes.length + " bytes, but the run file allows "
+                            + topic.maxBytes() + ". This is a fault of the program; please report it.",
+                    null);
+        }
+        return bytes;
+    }
+
+    private byte[] serialise(Channel channel, SpecificRecord message) {
+        var bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(
+                ByteBuffer.allocate(HEADER_BYTES).put(MAGIC).putInt(id(channel)).array());
+        try {
+            new SpecificDatumWriter<>(channel.schema(), DATA)
+                    .write(message, EncoderFactory.get().directBinaryEncoder(bytes, null));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return bytes.toByteArray();
+    }
+
+    /**
+     * Reads a record's value, which may have been written with another version of the schema.
+     *
+     * @param value any bytes, or null
+     */
+    public <T> Decoded<T> read(Topic<T> topic, byte[] value) {
+        if (value == null || value.length < HEADER_BYTES || value[0] != MAGIC) {
+            return new Decoded.Refused<>("does not begin with the magic byte 0 and a schema's id");
+        }
+        if (value.length > topic.maxBytes()) {
+            return new Decoded.Refused<>("has " + value.length + " bytes, over the limit of " + topic.maxBytes());
+        }
+        Channel channel = topic.channel();
+        int id = ByteBuffer.wrap(value).getInt(1);
+        // The proxy answers a negative id with 403, which would end the reader.
+        Optional<ParsedSchema> named = id < 0
+                ? Optional.empty()
+                : ask("look up schema " + id, () -> client.getSchemaBySubjectAndId(channel.subject(), id));
+        if (!(named.orElse(null) instanceof AvroSchema writer)
+                || !channel.subject().equals(writer.name())) {
+            return new Decoded.Refused<>(
+                    "names schema " + id + ", which is no " + channel.schema().getName());
+        }
+        try {
+            RecordBounds.check(writer.rawSchema(), value, HEADER_BYTES);
+            var bytes = DecoderFactory.get().binaryDecoder(value, HEADER_BYTES, value.length - HEADER_BYTES, null);
+            return topic.decode(new SpecificDatumReader<SpecificRecord>(writer.rawSchema(), channel.schema(), DATA)
+                    .read(null, bytes));
+        } catch (IOException | AvroRuntimeException | UnsupportedOperationException broken) {
+            String why = Objects.requireNonNullElse(broken.getMessage(), "it ends too early");
+            return new Decoded.Refused<>("is no whole " + channel.schema().getName() + ": " + why);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            client.close();
+        } catch (IOException ignored) {
+            // The connection is not used again.
+        }
+    }
+
+    /** The schema as in its {@code .avsc} file, without the hints that Avro's compiler adds for Java. */
+    private static AvroSchema contract(Channel channel) {
+        return new AvroSchema(AvroSchemaUtils.getSchema(new GenericData.Record(channel.schema()), false, false, true));
+    }
+
+    private int id(Channel channel) {
+        return ids.computeIfAbsent(channel, key -> lookUp(key).orElseThrow(() -> notRegistered(key)));
+    }
+
+    private Optional<Integer> lookUp(Channel channel) {
+        return ask("look up " + channel.subject(), () -> client.getId(channel.subject(), contract(channel)));
+    }
+
+    /** Returns nothing if the registry answers "not found". */
+    private <T> Optional<T> ask(String action, Request<T> request) {
+        try {
+            return Optional.ofNullable(request.send());
+        } catch (JsonProcessingException page) {
+            throw noRegistry(page);
+        } catch (IOException away) {
+            throw unreachable(away);
+        } catch (RestClientException answer) {
+            int status = answer.getStatus();
+            if (status >= 500 || status == 408 || status == 429) {
+                throw unreachable(answer);
+            }
+            if (answer.getErrorCode() == NO_JSON && status != 401 && status != 403) {
+                throw noRegistry(answer);
+            }
+            if (status == 404) {
+                return Optional.empty();
+            }
+            throw failure(
+                    Trouble.REGISTRY_REFUSES,
+                    "refused to " + action + ": " + answer.getMessage()
+                            + ". Check the URL and the kit; after an update of the program the operator repeats provision.",
+                    answer);
+        }
+    }
+
+    private TransportException notRegistered(Channel channel) {
+        return failure(
+                Trouble.SCHEMA_NOT_REGISTERED,
+                "does not know this program's " + channel.schema().getName()
+                        + ". Use the same version as the generator, and let the operator repeat provision with it.",
+                null);
+    }
+
+    private TransportException unreachable(Exception cause) {
+        String why = Faults.ofConnection(cause)
+                .orElse(cause.getMessage() + ". Check the URL (registry) and whether the registry is started.");
+        return failure(Trouble.REGISTRY_UNREACHABLE, "cannot be reached: " + why, cause);
+    }
+
+    private TransportException noRegistry(Exception cause) {
+        return new TransportException(
+                Trouble.REGISTRY_UNREACHABLE,
+                "What answers at " + settings.printedUrl()
+                        + " is no schema registry; it may be the login page of a network."
+                        + " Check the URL (Apicurio's ends in /apis/ccompat/v7), and log in to the network if it asks for that.",
+                cause);
+    }
+
+    private TransportException failure(Trouble trouble, String what, Exception cause) {
+        return new TransportException(trouble, "The schema registry at " + settings.printedUrl() + " " + what, cause);
+    }
+
+    private interface Request<T> {
+        T send() throws IOException, RestClientException;
+    }
+}

@@ -1,0 +1,149 @@
+package org.asyndgan.transport.codec;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.Preview;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.RunStatus;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.imaging.dataset.SiteName;
+
+/**
+ * The topics of run R in federation F: {@code F.journal.R}, {@code F.masks.S.R} for site S, and so on.
+ *
+ * <p>The run stands last and no name has a dot, so a right to the prefix {@code F.masks.S.} covers all runs of that one site.
+ * Kafka refuses two topics that differ only in '.' against '_'. That cannot happen here, because only S may have a '_'.
+ */
+public record Topics(String federation, RunSettings run) {
+
+    /** Stands for S in the centre's topics of events and dead letters. */
+    public static final String CENTRE = SiteName.CENTRE;
+
+    public Topics {
+        requireFederationName(federation);
+    }
+
+    /** @throws IllegalArgumentException if the name cannot be the first part of a topic's */
+    public static void requireFederationName(String name) {
+        if (!name.matches("[a-z0-9][a-z0-9-]{0,59}")) {
+            throw new IllegalArgumentException(
+                    "\"" + name + "\" cannot name a federation: use lower-case letters, digits and"
+                            + " '-', at most 60, starting with a letter or digit");
+        }
+    }
+
+    public static Topic<RunStatus> runs(String federation) {
+        return new Topic<>(Channel.RUNS.stem(federation), Channel.RUNS, Optional.empty(), new RunCodec());
+    }
+
+    /** A value revokes the site of its key; a tombstone admits it again. */
+    public static Topic<SiteId> revoked(String federation) {
+        return new Topic<>(Channel.REVOKED.stem(federation), Channel.REVOKED, Optional.empty(), new RevocationCodec());
+    }
+
+    public Topic<SiteManifest> sites(SiteId site) {
+        return of(Channel.SITES, Optional.of(site), new ManifestCodec(site));
+    }
+
+    public Topic<SharedMask> masks(SiteId site) {
+        return of(Channel.MASKS, Optional.of(site), new MaskCodec(new PixelCodec(run), site));
+    }
+
+    public Topic<SyntheticBatch> synthetic(SiteId site) {
+        return of(Channel.SYNTHETIC, Optional.of(site), new BatchCodec(new PixelCodec(run), site));
+    }
+
+    public Topic<PositionedAnswer> gradients(SiteId site) {
+        return of(Channel.GRADIENTS, Optional.of(site), new AnswerCodec(new PixelCodec(run), site));
+    }
+
+    public Topic<FoldRecord> journal() {
+        return of(Channel.JOURNAL, new FoldCodec());
+    }
+
+    public Topic<SyntheticSample> samples() {
+        return of(Channel.SAMPLES, new SampleCodec(new PixelCodec(run)));
+    }
+
+    public Topic<Preview> previews() {
+        return of(Channel.PREVIEWS, new PreviewCodec(new PixelCodec(run)));
+    }
+
+    /** Of generator and trainer. */
+    public Topic<RunEvent> events() {
+        return of(Channel.EVENTS, Optional.empty(), new EventCodec(Optional.empty()));
+    }
+
+    public Topic<RunEvent> events(SiteId site) {
+        return of(Channel.EVENTS, Optional.of(site), new EventCodec(Optional.of(site)));
+    }
+
+    /** What the generator refused. */
+    public Topic<DeadLetter> dead() {
+        return of(Channel.DEAD, Optional.empty(), new DeadLetterCodec(Optional.empty()));
+    }
+
+    /** What a site refused. */
+    public Topic<DeadLetter> dead(SiteId site) {
+        return of(Channel.DEAD, Optional.of(site), new DeadLetterCodec(Optional.of(site)));
+    }
+
+    public List<Topic<?>> ofSite(SiteId site) {
+        return List.of(sites(site), masks(site), synthetic(site), gradients(site), events(site), dead(site));
+    }
+
+    /** All topics that a run with these sites needs, the federation's two included. */
+    public List<Topic<?>> all(Collection<SiteId> sites) {
+        List<Topic<?>> all = new ArrayList<>(
+                List.of(runs(federation), revoked(federation), journal(), samples(), previews(), events(), dead()));
+        sites.forEach(site -> all.addAll(ofSite(site)));
+        return all;
+    }
+
+    /** The sites that have a topic of this run among these names, sorted. */
+    public List<SiteId> sitesAmong(Collection<String> names) {
+        return names.stream()
+                .map(name -> name.split("\\.", -1))
+                .filter(parts -> parts.length == 4 && parts[0].equals(federation) && parts[3].equals(run.name()))
+                .map(parts -> parts[2])
+                .filter(SiteId::isSlug)
+                .map(SiteId::new)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The largest {@link Topic#maxBytes} of the run. */
+    public int maxBytes() {
+        return all(List.of(new SiteId("any"))).stream()
+                .mapToInt(Topic::maxBytes)
+                .max()
+                .orElseThrow();
+    }
+
+    /** The id of the generator's transactions. */
+    public String transactionalId() {
+        return transactionalPrefix(federation) + run.name();
+    }
+
+    public static String transactionalPrefix(String federation) {
+        return federation + ".generator.";
+    }
+
+    private <T> Topic<T> of(Channel channel, Codec<T, ?> codec) {
+        return new Topic<>(channel.stem(federation) + "." + run.name(), channel, Optional.empty(), codec);
+    }
+
+    private <T> Topic<T> of(Channel channel, Optional<SiteId> site, Codec<T, ?> codec) {
+        String owner = site.map(SiteId::slug).orElse(CENTRE);
+        return new Topic<>(channel.stem(federation) + "." + owner + "." + run.name(), channel, site, codec);
+    }
+}

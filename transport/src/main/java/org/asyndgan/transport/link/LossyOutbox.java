@@ -1,0 +1,108 @@
+package org.asyndgan.transport.link;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.asyndgan.core.protocol.Preview;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.transport.codec.SchemaRegistry;
+import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.log.LinkSettings;
+import org.asyndgan.transport.log.LogWriter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Publishes events or previews from a thread of its own. No decision depends on them, so some may be lost. Thread-safe. */
+public final class LossyOutbox<T> implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LossyOutbox.class);
+    private static final int MAX_EVENTS = 1000;
+    private static final int MAX_PREVIEWS = 4 * Preview.MOST;
+    private static final long PERIOD_MILLIS = 200;
+    private static final long CLOSE_MILLIS = 5_000;
+
+    private final BlockingQueue<T> waiting;
+    private final AtomicLong lost = new AtomicLong();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread sender;
+
+    private LossyOutbox(LinkSettings link, Topic<T> topic, int capacity) {
+        this.waiting = new ArrayBlockingQueue<>(capacity);
+        this.sender = new Thread(() -> run(link, topic), topic.name());
+        sender.setDaemon(true);
+        sender.start();
+    }
+
+    /** For the centre's workers. */
+    public static LossyOutbox<RunEvent> events(LinkSettings link, RunSettings run) {
+        return new LossyOutbox<>(link, link.topics(run).events(), MAX_EVENTS);
+    }
+
+    public static LossyOutbox<RunEvent> events(LinkSettings link, RunSettings run, SiteId site) {
+        return new LossyOutbox<>(link, link.topics(run).events(site), MAX_EVENTS);
+    }
+
+    public static LossyOutbox<Preview> previews(LinkSettings link, RunSettings run) {
+        return new LossyOutbox<>(link, link.topics(run).previews(), MAX_PREVIEWS);
+    }
+
+    /** Queues a value, or drops it if the queue is full. Never waits and never throws. */
+    public void send(T value) {
+        if (closed.getCount() == 0 || !waiting.offer(value)) {
+            lost.incrementAndGet();
+        }
+    }
+
+    /** Number of values that were dropped, or whose write failed. */
+    public long lost() {
+        return lost.get();
+    }
+
+    private void run(LinkSettings link, Topic<T> topic) {
+        try (var registry = new SchemaRegistry(link.registry());
+                var writer = new LogWriter(link.broker(), topic.name(), topic.maxBytes())) {
+            while (!closed.await(PERIOD_MILLIS, TimeUnit.MILLISECONDS) || !waiting.isEmpty()) {
+                List<ProducerRecord<String, byte[]>> records = new ArrayList<>();
+                for (int i = waiting.size(); i > 0; i--) {
+                    attempt(1, () -> records.add(registry.record(topic, waiting.remove())));
+                }
+                attempt(records.size(), () -> writer.write(records.stream()));
+            }
+        } catch (InterruptedException givenUp) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException fault) {
+            LOG.warn("Nothing more is published to {}: {}", topic.name(), fault.getMessage());
+        }
+        closed.countDown();
+        lost.addAndGet(waiting.size());
+    }
+
+    private void attempt(int values, Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException fault) {
+            if (lost.getAndAdd(values) == 0) {
+                LOG.warn("Records for {} were lost: {}", sender.getName(), fault.getMessage());
+            }
+        }
+    }
+
+    /** Sends what waits, for five seconds at most. */
+    @Override
+    public void close() {
+        closed.countDown();
+        try {
+            sender.join(CLOSE_MILLIS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        sender.interrupt();
+    }
+}

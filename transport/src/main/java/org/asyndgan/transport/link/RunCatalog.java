@@ -1,0 +1,144 @@
+package org.asyndgan.transport.link;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.RunStatus;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.transport.Resources;
+import org.asyndgan.transport.TransportException;
+import org.asyndgan.transport.TransportException.Trouble;
+import org.asyndgan.transport.codec.SchemaRegistry;
+import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.codec.Topics;
+import org.asyndgan.transport.log.LinkSettings;
+import org.asyndgan.transport.log.LogReader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The runs of a federation, from {@code F.runs}. A run is the newer the later it was opened or finished. Thread-safe. */
+public final class RunCatalog implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunCatalog.class);
+
+    private final LinkSettings link;
+    private final Topic<RunStatus> topic;
+    private final Resources resources = new Resources();
+    private final SchemaRegistry registry;
+    private final LogReader reader;
+    private final List<RunStatus> newestFirst = new ArrayList<>();
+
+    /** Reads all runs that exist now. A federation without the topic has none yet. */
+    public RunCatalog(LinkSettings link) {
+        this.link = link;
+        this.topic = Topics.runs(link.federation());
+        try {
+            registry = resources.add(new SchemaRegistry(link.registry()));
+            reader = resources.add(LogReader.tailing(link.broker(), "runs"));
+            long end = reader.exists(topic) ? reader.end(topic) : 0;
+            reader.follow(topic, 0);
+            reader.readUpTo(topic, end, record -> decode(record).ifPresent(this::put));
+        } catch (RuntimeException fault) {
+            resources.close();
+            throw fault;
+        }
+    }
+
+    /**
+     * All runs, newest first. It does not wait for the broker, so a change shows after a few calls.
+     *
+     * @throws TransportException ADG-129 if a run's settings are no longer those that this catalog has seen
+     */
+    public synchronized List<RunStatus> runs() {
+        for (var next = reader.poll(Duration.ZERO); next.isPresent(); next = reader.poll(Duration.ZERO)) {
+            decode(next.get()).ifPresent(status -> {
+                requireSame(status.settings());
+                put(status);
+            });
+        }
+        return List.copyOf(newestFirst);
+    }
+
+    /** A run that a later version has opened must not keep this one from all other runs. */
+    private Optional<RunStatus> decode(ConsumerRecord<String, byte[]> record) {
+        return registry.read(topic, record.value()).fold(Optional::of, reason -> {
+            LOG.warn("Skipped a run, whose record {} offset={}", reason, record.offset());
+            return Optional.empty();
+        });
+    }
+
+    private void put(RunStatus status) {
+        named(status.settings().name(), newestFirst).ifPresent(newestFirst::remove);
+        newestFirst.add(0, status);
+    }
+
+    /** @throws TransportException ADG-129 if a run of this name has other settings */
+    synchronized void requireSame(RunSettings run) {
+        RunSettings first =
+                named(run.name(), newestFirst).map(RunStatus::settings).orElse(run);
+        if (!first.equals(run)) {
+            Map<String, Object> differences = new TreeMap<>(first.values());
+            differences.entrySet().removeAll(run.values().entrySet());
+            throw new TransportException(
+                    Trouble.OTHER_RUN_SETTINGS,
+                    "Run " + run.name() + " was opened with " + differences + ", and a run's settings never change."
+                            + " Start the generator with those, or with another name for --run.",
+                    null);
+        }
+    }
+
+    private static Optional<RunStatus> named(String name, List<RunStatus> runs) {
+        return runs.stream()
+                .filter(status -> status.settings().name().equals(name))
+                .findFirst();
+    }
+
+    public Optional<RunStatus> find(String name) {
+        return named(name, runs());
+    }
+
+    public Optional<RunStatus> newest() {
+        return runs().stream().findFirst();
+    }
+
+    public boolean isFinished(String name) {
+        return find(name).filter(RunStatus::finished).isPresent();
+    }
+
+    /**
+     * The run of this name, or without a name the newest.
+     *
+     * @throws TransportException ADG-130 if there is none
+     */
+    public RunStatus require(Optional<String> name) {
+        List<String> names =
+                runs().stream().map(status -> status.settings().name()).toList();
+        String message = "Federation " + link.federation() + " has no run " + name.orElse("yet") + "; its runs are "
+                + names + ". Check --run and the federation, or start the generator first.";
+        return name.map(this::find)
+                .orElseGet(this::newest)
+                .orElseThrow(() -> new TransportException(Trouble.NO_SUCH_RUN, message, null));
+    }
+
+    /** Asks the broker whether the generator has made a site's topics for a run. */
+    public synchronized boolean hasTopicsFor(RunSettings run, SiteId site) {
+        return reader.existing()
+                .containsAll(
+                        link.topics(run).ofSite(site).stream().map(Topic::name).toList());
+    }
+
+    /** Asks the broker for the sites of a run, as far as this client may see their topics. */
+    public synchronized List<SiteId> sitesOf(RunSettings run) {
+        return link.topics(run).sitesAmong(reader.existing());
+    }
+
+    @Override
+    public synchronized void close() {
+        resources.close();
+    }
+}

@@ -1,0 +1,127 @@
+package org.asyndgan.transport.link;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.asyndgan.core.protocol.Preview;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.transport.Decoded;
+import org.asyndgan.transport.Resources;
+import org.asyndgan.transport.codec.SchemaRegistry;
+import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.codec.Topics;
+import org.asyndgan.transport.log.LinkSettings;
+import org.asyndgan.transport.log.LogReader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows topics of an opened run, for those who watch it. Records of one topic come in their order.
+ *
+ * <p>A record that cannot be read, or that a site wrote in another's name, is skipped. The first of each topic is logged.
+ */
+public final class RunTail<T> implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunTail.class);
+    private static final int MAX_POLLED = 64;
+
+    private final Map<String, Topic<? extends T>> topics = new HashMap<>();
+    private final Set<String> warned = new HashSet<>();
+    private final Resources resources = new Resources();
+    private final SchemaRegistry registry;
+    private final LogReader reader;
+
+    RunTail(LinkSettings link, List<? extends Topic<? extends T>> followed) {
+        try {
+            registry = resources.add(new SchemaRegistry(link.registry()));
+            reader = resources.add(
+                    LogReader.tailing(link.broker(), followed.get(0).name()));
+            for (Topic<? extends T> topic : followed) {
+                topics.put(topic.name(), topic);
+                reader.require(topic);
+                reader.follow(topic, 0);
+            }
+        } catch (RuntimeException fault) {
+            resources.close();
+            throw fault;
+        }
+    }
+
+    /** The events of the centre and of these sites, from the first on. */
+    public static RunTail<RunEvent> events(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
+        return new RunTail<>(link, eventTopics(link.topics(run), sites));
+    }
+
+    public static RunTail<Preview> previews(LinkSettings link, RunSettings run) {
+        return new RunTail<>(link, List.of(link.topics(run).previews()));
+    }
+
+    /**
+     * Journal, previews and events: each value is a {@code FoldRecord}, a {@link Preview} or a {@link RunEvent}.
+     */
+    public static RunTail<Object> all(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
+        Topics topics = link.topics(run);
+        List<Topic<?>> all = new ArrayList<>(List.of(topics.journal(), topics.previews()));
+        all.addAll(eventTopics(topics, sites));
+        return new RunTail<>(link, all);
+    }
+
+    private static List<Topic<RunEvent>> eventTopics(Topics topics, Collection<SiteId> sites) {
+        return Stream.concat(Stream.of(topics.events()), sites.stream().map(topics::events))
+                .toList();
+    }
+
+    /** The values of {@link #pollEntries}. */
+    public List<T> poll() {
+        return pollEntries().stream().map(Entry::value).toList();
+    }
+
+    /** Up to {@value #MAX_POLLED} records that have arrived. Waits some milliseconds if none has. */
+    public List<Entry<T>> pollEntries() {
+        List<Entry<T>> entries = new ArrayList<>();
+        for (int i = 0; i < MAX_POLLED; i++) {
+            var next = reader.poll(i == 0 ? LogReader.MOMENT : Duration.ZERO);
+            if (next.isEmpty()) {
+                break;
+            }
+            decode(next.get()).ifPresent(entries::add);
+        }
+        return entries;
+    }
+
+    List<T> readToEnd(Topic<T> only) {
+        List<T> values = new ArrayList<>();
+        reader.readUpTo(only, reader.end(only), record -> decode(record)
+                .map(Entry::value)
+                .ifPresent(values::add));
+        return values;
+    }
+
+    private Optional<Entry<T>> decode(ConsumerRecord<String, byte[]> record) {
+        Decoded<? extends T> decoded = registry.read(topics.get(record.topic()), record.value());
+        if (decoded instanceof Decoded.Refused<?> refused && warned.add(record.topic())) {
+            LOG.warn("Skipped a record that {} topic={} offset={}", refused.reason(), record.topic(), record.offset());
+        }
+        Instant at = Instant.ofEpochMilli(record.timestamp());
+        return decoded.valid().map(value -> new Entry<>(at, value));
+    }
+
+    @Override
+    public void close() {
+        resources.close();
+    }
+
+    /** @param at when the broker stored the record */
+    public record Entry<T>(Instant at, T value) {}
+}

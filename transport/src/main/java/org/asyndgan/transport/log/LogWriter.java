@@ -1,0 +1,110 @@
+package org.asyndgan.transport.log;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.asyndgan.transport.BrokerSettings;
+import org.asyndgan.transport.Faults;
+
+/** Writes records in order and outside transactions, with an idempotent producer. Thread-safe. */
+public final class LogWriter implements AutoCloseable {
+
+    private static final int REQUEST_OVERHEAD_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 32 << 20;
+
+    /** Long enough for a broker's restart. After that the worker reconnects, which costs it a replay. */
+    private static final int DELIVERY_MILLIS = 90_000;
+
+    private final BrokerSettings broker;
+    private final Producer<String, byte[]> producer;
+
+    /** @param maxBytes of the largest record, before compression */
+    public LogWriter(BrokerSettings broker, String name, int maxBytes) {
+        Map<String, Object> properties = properties(broker, name, maxBytes);
+        // A topic that is just being created can refuse the first request and take the second. The first is then
+        // out of sequence, and is refused until it expires.
+        properties.putIfAbsent("max.in.flight.requests.per.connection", 1);
+        this.broker = broker;
+        this.producer = producer(broker, properties);
+    }
+
+    static Map<String, Object> properties(BrokerSettings broker, String name, int maxBytes) {
+        int timeoutMillis = Math.toIntExact(broker.timeout().toMillis());
+        Map<String, Object> properties = broker.properties(name);
+        properties.put("acks", "all");
+        properties.put("enable.idempotence", true);
+        properties.put("max.request.size", maxBytes + REQUEST_OVERHEAD_BYTES);
+        properties.putIfAbsent("compression.type", "zstd");
+        properties.putIfAbsent("linger.ms", 0);
+        properties.putIfAbsent("buffer.memory", Math.max(BUFFER_BYTES, 4L * maxBytes));
+        properties.putIfAbsent("max.block.ms", timeoutMillis);
+        properties.putIfAbsent("delivery.timeout.ms", Math.max(DELIVERY_MILLIS, 2 * timeoutMillis));
+        return properties;
+    }
+
+    static Producer<String, byte[]> producer(BrokerSettings broker, Map<String, Object> properties) {
+        return Faults.call(
+                () -> new KafkaProducer<>(properties, new StringSerializer(), new ByteArraySerializer()),
+                broker,
+                "connecting");
+    }
+
+    /** Writes records, and returns when the broker has stored them all. */
+    public void write(Stream<ProducerRecord<String, byte[]>> records) {
+        write(records, () -> {});
+    }
+
+    /** @param check runs every second while the broker has not answered; it may throw to end the wait */
+    public void write(Stream<ProducerRecord<String, byte[]>> records, Runnable check) {
+        Faults.call(() -> send(producer, records, check), broker, "writing records");
+    }
+
+    /** Sends all records, then waits for each, and returns their offsets. */
+    static List<Long> send(
+            Producer<String, byte[]> producer, Stream<ProducerRecord<String, byte[]>> records, Runnable check) {
+        List<Future<RecordMetadata>> sent = new ArrayList<>();
+        records.forEachOrdered(record -> {
+            Future<RecordMetadata> result = producer.send(record);
+            // Without a broker each send blocks for the timeout and returns a failure, so the first one must end this.
+            if (result.isDone()) {
+                await(result, check);
+            }
+            sent.add(result);
+        });
+        return sent.stream().map(result -> await(result, check)).toList();
+    }
+
+    private static long await(Future<RecordMetadata> sent, Runnable check) {
+        while (true) {
+            try {
+                return sent.get(1, TimeUnit.SECONDS).offset();
+            } catch (TimeoutException notYet) {
+                check.run();
+            } catch (ExecutionException failed) {
+                throw new KafkaException(failed.getCause());
+            } catch (InterruptedException interrupted) {
+                throw new InterruptException(interrupted);
+            }
+        }
+    }
+
+    /** Drops what a failed write has left unsent. */
+    @Override
+    public void close() {
+        producer.close(Duration.ZERO);
+    }
+}

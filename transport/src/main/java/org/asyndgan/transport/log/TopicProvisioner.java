@@ -1,0 +1,142 @@
+package org.asyndgan.transport.log;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.asyndgan.transport.BrokerSettings;
+import org.asyndgan.transport.Faults;
+import org.asyndgan.transport.TransportException;
+import org.asyndgan.transport.TransportException.Trouble;
+import org.asyndgan.transport.codec.Topic;
+
+/**
+ * Creates topics and checks existing ones. Replication is the brokers' default.
+ *
+ * <p>All methods throw a {@link TransportException} if the brokers are away or refuse.
+ */
+public final class TopicProvisioner implements AutoCloseable {
+
+    /** A controller takes 10,000 records at once, and a topic needs one for each setting. */
+    private static final int TOPICS_A_REQUEST = 500;
+
+    /** Kafka limits a producer's batch, which has headers and may hold several small records. */
+    private static final int BATCH_OVERHEAD_BYTES = 512 << 10;
+
+    private static final String LIMIT = "max.message.bytes";
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    private final BrokerSettings broker;
+    private final Admin admin;
+
+    public TopicProvisioner(BrokerSettings broker) {
+        this.broker = broker;
+        this.admin = broker.admin("topics");
+    }
+
+    /** Names of all topics that this party may see. */
+    public Set<String> existing() {
+        return Faults.await(admin.listTopics().names(), broker, "listing topics");
+    }
+
+    /**
+     * Creates the topics that are missing, and checks all.
+     *
+     * @throws TransportException ADG-107 if an existing topic does not suit
+     */
+    public void provision(Collection<? extends Topic<?>> topics) {
+        Set<String> existing = existing();
+        List<NewTopic> missing = topics.stream()
+                .filter(topic -> !existing.contains(topic.name()))
+                .map(TopicProvisioner::newTopic)
+                .toList();
+        for (int from = 0; from < missing.size(); from += TOPICS_A_REQUEST) {
+            create(missing.subList(from, Math.min(missing.size(), from + TOPICS_A_REQUEST)));
+        }
+        check(List.copyOf(topics));
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ofSeconds(1));
+    }
+
+    private static NewTopic newTopic(Topic<?> topic) {
+        Map<String, String> settings = new HashMap<>(retention(topic));
+        settings.put(LIMIT, Integer.toString(topic.maxBytes() + BATCH_OVERHEAD_BYTES));
+        // With the broker's own time, a party's wrong clock neither gets records refused nor changes their retention.
+        settings.put("message.timestamp.type", "LogAppendTime");
+        return new NewTopic(topic.name(), Optional.of(1), Optional.empty()).configs(settings);
+    }
+
+    private static Map<String, String> retention(Topic<?> topic) {
+        return switch (topic.channel().retention()) {
+            case ALL -> Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
+            case NEWEST -> Map.of("cleanup.policy", "compact");
+            case RECENT -> Map.of("cleanup.policy", "delete");
+        };
+    }
+
+    private void create(List<NewTopic> topics) {
+        var answers = admin.createTopics(topics).values();
+        answers.forEach((name, answer) -> {
+            try {
+                Faults.await(answer, broker, "creating topic " + name);
+            } catch (TransportException refused) {
+                if (!(refused.getCause() instanceof TopicExistsException)) {
+                    throw refused;
+                }
+            }
+        });
+        // The controller answers before the brokers know a new topic.
+        long deadline = System.nanoTime() + broker.timeout().toNanos();
+        while (!existing().containsAll(answers.keySet()) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private void check(List<? extends Topic<?>> topics) {
+        var descriptions =
+                admin.describeTopics(topics.stream().map(Topic::name).toList()).topicNameValues();
+        var configs = admin.describeConfigs(
+                        topics.stream().map(TopicProvisioner::resource).toList())
+                .values();
+        for (Topic<?> topic : topics) {
+            String doing = "describing topic " + topic;
+            int partitions = Faults.await(descriptions.get(topic.name()), broker, doing)
+                    .partitions()
+                    .size();
+            require(partitions == 1, topic, partitions + " partitions", "1");
+            Config config = Faults.await(configs.get(resource(topic)), broker, doing);
+            retention(topic).forEach((name, needed) -> {
+                String value = config.get(name).value();
+                require(value.equals(needed), topic, name + "=" + value, needed);
+            });
+            int limit = Integer.parseInt(config.get(LIMIT).value());
+            require(limit >= topic.maxBytes(), topic, LIMIT + "=" + limit, topic.maxBytes() + " or more");
+        }
+    }
+
+    private static ConfigResource resource(Topic<?> topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+    }
+
+    private static void require(boolean suits, Topic<?> topic, String has, String needed) {
+        if (!suits) {
+            throw new TransportException(
+                    Trouble.TOPIC_UNSUITABLE,
+                    "Topic " + topic + " has " + has + " where " + needed
+                            + " is needed. Correct a setting with kafka-configs.sh --alter, or choose another name for the run.",
+                    null);
+        }
+    }
+}

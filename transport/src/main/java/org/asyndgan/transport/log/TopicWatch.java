@@ -1,0 +1,99 @@
+package org.asyndgan.transport.log;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.asyndgan.transport.BrokerSettings;
+import org.asyndgan.transport.Faults;
+import org.asyndgan.transport.TransportException;
+import org.asyndgan.transport.TransportException.Trouble;
+import org.asyndgan.transport.codec.Topic;
+
+/** Notices within seconds that a topic is deleted, which Kafka's producer and consumer take for a passing fault. */
+public final class TopicWatch implements AutoCloseable {
+
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final BrokerSettings broker;
+    private final List<String> names;
+    private final Admin admin;
+    private final Map<String, Uuid> ids = new HashMap<>();
+    private Map<String, KafkaFuture<TopicDescription>> asked = Map.of();
+    private long askedAt;
+
+    /** @throws TransportException ADG-106 if a topic does not exist */
+    public TopicWatch(BrokerSettings broker, String name, Collection<Topic<?>> topics) {
+        this.broker = broker;
+        this.names = topics.stream().map(Topic::name).toList();
+        this.admin = broker.admin(name);
+        try {
+            ask();
+            names.forEach(this::requireSame);
+        } catch (RuntimeException fault) {
+            close();
+            throw fault;
+        }
+    }
+
+    /**
+     * Looks at the broker's last answer and asks again if it is time, without waiting. An absent broker is no fault here.
+     *
+     * @throws TransportException ADG-106 if a topic was deleted, even if it was made again
+     */
+    public void check() {
+        if (System.nanoTime() - askedAt < PERIOD_NANOS
+                || !asked.values().stream().allMatch(Future::isDone)) {
+            return;
+        }
+        try {
+            names.forEach(this::requireSame);
+        } catch (TransportException fault) {
+            if (!fault.isRetriable()) {
+                throw fault;
+            }
+        }
+        ask();
+    }
+
+    private void ask() {
+        asked = admin.describeTopics(names).topicNameValues();
+        askedAt = System.nanoTime();
+    }
+
+    private void requireSame(String topic) {
+        Uuid id;
+        try {
+            id = Faults.await(asked.get(topic), broker, "describing topic " + topic)
+                    .topicId();
+        } catch (TransportException fault) {
+            throw fault.getCause() instanceof UnknownTopicOrPartitionException ? missing(topic) : fault;
+        }
+        if (!ids.computeIfAbsent(topic, first -> id).equals(id)) {
+            throw missing(topic);
+        }
+    }
+
+    /** ADG-106 for a topic that a run cannot do without. */
+    public static TransportException missing(String topic) {
+        return new TransportException(
+                Trouble.TOPIC_MISSING,
+                "Topic " + topic
+                        + " was deleted, or never belonged to the run. If its name is right, its records are lost"
+                        + " and the run cannot go on: export the generator, and begin a new run with --initial-weights.",
+                null);
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+    }
+}

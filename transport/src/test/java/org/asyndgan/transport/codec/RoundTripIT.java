@@ -1,0 +1,277 @@
+package org.asyndgan.transport.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.lifecycle.AfterProperty;
+import net.jqwik.api.lifecycle.BeforeProperty;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.EightBitGradient;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.Preview;
+import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.Rejection;
+import org.asyndgan.core.protocol.RunEvent;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.RunStatus;
+import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SiteRefusal;
+import org.asyndgan.core.protocol.SiteReport;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.transport.Decoded;
+import org.asyndgan.transport.SharedStack;
+
+/** Every message comes back as it was, through its record and through that record's bytes. */
+class RoundTripIT {
+
+    private static final SiteId MERCY = new SiteId("mercy");
+
+    private final Topics topics = new Topics(
+            "f",
+            RunSettings.DEFAULT.with(
+                    Map.of("batchSize", 8, "image.size", 16, "image.channels", 3, "image.labels", List.of(0, 1, 2))));
+    private SchemaRegistry registry;
+
+    @BeforeProperty
+    void start() {
+        registry = new SchemaRegistry(SharedStack.registry());
+        registry.register();
+    }
+
+    @AfterProperty
+    void stop() {
+        registry.close();
+    }
+
+    @Property(tries = 20)
+    void runs(@ForAll("counts") long seed, @ForAll boolean finished) {
+        assertSound(Topics.runs("f"), new RunStatus(topics.run().with("seed", seed), finished));
+    }
+
+    @Property(tries = 100)
+    void manifests(@ForAll("manifests") SiteManifest manifest) {
+        assertSound(topics.sites(MERCY), manifest);
+    }
+
+    @Property(tries = 100)
+    void masks(@ForAll("labels") LabelMap labels, @ForAll("ids") String id) {
+        SharedMask mask = new SharedMask(MERCY, id, labels);
+
+        assertSound(topics.masks(MERCY), mask);
+    }
+
+    @Property(tries = 100)
+    void batches(@ForAll("batches") SyntheticBatch message) {
+        assertSound(topics.synthetic(MERCY), message);
+    }
+
+    @Property(tries = 100)
+    void gradients(
+            @ForAll("versions") GeneratorVersion drawnBy,
+            @ForAll("counts") long number,
+            @ForAll("losses") double loss,
+            @ForAll("scores") double score,
+            @ForAll("images") FloatTensor values) {
+        SiteGradient gradient = new SiteGradient(
+                new BatchId(MERCY, number),
+                drawnBy,
+                values,
+                new SiteReport(loss, -loss, score, 1 - score, number, number / 2));
+
+        for (SiteGradient sent : List.of(gradient, gradient.withoutRealImages())) {
+            assertThat(sent(topics.gradients(MERCY), new PositionedAnswer(sent, number)))
+                    .isEqualTo(new Decoded.Valid<>(new PositionedAnswer(EightBitGradient.rounded(sent), number)));
+        }
+        assertSound(topics.gradients(MERCY), new PositionedAnswer(SiteRefusal.ofAll(MERCY, "€".repeat(500)), number));
+    }
+
+    @Property(tries = 100)
+    void foldRecords(@ForAll("foldRecords") FoldRecord record) {
+        assertSound(topics.journal(), record);
+    }
+
+    @Property(tries = 100)
+    void samples(@ForAll("samples") SyntheticSample sample) {
+        assertSound(topics.samples(), sample);
+    }
+
+    @Property(tries = 100)
+    void previews(@ForAll("previews") Preview preview) {
+        assertSound(topics.previews(), preview);
+    }
+
+    @Property(tries = 100)
+    void events(@ForAll("ids") String word, @ForAll("counts") long number, @ForAll("losses") double value) {
+        RunEvent event = new RunEvent(
+                "site/mercy",
+                Instant.ofEpochMilli(number),
+                word,
+                number,
+                Map.of(word, value, "images", 3.0),
+                Map.of("reason", word));
+
+        assertSound(topics.events(), event);
+        assertSound(topics.events(MERCY), event);
+    }
+
+    @Property(tries = 100)
+    void deadLetters(@ForAll("ids") String word, @ForAll("counts") long number) {
+        DeadLetter letter = new DeadLetter(
+                "pilot.gradients.mercy",
+                number,
+                number % 3 == 0 ? Optional.of(MERCY) : Optional.empty(),
+                new Rejection(Rejection.Kind.FAULTY, "has " + word));
+
+        assertSound(topics.dead(), letter);
+    }
+
+    private <T> void assertSound(Topic<T> topic, T value) {
+        assertThat(sent(topic, value)).isEqualTo(new Decoded.Valid<>(value));
+    }
+
+    private <T> Decoded<T> sent(Topic<T> topic, T value) {
+        return registry.read(topic, registry.write(topic, value));
+    }
+
+    @Provide
+    Arbitrary<String> ids() {
+        return Arbitraries.strings()
+                .withCharRange('!', '~')
+                .withChars('é', 'ß')
+                .ofMinLength(1)
+                .ofMaxLength(200);
+    }
+
+    @Provide
+    Arbitrary<Long> counts() {
+        return Arbitraries.longs().between(0, Long.MAX_VALUE / 2);
+    }
+
+    @Provide
+    Arbitrary<Double> losses() {
+        return Arbitraries.doubles().between(-1e9, 1e9);
+    }
+
+    @Provide
+    Arbitrary<Double> scores() {
+        return Arbitraries.doubles().between(0, 1);
+    }
+
+    @Provide
+    Arbitrary<GeneratorVersion> versions() {
+        return Combinators.combine(Arbitraries.integers().greaterOrEqual(1), counts())
+                .as(GeneratorVersion::new);
+    }
+
+    @Provide
+    Arbitrary<LabelMap> labels() {
+        return Arbitraries.bytes()
+                .between((byte) 0, (byte) 2)
+                .array(byte[].class)
+                .ofSize(256)
+                .map(labels -> LabelMap.adopt(16, 16, 3, labels));
+    }
+
+    @Provide
+    Arbitrary<FloatTensor> images() {
+        return Arbitraries.randoms().map(random -> {
+            byte[] levels = new byte[8 * 3 * 256];
+            random.nextBytes(levels);
+            return EightBit.decode(levels, 8, 3, 16, 16);
+        });
+    }
+
+    /** The longest ids make the largest record. */
+    @Provide
+    Arbitrary<SyntheticBatch> batches() {
+        return Combinators.combine(counts(), versions(), images(), Arbitraries.of("m", "€".repeat(200)))
+                .as((sequence, version, images, id) -> new SyntheticBatch(
+                        new BatchId(MERCY, sequence),
+                        version,
+                        IntStream.range(0, 8).mapToObj(i -> new MaskUse(id, i)).toList(),
+                        images));
+    }
+
+    @Provide
+    Arbitrary<SiteManifest> manifests() {
+        return Combinators.combine(
+                        ids(),
+                        Arbitraries.integers().between(1, 1000),
+                        Arbitraries.of(SiteManifest.Presence.values()),
+                        privacy())
+                .as((session, images, presence, privacy) ->
+                        new SiteManifest(MERCY, session, presence, images, 2 * images, images % 2 == 0, privacy));
+    }
+
+    private static Arbitrary<Optional<PrivacyStatement>> privacy() {
+        Arbitrary<Double> above0 = Arbitraries.doubles().between(0.01, 1000);
+        return Combinators.combine(Arbitraries.of("image", "patient"), above0, above0)
+                .as((unit, epsilon, noise) ->
+                        new PrivacyStatement(unit, 45, epsilon, 1e-5, noise, 1 / (1 + noise), epsilon / 2))
+                .optional();
+    }
+
+    @Provide
+    Arbitrary<Preview> previews() {
+        return Combinators.combine(labels(), versions(), Arbitraries.integers().between(0, Preview.MOST - 1))
+                .as((labels, version, probe) ->
+                        new Preview(version, probe, MERCY, labels, EightBit.rounded(labels.oneHot())));
+    }
+
+    @Provide
+    Arbitrary<SyntheticSample> samples() {
+        return Combinators.combine(
+                        labels(), versions(), ids(), Arbitraries.integers().between(1, 1000), privacy())
+                .as((labels, version, id, count, privacy) -> new SyntheticSample(
+                        version,
+                        id,
+                        count - 1,
+                        count,
+                        labels,
+                        EightBit.rounded(labels.oneHot()),
+                        new SampleOrigin(version.step(), count, count % 2 == 0, privacy)));
+    }
+
+    @Provide
+    Arbitrary<FoldRecord> foldRecords() {
+        return Combinators.combine(
+                        versions(),
+                        counts(),
+                        ids(),
+                        scores(),
+                        Arbitraries.of(FoldRecord.Status.values()),
+                        Arbitraries.of(Rejection.Kind.values()),
+                        privacy())
+                .as((version, number, reason, weight, status, kind, privacy) -> new FoldRecord(
+                        version,
+                        List.of(new FoldRecord.Fold(
+                                new BatchId(MERCY, number), number / 2, number / 3, weight, number, weight * 1e6)),
+                        List.of(
+                                new FoldRecord.Drop(new BatchId(MERCY, number), -1, new Rejection(kind, reason)),
+                                new FoldRecord.Drop(new BatchId(MERCY, 0), number, new Rejection(kind, reason))),
+                        List.of(new FoldRecord.MemberChange(new SiteId("st-mary"), status, 7, true, privacy, number)),
+                        List.of(new BatchId(MERCY, number), new BatchId(new SiteId("a"), 1)),
+                        Map.of(MERCY, number, new SiteId("st-mary"), 0L),
+                        ~number));
+    }
+}

@@ -1,0 +1,189 @@
+package org.asyndgan.transport.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.transport.link.TestRun.MERCY;
+import static org.asyndgan.transport.link.TestRun.SETTINGS;
+import static org.asyndgan.transport.link.TestRun.SITES;
+import static org.asyndgan.transport.link.TestRun.SIZE;
+import static org.asyndgan.transport.link.TestRun.ST_MARY;
+import static org.asyndgan.transport.link.TestRun.garbage;
+import static org.asyndgan.transport.link.TestRun.mask;
+import static org.asyndgan.transport.link.TestRun.stripes;
+import static org.asyndgan.transport.link.TestRun.taken;
+import static org.asyndgan.transport.link.TestRun.until;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.checkpoint.TrainingIdentity;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorLoop;
+import org.asyndgan.core.generator.GeneratorObserver;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.SiteLoop;
+import org.asyndgan.core.site.SiteObserver;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.transport.codec.Topic;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The real loops and networks on the real broker. The mode is sync, where one lost record would stop the whole run. */
+class LoopsIT {
+
+    @TempDir
+    Path state;
+
+    private final Map<SiteId, SiteLoop> sites = new TreeMap<>();
+    private CentralGenerator generator;
+    private GeneratorLoop loop;
+
+    private final TestRun run = new TestRun();
+
+    @AfterEach
+    void close() {
+        run.close();
+    }
+
+    @Test
+    void aGeneratorStoppedForLongerThanRetentionGoesOn() {
+        trainThreeSteps();
+        loop.snapshot();
+        sites.values().forEach(site -> until(() -> site.turn() > 0, () -> {}));
+        for (SiteId site : SITES) {
+            run.deleteAllRecords(run.topics.gradients(site));
+            run.deleteAllRecords(run.topics.synthetic(site));
+        }
+        run.deleteAllRecords(run.topics.journal());
+
+        startGenerator();
+        assertThat(generator.version().step()).isEqualTo(3);
+        trainTo(6);
+
+        assertThat(generator.version()).as("no new incarnation").isEqualTo(new GeneratorVersion(1, 6));
+        assertThat(drops()).containsExactlyInAnyOrder("mercy/3 given_up", "st-mary/3 given_up");
+        assertThat(journal()).flatMap(FoldRecord::folds).hasSize(3 * 2);
+    }
+
+    @Test
+    void aSiteKilledAndAwayForLongerThanRetentionGetsBatchesAgain() {
+        trainThreeSteps();
+        run.deleteAllRecords(run.topics.synthetic(MERCY));
+        run.deleteAllRecords(run.topics.gradients(MERCY));
+
+        startSite(MERCY);
+        trainTo(6);
+
+        assertThat(drops()).containsExactly("mercy/3 refused");
+        assertThat(journal()).flatMap(FoldRecord::folds).hasSize(6 * 2);
+    }
+
+    @Test
+    void aGeneratorKilledAndAwayForLongerThanRetentionBeginsANewIncarnation() {
+        trainThreeSteps();
+        SITES.forEach(site -> run.deleteAllRecords(run.topics.gradients(site)));
+
+        startGenerator();
+        trainTo(6);
+
+        assertThat(generator.version()).isEqualTo(new GeneratorVersion(2, 6));
+    }
+
+    @Test
+    void killedWorkersReplayAndAnswerNothingTwice() {
+        trainThreeSteps();
+        long checksum = generator.checksum();
+
+        startGenerator();
+        SITES.forEach(this::startSite);
+
+        assertThat(generator.checksum()).isEqualTo(checksum);
+        trainTo(6);
+        assertThat(drops()).isEmpty();
+        assertThat(run.deadLetters()).isEmpty();
+    }
+
+    @Test
+    void aSiteThatFloodsAllItsTopicsWithoutJoiningCostsAFewDeadLetters() {
+        for (Topic<?> topic : List.of(run.topics.sites(MERCY), run.topics.masks(MERCY), run.topics.gradients(MERCY))) {
+            run.flood(topic, "mercy", garbage(), 10_000);
+        }
+
+        startSite(ST_MARY);
+        startGenerator();
+        trainTo(6);
+
+        assertThat(generator.members()).containsOnlyKeys(ST_MARY);
+        assertThat(run.deadLetters()).hasSizeBetween(6, 3 * 6);
+    }
+
+    private void trainThreeSteps() {
+        SITES.forEach(this::startSite);
+        startGenerator();
+        trainTo(3);
+    }
+
+    private void trainTo(long step) {
+        until(() -> generator.version().step() >= step, () -> {
+            sites.values().forEach(SiteLoop::turn);
+            loop.turn();
+        });
+    }
+
+    private void startGenerator() {
+        generator = CentralGenerator.of(SETTINGS, run.open(CentralGenerator.network(SETTINGS)));
+        loop = new GeneratorLoop(
+                generator, SITES, List.of(), run.generator(), snapshots("generator"), () -> 0, GeneratorObserver.NONE);
+        loop.recover();
+    }
+
+    private void startSite(SiteId site) {
+        List<TrainingPair> pairs = IntStream.range(0, 2)
+                .mapToObj(i -> new TrainingPair(
+                        stripes(1, 1, SIZE, SIZE), mask(site, "m", i).labels()))
+                .toList();
+        LocalSite local = run.open(LocalSite.of(
+                SETTINGS,
+                SiteDataset.of(site.slug(), new ClassTable(List.of(0, 255), Map.of()), SETTINGS.dataset(), pairs)));
+        String session = UUID.randomUUID().toString();
+        sites.put(
+                site,
+                new SiteLoop(
+                        local.discriminator(),
+                        session,
+                        false,
+                        run.site(site),
+                        snapshots(site.slug()),
+                        () -> 0,
+                        SiteObserver.NONE));
+        sites.get(site).recover();
+    }
+
+    /** The clock stands still, so only the first snapshot is saved unasked. */
+    private SnapshotCadence snapshots(String worker) {
+        var folder = new SnapshotFolder(state.resolve(worker), TrainingIdentity.of(SETTINGS, worker), warning -> {});
+        return new SnapshotCadence(folder, () -> 0, SiteObserver.NONE);
+    }
+
+    private List<FoldRecord> journal() {
+        run.settle();
+        return taken(run.open(new JournalReader(run.link, SETTINGS))::remaining);
+    }
+
+    private List<String> drops() {
+        return journal().stream()
+                .flatMap(record -> record.drops().stream())
+                .map(drop -> drop.batch() + " " + drop.why().kind().label())
+                .toList();
+    }
+}

@@ -1,0 +1,100 @@
+package org.asyndgan.transport.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.asyndgan.transport.link.TestRun.MERCY;
+import static org.asyndgan.transport.link.TestRun.SETTINGS;
+import static org.asyndgan.transport.link.TestRun.SITES;
+import static org.asyndgan.transport.link.TestRun.arrivals;
+import static org.asyndgan.transport.link.TestRun.garbage;
+import static org.asyndgan.transport.link.TestRun.gathered;
+import static org.asyndgan.transport.link.TestRun.newFederation;
+import static org.asyndgan.transport.link.TestRun.until;
+
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.core.generator.Arrival;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.RunStatus;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.transport.codec.Topics;
+import org.asyndgan.transport.log.LinkSettings;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class RunCatalogIT {
+
+    private static final RunSettings SECOND = SETTINGS.with("name", "second").with("image.size", 32);
+
+    private final TestRun run = new TestRun();
+
+    @AfterEach
+    void close() {
+        run.close();
+    }
+
+    @Test
+    void seesRunsOpenAndFinishInAFederationThatHadNoTopic() {
+        LinkSettings link = newFederation();
+        RunCatalog catalog = run.open(new RunCatalog(link));
+        assertThatThrownBy(() -> catalog.require(Optional.empty()))
+                .hasMessage("Federation " + link.federation() + " has no run yet; its runs are []. Check --run and the"
+                        + " federation, or start the generator first. (ADG-130)");
+
+        RunAdmin.open(link, SECOND, List.of(MERCY));
+        until(() -> catalog.newest().isPresent(), Thread::yield);
+        assertThat(catalog.runs()).containsExactly(new RunStatus(SECOND, false));
+        assertThat(catalog.sitesOf(SECOND)).containsExactly(MERCY);
+        assertThat(SITES).filteredOn(site -> catalog.hasTopicsFor(SECOND, site)).containsExactly(MERCY);
+
+        RunAdmin.finish(link, SECOND);
+        until(() -> catalog.isFinished("second"), Thread::yield);
+        assertThat(RunAdmin.open(link, SECOND, List.of(MERCY)).finished()).isTrue();
+        assertThat(run.open(new RunCatalog(link)).runs()).containsExactly(new RunStatus(SECOND, true));
+    }
+
+    @Test
+    void theRunThatWasOpenedLastIsTheNewestThatCanBeRead() {
+        RunAdmin.open(run.link, SECOND, List.of());
+        run.write(Topics.runs(run.link.federation()), "of-a-later-version", garbage());
+        assertThat(runs()).containsExactly(SECOND, SETTINGS);
+
+        RunAdmin.open(run.link, SETTINGS, SITES);
+
+        assertThat(runs()).containsExactly(SETTINGS, SECOND);
+    }
+
+    @Test
+    void otherSettingsUnderTheSameNameAreRefusedByWriterAndReader() {
+        RunSettings other = SETTINGS.with("image.size", 32);
+        String message =
+                "Run tiny was opened with {image.size=16}, and a run's settings never change. Start the generator"
+                        + " with those, or with another name for --run. (ADG-129)";
+        RunCatalog ofASite = run.open(new RunCatalog(run.link));
+
+        assertThatThrownBy(() -> RunAdmin.open(run.link, other, SITES)).hasMessage(message);
+        assertThat(runs()).containsExactly(SETTINGS);
+
+        run.write(Topics.runs(run.link.federation()), List.of(new RunStatus(other, true)));
+        assertThatThrownBy(() -> until(() -> ofASite.isFinished("tiny"), Thread::yield))
+                .hasMessage(message);
+    }
+
+    @Test
+    void aGeneratorHearsOfRevocationsOfItsSitesAtItsStartAndAtWork() {
+        RunAdmin.setRevoked(run.link, new SiteId("elsewhere"), true);
+        RunAdmin.setRevoked(run.link, MERCY, true);
+        GeneratorLink generator = run.generator();
+        assertThat(gathered(generator)).containsExactly(new Arrival.Revoked(MERCY, true));
+
+        RunAdmin.setRevoked(run.link, MERCY, false);
+
+        assertThat(arrivals(1, generator)).containsExactly(new Arrival.Revoked(MERCY, false));
+    }
+
+    private List<RunSettings> runs() {
+        return run.open(new RunCatalog(run.link)).runs().stream()
+                .map(RunStatus::settings)
+                .toList();
+    }
+}

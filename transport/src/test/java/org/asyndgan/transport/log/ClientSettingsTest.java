@@ -1,0 +1,41 @@
+package org.asyndgan.transport.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.Map;
+import org.asyndgan.transport.BrokerSettings;
+import org.asyndgan.transport.RegistrySettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClientSettingsTest {
+
+    @Test
+    void giveATransactionMoreTimeThanItsRecords() {
+        assertThat(transactionMillis(15, Map.of())).isEqualTo(240_000);
+        // Twice 200 s for the records, and a minute.
+        assertThat(transactionMillis(200, Map.of())).isEqualTo(460_000);
+        assertThat(transactionMillis(15, Map.of("delivery.timeout.ms", "300000")))
+                .isEqualTo(360_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"client.id", "group.id", "max.poll.records", "transaction.timeout.ms"})
+    void refuseWhatTheWorkerSetsItself(String setting) {
+        assertThatThrownBy(() ->
+                        new LinkSettings("f", broker(15, Map.of(setting, "1")), RegistrySettings.plain("http://r")))
+                .hasMessage("The Kafka settings [" + setting + "] are made by the worker itself, because the protocol"
+                        + " depends on them; leave them out");
+    }
+
+    private static Object transactionMillis(int timeoutSeconds, Map<String, String> client) {
+        return Transactions.properties(broker(timeoutSeconds, client), "t", 1).get("transaction.timeout.ms");
+    }
+
+    private static BrokerSettings broker(int timeoutSeconds, Map<String, String> client) {
+        return new BrokerSettings("b:9092", Duration.ofSeconds(timeoutSeconds), client);
+    }
+}

@@ -1,0 +1,20 @@
+package org.asyndgan.worker;
+
+import org.asyndgan.nn.network.MemoryNeed;
+
+/** Checks before the first step that a network fits into memory. */
+public final class EnoughMemory {
+
+    private EnoughMemory() {}
+
+    /**
+     * Compares with the heap's limit and with the memory of the machine or container.
+     *
+     * @throws WorkerException with one sentence if it is not enough
+     */
+    public static void require(MemoryNeed need) {
+        need.shortage().ifPresent(sentence -> {
+            throw new WorkerException("ADG-610", sentence + ".", null);
+        });
+    }
+}

@@ -1,0 +1,109 @@
+package org.asyndgan.worker;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.RunStatus;
+import org.asyndgan.transport.link.RunCatalog;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.WorkerArguments;
+import org.asyndgan.worker.telemetry.EventType;
+import org.asyndgan.worker.telemetry.Telemetry;
+
+/**
+ * Decides which run a worker works on: the named one, or else the newest that meets its conditions and is not done. For a
+ * site the run must also be open and have topics for it.
+ */
+final class RunChoice {
+
+    private static final long TOPIC_QUERY_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final EventType DECLINED =
+            EventType.warn("declined").trouble("declined", "declined run {run}: {because}");
+
+    private final WorkerRole role;
+    private final WorkerArguments arguments;
+    private final Telemetry telemetry;
+    private final Set<String> done = new HashSet<>();
+    private final Map<String, Boolean> accepted = new HashMap<>();
+    private final Map<String, Boolean> hasTopics = new HashMap<>();
+    private long topicsAskedAt = System.nanoTime();
+    private Optional<String> only;
+
+    RunChoice(WorkerRole role, Optional<String> named, WorkerArguments arguments, Telemetry telemetry) {
+        named.ifPresent(name -> Settings.mapped("asyndgan.run", () -> RunSettings.DEFAULT.with("name", name)));
+        this.role = role;
+        this.only = named;
+        this.arguments = arguments;
+        this.telemetry = telemetry;
+    }
+
+    /** @throws WorkerException ADG-505 if the named run does not fit */
+    Optional<RunSettings> among(RunCatalog catalog) {
+        List<RunStatus> newestFirst = catalog.runs();
+        if (role.site().isPresent()) {
+            newestFirst.stream().filter(RunStatus::finished).forEach(status -> done(status.settings()));
+        }
+        Optional<RunSettings> chosen = newestFirst.stream()
+                .map(RunStatus::settings)
+                .filter(run -> only.map(run.name()::equals).orElse(true))
+                .filter(run -> !isDone(run) && hasTopics(run, catalog))
+                .filter(run -> accepted.computeIfAbsent(run.name(), name -> accepts(run)))
+                .findFirst();
+        if (chosen.isPresent() && !role.followsNewestRun()) {
+            only = chosen.map(RunSettings::name);
+        }
+        return chosen;
+    }
+
+    boolean staysWith(RunSettings run, RunCatalog catalog) {
+        return !role.followsNewestRun() || among(catalog).equals(Optional.of(run));
+    }
+
+    void done(RunSettings run) {
+        done.add(run.name());
+    }
+
+    boolean isDone(RunSettings run) {
+        return done.contains(run.name());
+    }
+
+    /** Whether the worker's only run is done. */
+    boolean isOver() {
+        return only.filter(done::contains).isPresent();
+    }
+
+    /** What the worker waits for while no run is chosen. */
+    String wanted() {
+        return "the generator to open " + only.map(name -> "run " + name).orElse("a run")
+                + role.site().map(site -> " with site " + site).orElse("");
+    }
+
+    /** A no is asked again after a while, because a site may be added to an open run. */
+    private boolean hasTopics(RunSettings run, RunCatalog catalog) {
+        if (System.nanoTime() - topicsAskedAt > TOPIC_QUERY_NANOS) {
+            hasTopics.values().removeIf(yes -> !yes);
+            topicsAskedAt = System.nanoTime();
+        }
+        return role.site()
+                .map(site -> hasTopics.computeIfAbsent(run.name(), name -> catalog.hasTopicsFor(run, site)))
+                .orElse(true);
+    }
+
+    private boolean accepts(RunSettings run) {
+        Optional<String> objection = arguments.unmetCondition(run).or(() -> role.objection(run));
+        if (objection.isPresent() && only.isPresent()) {
+            throw new WorkerException("ADG-505", "Run " + run.name() + " does not fit. " + objection.get(), null);
+        }
+        objection.ifPresent(why -> telemetry
+                .event(DECLINED)
+                .with("run", run.name())
+                .with("because", why)
+                .emit());
+        return objection.isEmpty();
+    }
+}

@@ -1,0 +1,56 @@
+package org.asyndgan.worker;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.WholeFile;
+import org.asyndgan.core.protocol.RunSettings;
+
+/** The folder in which one worker keeps its state of one run. */
+public final class StateFolder {
+
+    private StateFolder() {}
+
+    /**
+     * Creates the folder, for its owner alone, with the run's settings as {@code run.json}. Later calls only compare, so they work on a full disk.
+     *
+     * @throws WorkerException ADG-511 if it cannot be written, ADG-507 if it was created for other settings
+     */
+    public static Path open(Path folder, RunSettings run) {
+        Path file = folder.resolve("run.json");
+        try {
+            if (!Files.exists(file)) {
+                Files.createDirectories(folder);
+                if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+                }
+                WholeFile.write(file, written -> Files.writeString(written, run.toJson()));
+            }
+            if (!holds(file, run)) {
+                throw new WorkerException(
+                        "ADG-507",
+                        "Run " + run.name() + " now has other settings than " + file
+                                + ", but a run's settings never change."
+                                + " If the name was used again for a new run, move that folder away.",
+                        null);
+            }
+            return folder;
+        } catch (IOException e) {
+            throw new WorkerException(
+                    "ADG-511",
+                    "The folder " + folder + " cannot be written (" + FileTrouble.reason(e)
+                            + "). Set --state to a folder that this process may write.",
+                    e);
+        }
+    }
+
+    private static boolean holds(Path file, RunSettings run) throws IOException {
+        try {
+            return RunSettings.fromJson(Files.readString(file)).equals(run);
+        } catch (IllegalArgumentException damaged) {
+            return false;
+        }
+    }
+}

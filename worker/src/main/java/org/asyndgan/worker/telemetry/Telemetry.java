@@ -1,0 +1,129 @@
+package org.asyndgan.worker.telemetry;
+
+import io.micrometer.core.instrument.Tags;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.asyndgan.core.protocol.RunEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/** Turns a worker's events into log lines, meters, health texts and records, as their types say. Not thread-safe. */
+public final class Telemetry {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Telemetry.class);
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+    private static final String STEP = "step";
+
+    private final String source;
+    private final Consumer<RunEvent> outbox;
+    private final Meters meters;
+    private final WorkerHealth health;
+    private final Map<EventType, Long> counts = new HashMap<>();
+    private long step;
+    private boolean hasStep;
+
+    /** @param source {@code generator}, {@code segmenter} or {@code site/NAME} */
+    public Telemetry(String source, Consumer<RunEvent> outbox, Meters meters, WorkerHealth health) {
+        this.source = source;
+        this.outbox = outbox;
+        this.meters = meters;
+        this.health = health;
+    }
+
+    /** Begins an event, which takes effect with {@link Event#emit}. */
+    public Event event(EventType type) {
+        return hasStep ? new Event(type).step(step) : new Event(type);
+    }
+
+    /** One event with its fields. */
+    public final class Event {
+
+        private final EventType type;
+        private final Map<String, Object> fields = new LinkedHashMap<>();
+        private final Map<String, Double> numbers = new HashMap<>();
+        private final Map<String, String> texts = new HashMap<>();
+
+        private Event(EventType type) {
+            this.type = type;
+        }
+
+        /** Sets the field {@code step} of this event and of later ones. */
+        public Event step(long now) {
+            step = now;
+            hasStep = true;
+            return local(STEP, now);
+        }
+
+        /** Adds a number, or the text of anything else. */
+        public Event with(String field, Object value) {
+            if (value instanceof Number number) {
+                numbers.put(field, number.doubleValue());
+            } else {
+                texts.put(field, value.toString());
+            }
+            return local(field, value);
+        }
+
+        /** Adds the number if there is one. */
+        public Event with(String field, OptionalDouble value) {
+            return value.isPresent() ? with(field, value.getAsDouble()) : this;
+        }
+
+        /** Adds a field for log, health texts and labels. It is never published and never a meter's value. */
+        public Event local(String field, Object value) {
+            fields.put(field, value);
+            return this;
+        }
+
+        public void emit() {
+            long count = counts.merge(type, 1L, Long::sum);
+            type.effects.forEach(effect -> effect.apply(this, meters, health));
+            if (LOG.isEnabledForLevel(type.level) && (count == 1 || count % type.logEvery == 0)) {
+                LoggingEventBuilder line = LOG.atLevel(type.level);
+                for (String field : fields.keySet()) {
+                    line = line.addKeyValue(field, text(field));
+                }
+                line.log(Character.toUpperCase(type.name.charAt(0)) + type.name.substring(1));
+            }
+            if (type.isPublished && (count == 1 || count % type.publishEvery == 0)) {
+                outbox.accept(new RunEvent(source, Instant.now(), type.name, step, numbers, texts));
+            }
+        }
+
+        Optional<Double> number(String field) {
+            return field.equals(STEP)
+                    ? Optional.of(numbers.getOrDefault(STEP, (double) step))
+                    : Optional.ofNullable(numbers.get(field));
+        }
+
+        Tags tags(String... labels) {
+            Tags tags = Tags.empty();
+            for (String label : labels) {
+                String[] parts = label.split("=", 2);
+                tags = tags.and(parts[0], parts.length == 2 ? parts[1] : text(label));
+            }
+            return tags;
+        }
+
+        String fill(String template) {
+            return PLACEHOLDER.matcher(template).replaceAll(field -> Matcher.quoteReplacement(text(field.group(1))));
+        }
+
+        /** Control characters go, because a text may come from another party and must not forge a log line. */
+        private String text(String field) {
+            Object value = fields.getOrDefault(field, field.equals(STEP) ? "0" : "");
+            return value instanceof Double number
+                    ? String.format(Locale.ROOT, "%.4g", number)
+                    : value.toString().replaceAll("\\p{Cc}", " ");
+        }
+    }
+}

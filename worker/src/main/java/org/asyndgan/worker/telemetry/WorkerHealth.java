@@ -1,0 +1,60 @@
+package org.asyndgan.worker.telemetry;
+
+import io.micronaut.health.HealthStatus;
+import io.micronaut.management.health.indicator.HealthIndicator;
+import io.micronaut.management.health.indicator.HealthResult;
+import jakarta.inject.Singleton;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Mono;
+
+/** What a worker did last and what it waits for: {@code progress} in {@code /health}. Waiting is healthy. Thread-safe. */
+@Singleton
+public final class WorkerHealth implements HealthIndicator {
+
+    private final Map<String, String> troubles = new TreeMap<>();
+    private String last = "starting";
+    private Instant at = Instant.now();
+    private String waitingFor = "its connections";
+
+    /**
+     * Notes progress.
+     *
+     * @param what such as {@code step 120 of 2000}
+     * @param next what the worker needs to go on, such as {@code gradients of mercy}
+     */
+    public synchronized void did(String what, String next) {
+        last = what;
+        at = Instant.now();
+        waitingFor = next;
+    }
+
+    /** Changes what the worker waits for, without progress. */
+    public synchronized void waitFor(String next) {
+        waitingFor = next;
+    }
+
+    /** Notes a problem that does not stop the work. It replaces the one about the same thing; an empty text clears it. */
+    public synchronized void trouble(String about, String what) {
+        troubles.put(about, what);
+        troubles.remove(about, "");
+    }
+
+    public synchronized String waitingFor() {
+        return waitingFor;
+    }
+
+    @Override
+    public synchronized Publisher<HealthResult> getResult() {
+        Map<String, String> details =
+                new TreeMap<>(Map.of("last", last, "at", at.toString(), "waitingFor", waitingFor));
+        if (!troubles.isEmpty()) {
+            details.put("trouble", String.join("; ", troubles.values()));
+        }
+        return Mono.just(HealthResult.builder("progress", HealthStatus.UP)
+                .details(details)
+                .build());
+    }
+}

@@ -1,0 +1,66 @@
+package org.asyndgan.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.asyndgan.core.protocol.RunSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StateFolderTest {
+
+    private static final RunSettings RUN = RunSettings.DEFAULT.with("name", "nuclei");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void isMadeForItsOwnerAloneWithTheRunFile() throws IOException {
+        Path made = StateFolder.open(folder.resolve("a/b"), RUN);
+
+        assertThat(made.resolve("run.json")).hasContent(RUN.toJson());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(made)))
+                .isEqualTo("rwx------");
+    }
+
+    @Test
+    void writesNothingAtAReconnection() throws IOException {
+        Path file = StateFolder.open(folder, RUN).resolve("run.json");
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+        StateFolder.open(folder, RUN);
+
+        assertThat(Files.getLastModifiedTime(file).toMillis()).isZero();
+    }
+
+    @Test
+    void refusesOtherSettingsUnderTheSameName() {
+        StateFolder.open(folder, RUN);
+
+        assertThatThrownBy(() -> StateFolder.open(folder, RUN.with("image.size", 128)))
+                .hasMessage("Run nuclei now has other settings than " + folder.resolve("run.json")
+                        + ", but a run's settings"
+                        + " never change. If the name was used again for a new run, move that folder away. (ADG-507)");
+    }
+
+    @Test
+    void takesTheRunFileOfAVersionThatHadFewerSettings() throws IOException {
+        Files.writeString(folder.resolve("run.json"), "{\"name\": \"nuclei\"}");
+
+        assertThat(StateFolder.open(folder, RUN)).isEqualTo(folder);
+    }
+
+    @Test
+    void mustNotBeAFile() throws IOException {
+        Path file = Files.createFile(folder.resolve("file"));
+
+        assertThatThrownBy(() -> StateFolder.open(file, RUN))
+                .hasMessage("The folder " + file + " cannot be written (It already exists and is not a folder)."
+                        + " Set --state to a folder that this process may write. (ADG-511)");
+    }
+}
