@@ -97,3 +97,9 @@ groups:
         annotations:
           summary: "{{ $labels.worker }} holds {{ $value | humanize1024 }}B of memory."
           action: "docs/deploy.md, Sizing"
+      - alert: CertificateExpires
+        expr: asyndgan_certificate_left_days <= 30
+        labels: {severity: ticket}
+        annotations:
+          summary: "The certificate of {{ $labels.worker }} expires in {{ $value | humanize }} days."
+          action: "docs/deploy.md, A certificate expires"

@@ -42,3 +42,7 @@ test('a view comes back from its address', () => {
   assert.deepEqual(read(address(view)), view);
   assert.equal(address(read('')), '/');
 });
+
+test('a size just below the next unit has no exponent', () => {
+  assert.equal(bytes(1020 * 1024), '1020 KiB');
+});

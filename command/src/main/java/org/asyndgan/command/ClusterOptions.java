@@ -1,8 +1,8 @@
 package org.asyndgan.command;
 
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.federation.Kit;
 import org.asyndgan.transport.log.LinkSettings;
@@ -22,11 +22,8 @@ public final class ClusterOptions {
     @Option(names = "--federation", paramLabel = "NAME", description = "The federation (the kit's, else asyndgan).")
     private String federation;
 
-    @Option(
-            names = "--kafka",
-            paramLabel = "SETTING=VALUE",
-            description = "Any setting of Kafka's client, such as security.protocol=SSL; may be repeated.")
-    private Map<String, String> kafka = new LinkedHashMap<>();
+    @Option(names = "--config", paramLabel = "FILE", description = "An application.yml, in place of a kit.")
+    private Path config;
 
     /** The connection settings. Flags override the kit, which may be null. */
     public LinkSettings link(Path kit) {
@@ -34,7 +31,7 @@ public final class ClusterOptions {
         put(settings, "federation", federation);
         put(settings, "brokers", brokers);
         put(settings, "registry", registry);
-        kafka.forEach((name, value) -> put(settings, "kafka." + name, value));
+        Optional.ofNullable(config).ifPresent(WorkerFlags::useConfig);
         return Settings.bind(settings, LinkProperties.class).settings();
     }
 
@@ -45,6 +42,6 @@ public final class ClusterOptions {
     }
 
     public boolean isGiven() {
-        return federation != null || brokers != null || registry != null || !kafka.isEmpty();
+        return federation != null || brokers != null || registry != null || config != null;
     }
 }

@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
             "      --brokers kafka.example.org:9093 --admin-brokers 10.0.0.5:9094 \\",
             "      --registry https://kafka.example.org:8443",
             "  ./asyndgan provision --out federation",
+            "  ./asyndgan provision --out federation --renew",
             "  ./asyndgan provision --out federation --add-site lariboisiere",
             "  ./asyndgan provision --out federation --revoke mercy"
         })
@@ -82,6 +83,9 @@ public final class ProvisionCommand implements Callable<Integer> {
     @Option(names = "--revoke", paramLabel = "SITE", description = "Shuts a site out of all runs at once.")
     private String revoke;
 
+    @Option(names = "--renew", description = "Gives every kit a new certificate; needs no server.")
+    private boolean renew;
+
     @Option(names = "--offline", description = "Makes files only, as the first call does.")
     private boolean offline;
 
@@ -98,11 +102,20 @@ public final class ProvisionCommand implements Callable<Integer> {
         Federation federation = new Federation(out, addresses, named, Duration.ofDays(validDays));
         Optional.ofNullable(addSite).map(SiteId::new).ifPresent(federation::add);
         Optional.ofNullable(revoke).map(SiteId::new).ifPresent(federation::revoke);
+        if (renew) {
+            federation.renew();
+        }
         federation.changedKits().forEach(kit -> say("New or changed, its holder starts with a new copy: " + kit));
         if (addSite != null || revoke != null) {
             say("If the proxy runs with a copy of " + federation.kit("registry-proxy")
                     + ", copy the file revoked there.");
         }
+        if (renew) {
+            say("The new certificates last " + validDays
+                    + " days. Old kits work until they expire, so replace them in any order.");
+            return 0;
+        }
+        Optional.ofNullable(addSite).or(() -> sites.stream().findFirst()).ifPresent(this::sayHelmCommands);
         if (offline || before.isEmpty()) {
             say("Next: start brokers and registry proxy (docs/deploy.md), then run ./asyndgan provision --out " + out);
             return 0;
@@ -113,6 +126,12 @@ public final class ProvisionCommand implements Callable<Integer> {
         return 0;
     }
 
+    private void sayHelmCommands(String site) {
+        say("On Kubernetes (docs/kubernetes.md), a site such as " + site + " starts from its kit with:");
+        say("  kubectl create secret generic " + site + "-kit --from-file=" + site);
+        say("  helm install " + site + " infra/helm/asyndgan --set image=IMAGE,data.claim=CLAIM");
+    }
+
     private void requireConsistentOptions(boolean isFirst) {
         require(
                 !isFirst || (!sites.isEmpty() && brokers != null && adminBrokers != null && registry != null),
@@ -121,6 +140,9 @@ public final class ProvisionCommand implements Callable<Integer> {
         require(
                 addSite == null || revoke == null,
                 "--add-site and --revoke are two changes; make one after the other.");
+        require(
+                !renew || (sites.isEmpty() && addSite == null && revoke == null),
+                "--renew does not reach the brokers; admit or revoke sites in another call.");
         require(revoke == null || !offline, "--revoke needs the brokers; leave out --offline.");
         require((certificate == null) == (key == null), "--ca and --ca-key go together; give both or none.");
         require(validDays > 0, "--valid-days must be 1 or more.");

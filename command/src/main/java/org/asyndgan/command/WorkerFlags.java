@@ -86,16 +86,17 @@ abstract class WorkerFlags implements IModelTransformer {
             }
         }
         flags.putAll(sources.more);
-        if (sources.config != null) {
-            if (!Files.isReadable(sources.config)) {
-                throw new IllegalArgumentException("There is no file " + sources.config
-                        + " that can be read. Name a file of settings such as application.yml with --config.");
-            }
-            System.setProperty(
-                    "micronaut.config.files", sources.config.toAbsolutePath().toString());
-        }
+        Optional.ofNullable(sources.config).ifPresent(WorkerFlags::useConfig);
         return new WorkerArguments(
                 flags, sources.kit == null ? Map.of() : Kit.settings(sources.kit), base -> base.with(run));
+    }
+
+    static void useConfig(Path file) {
+        if (!Files.isReadable(file)) {
+            throw new IllegalArgumentException("There is no file " + file
+                    + " that can be read. Name a file of settings such as application.yml with --config.");
+        }
+        System.setProperty("micronaut.config.files", file.toAbsolutePath().toString());
     }
 
     private static OptionSpec optionOf(RecordComponent setting) {
@@ -131,7 +132,8 @@ abstract class WorkerFlags implements IModelTransformer {
         @Option(
                 names = "--set",
                 paramLabel = "SETTING=VALUE",
-                description = "A setting by its full name, such as asyndgan.link.kafka.security.protocol=SSL.")
+                description =
+                        "A setting by its full name, such as asyndgan.http.linger=30s. Passwords belong in --config.")
         Map<String, String> more = new LinkedHashMap<>();
     }
 }

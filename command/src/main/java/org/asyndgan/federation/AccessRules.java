@@ -29,14 +29,15 @@ final class AccessRules {
     private final String principal;
     private final List<AclBinding> rights = new ArrayList<>();
 
-    private AccessRules(String federation, String party) {
-        this.federation = federation;
-        this.principal = "User:" + Kit.user(federation, party);
+    private AccessRules(Kit kit) {
+        this.federation = kit.federation();
+        this.principal = "User:" + kit.user();
     }
 
-    /** @param party {@code generator}, {@code segmenter}, {@code live} or a site's name */
-    static List<AclBinding> of(String federation, String party) {
-        AccessRules rules = new AccessRules(federation, party);
+    /** @param kit of the generator, the segmenter, the live page or a site */
+    static List<AclBinding> of(Kit kit) {
+        String party = kit.name();
+        AccessRules rules = new AccessRules(kit);
         rules.single(Channel.RUNS, READ);
         switch (party) {
             case Kit.GENERATOR -> rules.generator();

@@ -226,17 +226,6 @@ final class Authority {
         }
     }
 
-    /** Hexadecimal serial number of the certificate in a store that {@link #issue} made. */
-    static String serial(KeyStore identity) {
-        try {
-            return ((X509Certificate) identity.getCertificate(ENTRY))
-                    .getSerialNumber()
-                    .toString(16);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("The store is loaded", impossible);
-        }
-    }
-
     /** A PKCS#12 store that trusts this authority alone. */
     byte[] trust(String password) {
         try {

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,7 +59,7 @@ public final class Federation {
                         + before.addresses().name() + ". Name another folder with --out.");
         this.folder = folder;
         this.life = life;
-        this.file = new FederationFile(addresses, before.sites(), before.revoked(), before.oldCertificates());
+        this.file = new FederationFile(addresses, before.sites(), before.revoked(), before.formerUsers());
         for (SiteId site : sites) {
             require(
                     !file.revoked().contains(site.slug()),
@@ -111,20 +110,24 @@ public final class Federation {
 
     /** Admits a site with a new kit. An older kit of that site stops working. */
     public void add(SiteId site) {
-        String name = site.slug();
+        retireUser(site);
         admit(site);
-        if (Files.exists(kit(name).resolve(Kit.IDENTITY))) {
-            file.oldCertificates().add(Authority.serial(Kit.read(kit(name)).store(Kit.IDENTITY)));
-            file.write(folder);
-        }
-        writeKit(name, Optional.empty());
-        file.revoked().remove(name);
+        file.revoked().remove(site.slug());
         write();
+    }
+
+    /** Gives every party a new key and certificate. Passwords stay, so old kits work until they expire. */
+    public void renew() {
+        for (String party : parties()) {
+            writeKeys(Kit.read(kit(party)));
+            changed.add(kit(party));
+        }
     }
 
     /** Shuts a site out of all runs. What it has sent stays in the topics. */
     public void revoke(SiteId site) {
         require(file.sites().contains(site.slug()), "There is no site " + site + ". Name one of " + sites() + ".");
+        retireUser(site);
         file.revoked().add(site.slug());
         write();
     }
@@ -139,10 +142,10 @@ public final class Federation {
         String name = file.addresses().name();
         // Rights come first, so that a site is shut out even while the registry is away.
         try (BrokerUsers users = new BrokerUsers(operator.broker())) {
-            file.revoked().forEach(site -> users.remove(Kit.user(name, site)));
+            file.formerUsers().forEach(users::remove);
             Stream.concat(WORKERS.stream(), sites().stream())
-                    .forEach(party -> users.set(
-                            Kit.user(name, party), Kit.read(kit(party)).password(), AccessRules.of(name, party)));
+                    .map(party -> Kit.read(kit(party)))
+                    .forEach(kit -> users.set(kit.user(), kit.password(), AccessRules.of(kit)));
         }
         try (TopicProvisioner topics = new TopicProvisioner(operator.broker());
                 SchemaRegistry registry = new SchemaRegistry(operator.registry())) {
@@ -162,16 +165,25 @@ public final class Federation {
         file.sites().add(site.slug());
     }
 
+    private void retireUser(SiteId site) {
+        if (sites().contains(site.slug())) {
+            file.formerUsers().add(file.userOf(site.slug()));
+        }
+    }
+
+    private List<String> parties() {
+        return Stream.concat(Kit.CENTRE.stream(), sites().stream()).toList();
+    }
+
     private void write() {
         file.write(folder);
-        List<String> refused = new ArrayList<>(file.oldCertificates());
-        file.revoked().forEach(site -> refused.add(Kit.user(file.addresses().name(), site)));
         Secrets.write(
                 kit(Kit.REGISTRY_PROXY).resolve(RegistryProxy.REVOKED),
-                String.join("\n", refused).getBytes(StandardCharsets.UTF_8));
-        for (String party : Stream.concat(Kit.CENTRE.stream(), sites().stream()).toList()) {
+                String.join("\n", file.formerUsers()).getBytes(StandardCharsets.UTF_8));
+        for (String party : parties()) {
             boolean exists = Files.exists(kit(party).resolve(Kit.SETTINGS));
-            writeKit(party, exists ? Optional.of(Kit.read(kit(party))) : Optional.empty());
+            Optional<Kit> old = exists ? Optional.of(Kit.read(kit(party))) : Optional.empty();
+            writeKit(party, old.filter(kit -> kit.user().equals(file.userOf(party))));
         }
     }
 
@@ -180,6 +192,7 @@ public final class Federation {
         FederationAddresses addresses = file.addresses();
         Map<String, String> values = new TreeMap<>();
         values.put(Kit.NAME, party);
+        values.put(Kit.USER, file.userOf(party));
         values.put(Kit.FEDERATION, addresses.name());
         values.put(Kit.BROKERS, party.equals(Kit.OPERATOR) ? addresses.adminBrokers() : addresses.brokers());
         values.put(Kit.REGISTRY, addresses.registry());
@@ -201,9 +214,9 @@ public final class Federation {
     private void writeKeys(Kit kit) {
         Path place = kit(kit.name());
         List<String> hosts = SERVERS.contains(kit.name()) ? file.addresses().allHosts() : List.of();
-        String user = Kit.user(kit.federation(), kit.name());
         Secrets.write(
-                place.resolve(Kit.IDENTITY), authority.issue(user, hosts, life, Instant.now(), kit.keyPassword()));
+                place.resolve(Kit.IDENTITY),
+                authority.issue(kit.user(), hosts, life, Instant.now(), kit.keyPassword()));
         Secrets.write(place.resolve(Kit.TRUST), authority.trust(kit.keyPassword()));
         if (kit.name().equals(Kit.BROKER)) {
             BrokerFile.write(place, kit);

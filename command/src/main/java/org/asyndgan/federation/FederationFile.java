@@ -13,13 +13,13 @@ import java.util.SortedSet;
  *
  * @param sites all that were ever admitted, since journals name them
  * @param revoked those of them that are shut out
- * @param oldCertificates hexadecimal serial numbers of replaced certificates
+ * @param formerUsers users of revoked and replaced kits, who never get a right again
  */
 record FederationFile(
         FederationAddresses addresses,
         SortedSet<String> sites,
         SortedSet<String> revoked,
-        SortedSet<String> oldCertificates) {
+        SortedSet<String> formerUsers) {
 
     private static final String FILE = "federation.json";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,6 +34,16 @@ record FederationFile(
             throw new FederationException(
                     "ADG-664", "The file " + file + " cannot be read. Restore it from a backup.", unreadable);
         }
+    }
+
+    /** {@code F.PARTY}, then {@code F.PARTY.2} and so on: a connection opened with an old kit must not get the new kit's rights. */
+    String userOf(String party) {
+        String first = party.equals(Kit.OPERATOR) || party.equals(Kit.BROKER) ? party : addresses.name() + "." + party;
+        String user = first;
+        for (int number = 2; formerUsers.contains(user); number++) {
+            user = first + "." + number;
+        }
+        return user;
     }
 
     void write(Path folder) {

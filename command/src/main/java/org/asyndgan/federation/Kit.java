@@ -40,6 +40,7 @@ public final class Kit {
     static final String FEDERATION = "link.federation";
     static final String BROKERS = "link.brokers";
     static final String REGISTRY = "link.registry";
+    static final String USER = "link.user";
     static final String PASSWORD = "link.password";
     static final String KEY_PASSWORD = "link.key-password";
 
@@ -48,6 +49,7 @@ public final class Kit {
             NAME, "[\\w-]+",
             SITES, "[\\w,-]*",
             FEDERATION, "[\\w-]+",
+            USER, "[\\w.-]+",
             BROKERS, "[\\w.:,\\[\\]-]+:\\d+",
             REGISTRY, "https://[\\w.:/\\[\\]-]+(,https://[\\w.:/\\[\\]-]+)*",
             PASSWORD, "[\\w-]+",
@@ -126,8 +128,8 @@ public final class Kit {
             client.put("sasl.mechanism", "SCRAM-SHA-512");
             client.put(
                     "sasl.jaas.config",
-                    "org.apache.kafka.common.security.scram.ScramLoginModule required username=\""
-                            + user(federation(), name()) + "\" password=\"" + password() + "\";");
+                    "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + user()
+                            + "\" password=\"" + password() + "\";");
         }
         return new BrokerSettings(values.get(BROKERS), BrokerSettings.USUAL_TIMEOUT, client);
     }
@@ -138,8 +140,8 @@ public final class Kit {
     }
 
     /** A party's user at the brokers, and the common name of its certificate. */
-    static String user(String federation, String party) {
-        return party.equals(OPERATOR) || party.equals(BROKER) ? party : federation + "." + party;
+    String user() {
+        return values.get(USER);
     }
 
     static boolean isValid(String name, String value) {

@@ -16,9 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Set;
+import java.time.Instant;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
@@ -27,6 +26,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
+import org.asyndgan.transport.ClientCertificate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A client without a certificate of the federation's authority fails the TLS handshake. A party may GET, and POST to
  * {@code /subjects/NAME}, which looks a schema up; everything else is the operator's. Nobody reaches anything but the
- * registry's own resources: a path that is none of them is refused. Users and serial numbers in the file
+ * registry's own resources: a path that is none of them is refused. Users in the file
  * {@value #REVOKED}, which is read at each request, may do nothing. Thread-safe.
  */
 public final class RegistryProxy implements AutoCloseable {
@@ -80,6 +80,7 @@ public final class RegistryProxy implements AutoCloseable {
      */
     public RegistryProxy(Path kit, InetSocketAddress address, String upstream) {
         Kit keys = Kit.read(kit);
+        ClientCertificate.of(keys.broker()).ifPresent(own -> own.requireValid(Instant.now()));
         this.upstream = upstream.replaceFirst("/$", "");
         this.revoked = kit.resolve(REVOKED);
         try {
@@ -126,7 +127,7 @@ public final class RegistryProxy implements AutoCloseable {
             String party = session.getPeerPrincipal().getName().replaceFirst("^CN=", "");
             String method = exchange.getRequestMethod();
             String path = exchange.getRequestURI().getRawPath();
-            if (!isAllowed(party, session, method, path)) {
+            if (!isAllowed(party, method, path)) {
                 LOG.warn("Refused party={} method={} path={}", party, method, path);
                 answer(exchange, FORBIDDEN, json(40301, "Party " + party + " may not " + method + " " + path));
                 return;
@@ -140,25 +141,18 @@ public final class RegistryProxy implements AutoCloseable {
         }
     }
 
-    private boolean isAllowed(String party, SSLSession session, String method, String path) throws IOException {
+    private boolean isAllowed(String party, String method, String path) throws IOException {
         if (!RESOURCE.matcher(path).matches()) {
             return false;
         }
         if (party.equals(Kit.OPERATOR)) {
             return true;
         }
-        Set<String> refused = Files.exists(revoked) ? Set.copyOf(Files.readAllLines(revoked)) : Set.of();
-        if (refused.contains(party) || refused.contains(serial(session))) {
+        if (Files.exists(revoked) && Files.readAllLines(revoked).contains(party)) {
             return false;
         }
         return method.equals("GET")
                 || (method.equals("POST") && LOOKUP.matcher(path).matches());
-    }
-
-    private static String serial(SSLSession session) throws IOException {
-        return ((X509Certificate) session.getPeerCertificates()[0])
-                .getSerialNumber()
-                .toString(16);
     }
 
     private void forward(HttpExchange exchange, String method, byte[] body) throws IOException {

@@ -25,6 +25,7 @@ class ProvisionCommandTest {
         assertThat(said.toString()).contains("Next: start brokers and registry proxy");
 
         assertThat(provision("--add-site charite --offline")).isZero();
+        assertThat(said.toString()).contains("generic charite-kit --from-file=charite", "helm install charite ");
         assertThat(Kit.read(folder.resolve("kits/charite")).broker().bootstrapServers())
                 .isEqualTo("127.0.0.1:1");
         assertThat(Kit.read(folder.resolve("operator")).broker().bootstrapServers())
@@ -47,7 +48,11 @@ class ProvisionCommandTest {
         assertThat(provision(FIRST + "https://127.0.0.1:3 --revoke mercy --offline"))
                 .isEqualTo(2);
 
-        assertThat(said.toString()).contains("are two changes", "--revoke needs the brokers");
+        assertThat(provision(FIRST + "https://127.0.0.1:3 --revoke mercy --renew"))
+                .isEqualTo(2);
+
+        assertThat(said.toString())
+                .contains("--renew does not reach the brokers", "are two changes", "--revoke needs the brokers");
     }
 
     private int provision(String options) {

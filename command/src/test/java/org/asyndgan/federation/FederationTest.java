@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.transport.ClientCertificate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,7 +71,7 @@ class FederationTest {
 
         again.add(LATE);
 
-        assertThat(again.changedKits()).containsExactly(again.kit("lariboisiere"), generator);
+        assertThat(again.changedKits()).containsExactly(generator, again.kit("lariboisiere"));
         assertThat(Kit.settings(generator)).containsEntry("asyndgan.generator.sites", "lariboisiere,mercy");
         assertThat(Kit.read(generator).password()).isEqualTo(password);
         assertThat(generator.resolve(Kit.IDENTITY)).hasBinaryContent(keys);
@@ -130,6 +132,43 @@ class FederationTest {
     }
 
     @Test
+    void renewsAllButRevokedKitsAndKeepsTheirPasswords() {
+        make(MERCY, LATE).revoke(LATE);
+        Federation later = new Federation(folder, ADDRESSES, List.of(), Duration.ofDays(100));
+        Kit before = Kit.read(later.kit("mercy"));
+
+        later.renew();
+
+        assertThat(later.changedKits())
+                .hasSize(7)
+                .allMatch(kit -> certificateOf(kit).daysLeft(Instant.now()) > 99);
+        assertThat(certificateOf(later.kit("lariboisiere")).daysLeft(Instant.now()))
+                .isLessThan(3);
+        assertThat(Kit.read(later.kit("mercy")).hasSettingsOf(before)).isTrue();
+    }
+
+    @Test
+    void theRightsForManagedKafkaAreThoseThatProvisionGives() throws IOException {
+        Federation made = make(MERCY);
+        List<String> rows = new ArrayList<>(List.of("party,resource,pattern,name,operation"));
+        for (String party : List.of("generator", "segmenter", "live", "mercy")) {
+            for (var right : AccessRules.of(Kit.read(made.kit(party)))) {
+                var on = right.pattern();
+                String name = on.name().replaceFirst("^f", "asyndgan");
+                rows.add("%s,%s,%s,%s,%s"
+                        .formatted(
+                                party,
+                                on.resourceType(),
+                                on.patternType(),
+                                name,
+                                right.entry().operation()));
+            }
+        }
+
+        assertThat(Files.readAllLines(Path.of("../infra/managed/rights.csv"))).isEqualTo(rows);
+    }
+
+    @Test
     void brokersKeepTheirDataOutOfTmp() {
         assertThat(make(MERCY).kit("broker").resolve(BrokerFile.NAME)).content().contains("\nlog.dir=/var/lib/kafka\n");
     }
@@ -160,6 +199,10 @@ class FederationTest {
         return certificate.getSubjectAlternativeNames().stream()
                 .map(name -> (String) name.get(1))
                 .toList();
+    }
+
+    private static ClientCertificate certificateOf(Path kit) {
+        return ClientCertificate.of(Kit.read(kit).broker()).orElseThrow();
     }
 
     private Federation make(SiteId... sites) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,6 +70,7 @@ import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.transport.link.SiteLink;
 import org.asyndgan.transport.log.LinkSettings;
+import org.asyndgan.transport.log.TopicProvisioner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -205,7 +207,7 @@ class LeastPrivilegeIT {
     void provisioningTakesAwayAllButTheTenRightsOfASite() throws Exception {
         Map<String, Object> client = new HashMap<>(operator.broker().client());
         client.put("bootstrap.servers", broker.adminServers());
-        var rights = AccessRules.of("f", "mercy-2");
+        var rights = AccessRules.of(Kit.read(federation.kit("mercy-2")));
         var ofOther = BrokerUsers.rightsOf("f.mercy-2");
         try (Admin admin = Admin.create(client)) {
             admin.createAcls(List.of(new AclBinding(
@@ -348,7 +350,7 @@ class LeastPrivilegeIT {
         @Test
         void seeOrChangeRightsAndPasswords() {
             try (Admin admin = Admin.create(client("mercy"))) {
-                var rights = AccessRules.of("f", "mercy-2");
+                var rights = AccessRules.of(Kit.read(federation.kit("mercy-2")));
                 assertRefused(
                         ClusterAuthorizationException.class,
                         admin.createAcls(rights).all());
@@ -472,6 +474,37 @@ class LeastPrivilegeIT {
         try (SiteLink site = new SiteLink(link("charite"), SECOND, CHARITE)) {
             assertThat(site.answered()).isEqualTo(1);
         }
+    }
+
+    @Test
+    void anOpenConnectionOfAReplacedKitDoesNotGetTheNewKitsRights() throws Exception {
+        var event = new ProducerRecord<byte[], byte[]>(TOPICS.events(CHARITE).name(), new byte[] {1});
+        try (var thief = producer("charite", Map.of())) {
+            thief.send(event).get();
+
+            federation.add(CHARITE);
+            federation.provision(operator);
+
+            tell("charite", TOPICS.events(CHARITE));
+            assertThatThrownBy(() -> thief.send(event).get()).hasRootCauseInstanceOf(AuthorizationException.class);
+        }
+    }
+
+    @Test
+    void anExpiredCertificateIsNamedByItsHolderAndWorksOnceRenewed() {
+        Kit kit = Kit.read(federation.kit("segmenter"));
+        Path ours = folder.resolve("federation/authority");
+        Authority authority = Authority.read(ours.resolve("certificate.pem"), ours.resolve("key.pem"));
+        Secrets.write(
+                federation.kit("segmenter").resolve(Kit.IDENTITY),
+                authority.issue(kit.user(), List.of(), LIFE, Instant.parse("2020-12-20T12:00:00Z"), kit.keyPassword()));
+        try (var topics = new TopicProvisioner(kit.broker())) {
+            assertThatThrownBy(topics::existing).hasMessageContainingAll("expired on 22 December 2020", "(ADG-110)");
+        } finally {
+            federation.renew();
+        }
+
+        tell("segmenter", TOPICS.events());
     }
 
     /** What a generator that starts now reads last about charite. */

@@ -72,6 +72,12 @@ public final class Faults {
     }
 
     private static Diagnosis diagnose(Throwable fault, BrokerSettings broker) {
+        Instant now = Instant.now();
+        Optional<ClientCertificate> own =
+                has(SSLException.class, fault) ? ClientCertificate.of(broker) : Optional.empty();
+        if (own.isPresent() && now.isAfter(own.get().expiry())) {
+            return new Diagnosis(Trouble.CERTIFICATE_EXPIRED, own.get().describe(now));
+        }
         Optional<String> connection = ofConnection(fault);
         if (connection.isPresent()) {
             return new Diagnosis(

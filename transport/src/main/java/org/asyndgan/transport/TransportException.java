@@ -27,6 +27,8 @@ public final class TransportException extends CodedException {
         BROKER_REFUSES("ADG-108", false),
         /** The registry answers, but refuses. */
         REGISTRY_REFUSES("ADG-109", false),
+        /** This party's own certificate has expired. */
+        CERTIFICATE_EXPIRED("ADG-110", false),
         /** Another worker writes under the same name. */
         WORKER_FENCED("ADG-121", false),
         /** One record is larger than the limit. */

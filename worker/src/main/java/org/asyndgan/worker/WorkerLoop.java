@@ -1,8 +1,10 @@
 package org.asyndgan.worker;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.transport.ClientCertificate;
 import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.log.LinkSettings;
@@ -63,6 +65,7 @@ final class WorkerLoop {
         settings.bean(ConnectionHealth.class).watch(link);
         while (goesOn()) {
             try {
+                ClientCertificate.of(link.broker()).ifPresent(own -> own.requireValid(Instant.now()));
                 role.announce();
                 workOnRuns();
             } catch (RunContext.Stopped stopped) {

@@ -3,9 +3,11 @@ package org.asyndgan.command.progress;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.core.joran.spi.JoranException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /** Configures logback. Stack traces go to a file; a child process keeps the configuration that it was started with. */
@@ -24,7 +26,10 @@ public final class LogFile {
             configure("logback-worker-json.xml");
         }
         if (!isConfigured) {
-            Optional.ofNullable(file).ifPresent(LogFile::name);
+            if (file != null) {
+                createPrivate(file.toAbsolutePath());
+                name(file);
+            }
             configure("logback-worker.xml");
         }
     }
@@ -54,6 +59,18 @@ public final class LogFile {
 
     private static String configuration(String resource) {
         return "-D" + TOLD + "=" + LogFile.class.getPackageName().replace('.', '/') + "/" + resource;
+    }
+
+    /** A site's log holds losses on real images. */
+    static void createPrivate(Path file) {
+        try {
+            Files.createDirectories(
+                    file.getParent(),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } catch (IOException | UnsupportedOperationException ignored) {
+            // The file exists, or the worker will report its state folder (ADG-511).
+        }
     }
 
     private static void name(Path file) {

@@ -1,7 +1,5 @@
 package org.asyndgan.command.progress;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,7 +39,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
 
     /** Standard output, in UTF-8 whatever the locale. */
     public static Screen open() {
-        PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         return new Screen(out, InstantSource.system(), Boolean.getBoolean("org.asyndgan.terminal"));
     }
 

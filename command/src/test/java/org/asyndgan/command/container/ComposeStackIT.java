@@ -176,6 +176,8 @@ class ComposeStackIT {
         queries.forEach(query -> addNames(query, shown));
         addNames(Files.readString(INFRA.resolve("prometheus/rules.yml")), shown);
         shown.removeAll(OF_TROUBLE);
+        // This stack has no certificates.
+        shown.remove("asyndgan_certificate_left_days");
         assertThat(scraped).containsAll(shown);
     }
 

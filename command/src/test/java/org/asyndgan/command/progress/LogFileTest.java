@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LogFileTest {
 
@@ -19,6 +22,18 @@ class LogFileTest {
         assertThat(configuration(inForeground.get(0))).contains("<file>${" + file[0] + ":-");
         assertThat(file[1])
                 .isEqualTo(Path.of("runs", "first", "logs", "replay.log").toString());
+    }
+
+    @Test
+    void aWorkersLogAndItsNewFolderAreItsOwnersAlone(@TempDir Path folder) throws IOException {
+        Path log = folder.resolve("state/site.log");
+
+        LogFile.createPrivate(log);
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log)))
+                .isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log.getParent())))
+                .isEqualTo("rwx------");
     }
 
     private static String configuration(String argument) throws IOException {

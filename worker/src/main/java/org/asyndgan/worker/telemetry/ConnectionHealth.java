@@ -1,15 +1,19 @@
 package org.asyndgan.worker.telemetry;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.health.HealthStatus;
 import io.micronaut.management.health.indicator.HealthIndicator;
 import io.micronaut.management.health.indicator.HealthResult;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.transport.ClientCertificate;
 import org.asyndgan.transport.link.Connectivity;
 import org.asyndgan.transport.log.LinkSettings;
 import org.reactivestreams.Publisher;
@@ -26,11 +30,25 @@ public final class ConnectionHealth implements HealthIndicator {
     private final Probe broker = new Probe("broker");
     private final Probe registry = new Probe("registry");
     private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
+    private final MeterRegistry meters;
     private Connectivity connectivity;
 
-    /** Starts the polling. Call it once. */
+    ConnectionHealth(MeterRegistry meters) {
+        this.meters = meters;
+    }
+
+    /** Starts the polling, and a daily check of the certificate that the worker starts with. Call it once. */
     public void watch(LinkSettings link) {
+        ClientCertificate.of(link.broker()).ifPresent(this::watchExpiry);
         var unused = poller.scheduleWithFixedDelay(() -> poll(link), 1, 5, TimeUnit.SECONDS);
+    }
+
+    private void watchExpiry(ClientCertificate certificate) {
+        Gauge.builder("asyndgan.certificate.left", () -> certificate.daysLeft(Instant.now()))
+                .baseUnit("days")
+                .register(meters);
+        var unused = poller.scheduleWithFixedDelay(
+                () -> certificate.warning(Instant.now()).ifPresent(LOG::warn), 0, 1, TimeUnit.DAYS);
     }
 
     @Override

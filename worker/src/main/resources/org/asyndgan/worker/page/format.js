@@ -23,7 +23,7 @@ export function bytes(count) {
   let size = count;
   let unit = 0;
   while (size >= 1024 && unit < units.length - 1) { size /= 1024; unit++; }
-  return `${unit === 0 ? Math.round(size) : size.toPrecision(3)} ${units[unit]}`;
+  return `${unit === 0 || size >= 100 ? Math.round(size) : size.toPrecision(3)} ${units[unit]}`;
 }
 
 export function clock(millis) {

@@ -1,0 +1,30 @@
+# The command: site, generator, segment or live.
+party: site
+# Required: the image of infra/image/Dockerfile in your registry.
+image: ""
+imagePullSecrets: []
+# The Secret with the party's kit. Default: RELEASE-kit.
+kit: ""
+# Flags as ./asyndgan PARTY --help lists them, such as image-size: 128. A list repeats its flag.
+flags:
+  # Also the CPU request. Keep it for a whole run, because another number of threads rounds differently.
+  threads: 2
+# Required for site and segment: the claim with the real images, and the folder in it. It is mounted read-only.
+data: {claim: "", folder: ""}
+# The worker's user and group id. It must be allowed to read the images.
+user: 1000
+# The chart makes the claim RELEASE-state unless you name one. helm uninstall keeps it.
+state: {claim: "", size: 20Gi, storageClass: ""}
+# Likewise RELEASE-ledger, for a site with the flag privacy-epsilon.
+ledger: {claim: "", size: 1Gi, storageClass: ""}
+# Request and limit. Default: 3Gi for generator, 2Gi for site and segment, 1Gi for live, 8Gi with a GPU.
+memory: ""
+# Computes on one NVIDIA GPU. The image must be the Dockerfile's target worker-gpu.
+gpu: false
+# Overrides the resources that follow from threads, memory and gpu.
+resources: {}
+javaOptions: ""
+# The NetworkPolicy peers that may reach port 8080, such as Prometheus. Without any, the port listens on 127.0.0.1.
+allowFrom: []
+nodeSelector: {}
+tolerations: []
