@@ -93,6 +93,7 @@ public final class LocalRun {
     /** Returns when the generator has published the run. Workers of a finished run end at once. */
     private void start() {
         screen.stage("Starting Kafka, the schema registry, the generator and one process a site");
+        screen.note("The first start also makes class archives, which can take a minute.");
         ClassArchive.makeAll();
         workers.roles().stream().filter(role -> !role.equals(SEGMENTER)).forEach(workers::start);
         stack.start();

@@ -42,7 +42,7 @@ class ComposeStackIT {
 
     private static final Path INFRA = Path.of("../infra").toAbsolutePath().normalize();
     private static final String NOT_TRIED = "SKIPPED: the compose stack was not tried, because ";
-    private static final Duration LONG = Duration.ofMinutes(6);
+    private static final Duration LONG = Duration.ofMinutes(12);
     private static final Duration GLANCE = Duration.ofSeconds(1);
     private static final int STEPS = 60;
     private static final String[] ALL = {
