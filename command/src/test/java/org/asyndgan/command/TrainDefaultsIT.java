@@ -41,6 +41,7 @@ class TrainDefaultsIT {
         JsonNode report = new ObjectMapper()
                 .readTree(folder.resolve("runs/defaults/report.json").toFile());
         assertThat(report.get("sites").findValuesAsText("gradients")).containsExactly("2", "2");
+        assertThat(report.get("sites").findValues("bytesOut")).hasSize(2).allMatch(bytes -> bytes.asLong() > 0);
         assertThat(report.at("/training/generator/parameters").asLong()).isPositive();
         // Two sites of six pairs each, the last of which is for testing.
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))

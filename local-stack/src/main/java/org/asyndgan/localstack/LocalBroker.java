@@ -1,10 +1,12 @@
 package org.asyndgan.localstack;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -94,6 +96,17 @@ public final class LocalBroker implements AutoCloseable {
     /** The clients' {@code bootstrap.servers}; stable across restarts. */
     public String bootstrapServers() {
         return "127.0.0.1:" + port;
+    }
+
+    /**
+     * Bytes of a topic's records on disk; 0 if there is no such topic. It reads the files, because Kafka's describeLogDirs
+     * fails in a chroot, whose mount table lacks the root.
+     */
+    public long bytesOf(String topic) {
+        File[] segments = folder.resolve(topic + "-0").toFile().listFiles((parent, name) -> name.endsWith(".log"));
+        return segments == null
+                ? 0
+                : Arrays.stream(segments).mapToLong(File::length).sum();
     }
 
     /**

@@ -176,8 +176,8 @@ public final class LocalRun {
                 run.name(),
                 scores,
                 hasAllClasses ? data.summary().classes().namesFrom1() : List.of());
-        screen.note(recorder.writeReport(folder, scores, samples, workers.topicBytes())
-                .verdict());
+        screen.note(
+                recorder.writeReport(folder, scores, samples, stack.broker()).verdict());
         screen.note("Read " + folder.report());
         screen.note("The synthetic data set is in " + synthetic.path() + "; to train nnU-Net on it:");
         screen.note(synthetic.nnUNet(run.name()));

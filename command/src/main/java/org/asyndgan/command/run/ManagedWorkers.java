@@ -8,9 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.Node;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
@@ -19,7 +16,6 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.transport.log.LinkSettings;
@@ -91,21 +87,6 @@ public final class ManagedWorkers implements AutoCloseable {
     /** The workers' events from the run's start on; the caller closes it. */
     public RunTail<RunEvent> events() {
         return RunTail.events(link, run, data.siteIds());
-    }
-
-    /** Bytes that each topic takes on the broker's disk. */
-    public Map<String, Long> topicBytes() {
-        Map<String, Long> bytes = new TreeMap<>();
-        try (Admin admin = link.broker().admin("sizes")) {
-            var nodes = Faults.await(admin.describeCluster().nodes(), link.broker(), "listing the brokers");
-            var request = admin.describeLogDirs(nodes.stream().map(Node::id).toList());
-            Faults.await(request.allDescriptions(), link.broker(), "measuring the topics").values().stream()
-                    .flatMap(folders -> folders.values().stream())
-                    .flatMap(folder -> folder.replicaInfos().entrySet().stream())
-                    .forEach(log ->
-                            bytes.put(log.getKey().topic(), log.getValue().size()));
-        }
-        return bytes;
     }
 
     public void startAll() {

@@ -30,6 +30,7 @@ import org.asyndgan.experiment.Picture;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.localstack.LocalBroker;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
 
@@ -83,8 +84,7 @@ final class RunRecorder {
                         .brief();
     }
 
-    RunReport writeReport(
-            RunFolder folder, List<UNetScore> scores, List<SyntheticSample> samples, Map<String, Long> topicBytes) {
+    RunReport writeReport(RunFolder folder, List<UNetScore> scores, List<SyntheticSample> samples, LocalBroker broker) {
         RealPartners real = RealPartners.of(data, run);
         List<TrainingPair> release = samples.stream().map(SyntheticSample::pair).toList();
         double stepsPerSecond = watch.value(GENERATOR, "stepsPerSecond").orElse(0.0);
@@ -97,11 +97,7 @@ final class RunRecorder {
                 curves("discriminatorLoss"));
         RunReport report = RunReport.of(
                         run, folder.local().values(), start, scores, ImageFlaws.of(release, real.pairs()))
-                .with(
-                        data.sites().stream()
-                                .map(site -> traffic(site, topicBytes))
-                                .toList(),
-                        gan);
+                .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan);
         report.writeTo(folder, real.picturesBeside(release) + previewPictures());
         return report;
     }
@@ -112,7 +108,7 @@ final class RunRecorder {
         return bySite;
     }
 
-    private SiteTraffic traffic(SiteFolder site, Map<String, Long> bytes) {
+    private SiteTraffic traffic(SiteFolder site, LocalBroker broker) {
         SiteId id = new SiteId(site.name());
         Topics topics = new Topics(LinkSettings.DEFAULT_FEDERATION, run);
         long gradients = watch.folds(site.name());
@@ -121,9 +117,9 @@ final class RunRecorder {
                 site.pairs(Split.TRAIN).size(),
                 Math.max(count(RunEvent.sourceOf(id), "answers"), gradients),
                 gradients,
-                bytes.get(topics.synthetic(id).name()),
-                bytes.get(topics.gradients(id).name())
-                        + bytes.get(topics.masks(id).name()),
+                broker.bytesOf(topics.synthetic(id).name()),
+                broker.bytesOf(topics.gradients(id).name())
+                        + broker.bytesOf(topics.masks(id).name()),
                 watch.text(RunEvent.sourceOf(id), "privacy").orElse(""));
     }
 
