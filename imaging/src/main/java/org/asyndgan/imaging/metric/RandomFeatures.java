@@ -97,26 +97,31 @@ public final class RandomFeatures {
             float[] x, int inputs, int height, int width, float[] filters, int outputs, int kernel) {
         int rows = height - kernel + 1;
         int columns = width - kernel + 1;
-        float[] y = new float[outputs * rows * columns];
-        for (int o = 0; o < outputs; o++) {
-            for (int tap = 0; tap < inputs * kernel * kernel; tap++) {
-                float weight = filters[o * inputs * kernel * kernel + tap];
-                int channel = tap / (kernel * kernel);
-                int down = tap / kernel % kernel;
-                int right = tap % kernel;
-                for (int r = 0; r < rows; r++) {
-                    int from = (channel * height + r + down) * width + right;
-                    int to = (o * rows + r) * columns;
-                    for (int c = 0; c < columns; c++) {
-                        y[to + c] += weight * x[from + c];
-                    }
-                }
+        int plane = rows * columns;
+        int taps = inputs * kernel * kernel;
+        float[][] sums = new float[outputs][plane];
+        float[] shifted = new float[plane];
+        for (int tap = 0; tap < taps; tap++) {
+            int corner = (tap / (kernel * kernel) * height + tap / kernel % kernel) * width + tap % kernel;
+            for (int r = 0; r < rows; r++) {
+                System.arraycopy(x, corner + r * width, shifted, r * columns, columns);
+            }
+            for (int o = 0; o < outputs; o++) {
+                addScaled(sums[o], filters[o * taps + tap], shifted);
             }
         }
+        float[] y = new float[outputs * plane];
         for (int i = 0; i < y.length; i++) {
-            y[i] = Math.max(0, y[i]);
+            y[i] = Math.max(0, sums[i / plane][i % plane]);
         }
         return y;
+    }
+
+    /** The JIT compiler vectorises this only because both arrays have the same index. */
+    private static void addScaled(float[] sum, float factor, float[] x) {
+        for (int i = 0; i < sum.length; i++) {
+            sum[i] += factor * x[i];
+        }
     }
 
     private static float[] halved(float[] x, int maps, int height, int width) {

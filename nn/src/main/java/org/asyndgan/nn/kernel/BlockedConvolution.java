@@ -18,7 +18,7 @@ import org.bytedeco.javacpp.PointerScope;
  *
  * <p>3 × 3 kernels of stride 1 use Winograd's F(4 × 4, 3 × 3) (Lavin and Gray 2016). It needs a quarter of the
  * multiplications but has about ten times the rounding error: at most 10⁻⁵ of a typical result. Other kernels use
- * direct convolution. Operands are reordered on each call.
+ * direct convolution. Operands are reordered on each call, and channels are padded with zeros to whole blocks.
  */
 final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
@@ -27,8 +27,6 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     private static final int TILE = 4;
     /** With fewer tiles, direct convolution is as fast as Winograd. */
     private static final int MIN_TILES = 32;
-    /** Input times output channels; below this, reordering costs more than it saves. */
-    private static final int MIN_CHANNEL_PAIRS = 512;
 
     private final PointerScope scope;
     private final Call loadInput;
@@ -49,12 +47,13 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
                 memory.class, memory.desc.class, primitive.class, primitive_desc_base.class, IntMemoryMap.class)) {
             scope = whileBuilding.extend();
             var plan = new Plan(shape);
-            memory x = OneDnn.staging(workspace, "blockedInput", plan.input);
-            memory y = OneDnn.staging(workspace, "blockedOutput", plan.output);
-            memory dx = OneDnn.staging(workspace, "blockedInputGradient", plan.input);
-            memory w = OneDnn.staging(workspace, "blockedWeight", plan.forward.weights_desc());
-            memory wBackward = OneDnn.staging(workspace, "blockedWeight", plan.backwardInput.weights_desc());
-            memory dw = OneDnn.staging(workspace, "blockedWeightGradient", plan.backwardWeight.diff_weights_desc());
+            String of = sharing(shape);
+            memory x = OneDnn.staging(workspace, "x" + of, plan.input);
+            memory y = OneDnn.staging(workspace, "y" + of, plan.output);
+            memory dx = OneDnn.staging(workspace, "dx" + of, plan.input);
+            memory w = OneDnn.staging(workspace, "w" + of, plan.forward.weights_desc());
+            memory wBackward = OneDnn.staging(workspace, "wBackward" + of, plan.backwardInput.weights_desc());
+            memory dw = OneDnn.staging(workspace, "dw" + of, plan.backwardWeight.diff_weights_desc());
             memory plainInput = OneDnn.over(operands.input().array(), plan.plainInput);
             memory plainOutput = OneDnn.over(operands.output().array(), plan.plainOutput);
             memory plainWeight = OneDnn.over(operands.weight(), plan.plainWeight);
@@ -91,29 +90,38 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
     /** Whether this kernel is used for a shape. The rule is fixed, not auto-tuned, to keep runs reproducible. */
     static boolean fits(ConvolutionShape shape) {
-        return NativeLibrary.hasBlockedConvolutions()
-                && shape.inputs() % BLOCK == 0
-                && shape.outputs() % BLOCK == 0
-                && shape.inputs() * shape.outputs() >= MIN_CHANNEL_PAIRS;
+        // For fewer inputs oneDNN has only its reference code in this layout, which is a thousand times slower.
+        return NativeLibrary.hasBlockedConvolutions() && shape.inputs() >= BLOCK;
+    }
+
+    /** Names the buffers that a shape shares. oneDNN zeroes the padding only once, so no other shape may write there. */
+    private static String sharing(ConvolutionShape shape) {
+        return shape.inputs() % BLOCK == 0 && shape.outputs() % BLOCK == 0 ? "" : shape.toString();
+    }
+
+    private static long padded(int channels) {
+        return (channels + BLOCK - 1L) / BLOCK * BLOCK;
     }
 
     /** Adds this kernel's buffers, excluding weights, to a memory estimate. */
     static void measure(Workspace workspace, ConvolutionShape shape) {
-        long input = (long) shape.batch() * shape.inputs() * shape.height() * shape.width();
-        long output = (long) shape.batch() * shape.outputs() * shape.outputHeight() * shape.outputWidth();
-        workspace.staging("blockedInput", input);
-        workspace.staging("blockedInputGradient", input);
-        workspace.staging("blockedOutput", output);
-        if (supportsWinograd(shape)) {
+        long input = shape.batch() * padded(shape.inputs()) * shape.height() * shape.width();
+        long output = shape.batch() * padded(shape.outputs()) * shape.outputHeight() * shape.outputWidth();
+        workspace.staging("x" + sharing(shape), input);
+        workspace.staging("dx" + sharing(shape), input);
+        workspace.staging("y" + sharing(shape), output);
+        if (suitsWinograd(shape)) {
             int side = TILE + shape.kernel().down() - 1;
             workspace.borrow((long) side * side * tiles(shape) * (shape.inputs() + shape.outputs()));
         }
     }
 
-    private static boolean supportsWinograd(ConvolutionShape shape) {
+    /** With one block of inputs or outputs, its transforms cost more than they save. */
+    private static boolean suitsWinograd(ConvolutionShape shape) {
         Pair padding = shape.padding();
         return shape.stride().equals(new Pair(1, 1))
                 && shape.kernel().equals(new Pair(3, 3))
+                && Math.min(shape.inputs(), shape.outputs()) > BLOCK
                 && Math.max(padding.down(), padding.across()) <= 1;
     }
 
@@ -134,7 +142,14 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
     @Override
     public void backward() {
-        backwardInput();
+        backwardWeight();
+        propagate();
+    }
+
+    @Override
+    public void backwardWeight() {
+        NativeLibrary.ops();
+        loadOutputGradient.run();
         loadInput.run();
         backwardWeight.run();
         storeWeightGradient.run();
@@ -144,6 +159,10 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     public void backwardInput() {
         NativeLibrary.ops();
         loadOutputGradient.run();
+        propagate();
+    }
+
+    private void propagate() {
         loadWeightBackward.run();
         backwardInput.run();
         storeInputGradient.run();
@@ -185,12 +204,10 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
             output = OneDnn.describe(format_tag.nChw16c, y);
             bias = OneDnn.describe(format_tag.x, shape.outputs());
             anyWeight = OneDnn.describe(format_tag.any, w);
-            int ofMaps = supportsWinograd(shape) && tiles(shape) >= MIN_TILES
+            int ofMaps = suitsWinograd(shape) && tiles(shape) >= MIN_TILES
                     ? dnnl.dnnl_convolution_winograd
                     : dnnl.dnnl_convolution_direct;
-            int ofWeights = supportsWinograd(shape) && Math.min(shape.inputs(), shape.outputs()) > BLOCK
-                    ? dnnl.dnnl_convolution_winograd
-                    : dnnl.dnnl_convolution_direct;
+            int ofWeights = suitsWinograd(shape) ? dnnl.dnnl_convolution_winograd : dnnl.dnnl_convolution_direct;
             forward = forward(ofMaps);
             backwardInput = new convolution_backward_data.primitive_desc(
                     new convolution_backward_data.desc(ofMaps, input, anyWeight, output, stride, padding, padding),

@@ -66,17 +66,13 @@ public final class Convolution {
         INDArray dw = folded.map(ColumnsAsChannelsWeight::gradient).orElseGet(() -> parameters.nativeGradient(weight));
         var operands =
                 new ConvolutionKernel.Operands(input, w, bias.map(parameters::nativeValue), output, inputGradient, dw);
-        return isBlocked(shape) && !NativeLibrary.isOnGpu()
+        return BlockedConvolution.fits(shape) && !NativeLibrary.isOnGpu()
                 ? workspace.own(new BlockedConvolution(workspace, shape, operands))
                 : new Nd4jConvolution(workspace, shape, parameters, weight, folded.isPresent(), operands);
     }
 
-    private boolean isBlocked(ConvolutionShape shape) {
-        return folded.isEmpty() && BlockedConvolution.fits(shape);
-    }
-
     private ConvolutionKernel measured(Workspace workspace, ConvolutionShape shape) {
-        if (isBlocked(shape)) {
+        if (BlockedConvolution.fits(shape)) {
             BlockedConvolution.measure(workspace, shape);
         } else {
             Nd4jConvolution.measure(workspace, shape, folded.isPresent());
@@ -133,6 +129,11 @@ public final class Convolution {
     public void backwardInput() {
         folded.ifPresent(ColumnsAsChannelsWeight::refresh);
         kernel.backwardInput();
+    }
+
+    /** Computes ∂L/∂w from x and ∂L/∂y where ∂L/∂x is not wanted, as in a network's first layer. */
+    public void backwardWeight() {
+        kernel.backwardWeight();
     }
 
     /** Copies ∂L/∂x out. */

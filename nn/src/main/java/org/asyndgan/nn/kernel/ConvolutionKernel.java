@@ -15,6 +15,11 @@ interface ConvolutionKernel {
     /** Computes ∂L/∂x from ∂L/∂y; may overwrite ∂L/∂w. */
     void backwardInput();
 
+    /** Computes ∂L/∂w from x and ∂L/∂y; may overwrite ∂L/∂x. */
+    default void backwardWeight() {
+        backward();
+    }
+
     /**
      * Native operands.
      *

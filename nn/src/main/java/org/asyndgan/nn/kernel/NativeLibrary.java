@@ -42,7 +42,7 @@ public final class NativeLibrary {
     /** Identifies what bitwise reproducibility depends on: library, build and thread count. */
     public static String fingerprint() {
         String device = Native.ON_GPU ? "CUDA" : "CPU " + build();
-        String kernels = !Native.ON_GPU && hasBlockedConvolutions() ? " and oneDNN " + OneDnn.VERSION : "";
+        String kernels = !Native.ON_GPU && hasBlockedConvolutions() ? " and blocked oneDNN " + OneDnn.VERSION : "";
         return "ND4J " + version() + " " + device + kernels + ", " + Threads.describe();
     }
 

@@ -69,11 +69,17 @@ public record ConcatInput(Layer inner) implements Layer {
             float share = 1f / (factor * factor);
             int lines = input.value().channels() * output.value().height();
             int start = row * input.value().channels() * input.value().plane();
+            if (factor == 1) {
+                System.arraycopy(x, start, y, at, lines * small);
+                return;
+            }
             for (int i = 0; i < lines * small; i++) {
                 int corner = start + i / small * factor * width + i % small * factor;
                 float sum = 0;
-                for (int square = 0; square < factor * factor; square++) {
-                    sum += x[corner + square / factor * width + square % factor];
+                for (int down = 0; down < factor; down++) {
+                    for (int across = 0; across < factor; across++) {
+                        sum += x[corner + down * width + across];
+                    }
                 }
                 y[at + i] = sum * share;
             }

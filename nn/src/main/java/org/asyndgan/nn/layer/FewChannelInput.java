@@ -106,7 +106,9 @@ final class FewChannelInput implements Stage {
     @Override
     public void backward(Wanted wanted) {
         convolution.loadOutput(output.gradient());
-        if (wanted != Wanted.ROWS) {
+        if (wanted == Wanted.PARAMETERS) {
+            convolution.backwardWeight();
+        } else if (wanted.input()) {
             convolution.backward();
         }
         if (wanted.input()) {

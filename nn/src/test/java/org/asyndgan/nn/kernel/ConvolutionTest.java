@@ -45,6 +45,12 @@ class ConvolutionTest {
         "3, 64, 48, 14, 3, 1, 2",
         "2, 32, 64, 13, 4, 2, 1",
         "2, 32, 64, 13, 1, 1, 0",
+        "2, 72, 32, 18, 3, 1, 0",
+        "1, 144, 36, 16, 3, 1, 1",
+        "1, 60, 24, 32, 3, 1, 1",
+        "2, 40, 16, 18, 3, 1, 0",
+        "1, 24, 12, 16, 1, 1, 0",
+        "2, 17, 17, 16, 3, 1, 1",
     })
     void agreesWithNestedLoops(int batch, int inputs, int outputs, int size, int kernel, int stride, int padding) {
         var shape = new ConvolutionShape(batch, inputs, outputs, size, size, kernel, stride, padding);
@@ -80,6 +86,11 @@ class ConvolutionTest {
             convolution.backwardInput();
             convolution.storeInputGradient(dx);
             assertThat(distance(dx.values(), loops.dx)).as("∂L/∂x alone").isLessThan(tolerance);
+
+            vector.zeroGradients();
+            convolution.backwardWeight();
+            convolution.addWeightGradient();
+            assertThat(distance(vector.gradients(), loops.dw)).as("∂L/∂w alone").isLessThan(tolerance);
         }
     }
 
