@@ -50,6 +50,9 @@ final class Release {
         Seed seed = new Seed(run.seed()).at("release");
         int allMasks = sites.stream().mapToInt(masks::count).sum();
         int count = run.generator().samples() == 0 ? allMasks : run.generator().samples();
+        // Each site's last pass has another size, and a network keeps the buffers of four sizes. They must fit into one
+        // full pass.
+        int rows = Math.max(1, run.rowsPerPass() / 4);
         long masksSoFar = 0;
         int index = 0;
         for (SiteId site : sites) {
@@ -58,7 +61,7 @@ final class Release {
             List<MaskUse> uses = masks.choose(new BatchId(site, 0), (int) (count * masksSoFar / allMasks) - index);
             for (int from = 0, to; from < uses.size(); from = to) {
                 int round = from / own;
-                to = Math.min(Math.min(uses.size(), from + run.rowsPerPass()), (round + 1) * own);
+                to = Math.min(Math.min(uses.size(), from + rows), (round + 1) * own);
                 SiteId style = sites.get((sites.indexOf(site) + round) % sites.size());
                 List<SyntheticSample> samples = new ArrayList<>();
                 for (TrainingPair pair : draw(masks.labels(site, uses.subList(from, to)), style, seed, index)) {
