@@ -8,6 +8,7 @@ import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.run.ManagedWorkers;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.localstack.ClassArchive;
 import org.asyndgan.localstack.LocalStack;
 
 /**
@@ -57,6 +58,7 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties) 
         for (int i = 0; i < SITES.size(); i++) {
             Squares.draw(images.resolve(SITES.get(i)), 32, 10 * (i + 1), new SplittableRandom(i));
         }
+        ClassArchive.ofWorkers().make(); // these workers are started again and again
         return new ManagedWorkers(stack, settings, images, RunFolder.create(runs(), settings.name()), properties, JAVA);
     }
 }

@@ -65,6 +65,7 @@ final class NetworkNamespace implements AutoCloseable {
     Process java(String name, String main, String arguments) throws IOException {
         List<String> java = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
         java.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.awt.headless=true"));
+        ClassArchive.ofWorkers().make();
         java.addAll(ClassArchive.ofWorkers().flags());
         return start(name, java, main + " " + arguments);
     }

@@ -8,9 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -18,30 +15,19 @@ import java.util.zip.GZIPInputStream;
 /**
  * A class data sharing (CDS) archive: child JVMs map their libraries' classes instead of parsing and verifying them.
  *
- * <p>An archive matches one JVM and one list of jars. It is made on first use, from a class list that {@code
- * infra/record-classes} has recorded. If it cannot be made, as in a read-only installation, children start without it.
+ * <p>An archive matches one JVM and one list of jars. It is made from a class list that {@code infra/record-classes} has
+ * recorded, which costs as much as some ten starts save. Children start without it while it is missing, or if it cannot be made.
  */
 public final class ClassArchive {
 
-    private static final Set<Path> TRIED = ConcurrentHashMap.newKeySet();
-
     private final Path folder;
-    private final String name;
     private final List<String> libraries;
     private final List<String> classPath;
 
-    ClassArchive(Path folder, String name, List<String> libraries, List<String> classPath) {
+    ClassArchive(Path folder, List<String> libraries, List<String> classPath) {
         this.folder = folder;
-        this.name = name;
         this.libraries = libraries;
         this.classPath = classPath;
-    }
-
-    /** Makes the missing archives in parallel, which is faster than each on its first use. */
-    public static void makeAll() {
-        var registry = CompletableFuture.runAsync(ofRegistry()::flags);
-        ofWorkers().flags();
-        registry.join();
     }
 
     /** For children with this JVM's class path. The build's own jars are not archived: they change too often. */
@@ -50,20 +36,8 @@ public final class ClassArchive {
         List<String> libraries = all.stream()
                 .filter(entry -> entry.endsWith(".jar") && !entry.contains("/target/"))
                 .toList();
-        return new ClassArchive(besideRegistry(), "libraries", libraries, all);
-    }
-
-    static ClassArchive ofRegistry() {
-        List<String> runner = List.of(RegistryHome.runner().toString());
-        return new ClassArchive(
-                besideRegistry(),
-                "registry",
-                runner,
-                List.of(RegistryHome.classes().toString()));
-    }
-
-    private static Path besideRegistry() {
-        return RegistryHome.runner().toAbsolutePath().getParent().resolveSibling("archives");
+        Path registry = RegistryHome.runner().toAbsolutePath().getParent();
+        return new ClassArchive(registry.resolveSibling("archives"), libraries, all);
     }
 
     /** The child's class path, which must begin with the archived jars. */
@@ -73,19 +47,29 @@ public final class ClassArchive {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** The child's JVM flags. Blocks for some seconds if the archive has to be made. */
+    /** The child's JVM flags; none while the archive is missing. */
     public List<String> flags() {
-        Path archive = folder.resolve(name + "-" + key() + ".jsa");
-        try {
-            if (!Files.exists(archive) && TRIED.add(archive)) {
-                dump(archive);
-            }
-        } catch (IOException notWritable) {
-            return List.of();
-        }
+        Path archive = file();
         // ./asyndgan takes the newest archive for its own JVM.
         archive.toFile().setLastModified(System.currentTimeMillis());
         return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable") : List.of();
+    }
+
+    /** Makes the archive if it is missing, in up to a minute. An interrupt cancels it and leaves no partial file. */
+    public void make() {
+        try {
+            if (!Files.exists(file())) {
+                dump(file());
+            }
+        } catch (IOException notWritable) {
+            // Children start without it.
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Path file() {
+        return folder.resolve("libraries-" + key() + ".jsa");
     }
 
     private String key() {
@@ -97,10 +81,10 @@ public final class ClassArchive {
                 Objects.hash(System.getProperty("java.home"), Runtime.version().toString(), jars));
     }
 
-    private void dump(Path archive) throws IOException {
-        Path classes = Files.createTempFile(Files.createDirectories(folder), name, ".classes");
+    private void dump(Path archive) throws IOException, InterruptedException {
+        Path classes = Files.createTempFile(Files.createDirectories(folder), "libraries", ".classes");
         Path partial = Path.of(classes + ".partial");
-        try (InputStream list = new GZIPInputStream(ClassArchive.class.getResourceAsStream(name + ".classes.gz"))) {
+        try (InputStream list = new GZIPInputStream(ClassArchive.class.getResourceAsStream("libraries.classes.gz"))) {
             Files.write(classes, list.readAllBytes());
             Process dump = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
@@ -112,10 +96,14 @@ public final class ClassArchive {
                             "-cp",
                             String.join(File.pathSeparator, libraries))
                     .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve(name + ".log").toFile())
+                    .redirectOutput(folder.resolve("libraries.log").toFile())
                     .start();
-            if (dump.onExit().join().exitValue() == 0) {
-                Files.move(partial, archive, StandardCopyOption.ATOMIC_MOVE);
+            try {
+                if (dump.waitFor() == 0) {
+                    Files.move(partial, archive, StandardCopyOption.ATOMIC_MOVE);
+                }
+            } finally {
+                dump.destroyForcibly().onExit().join();
             }
         } finally {
             Files.deleteIfExists(classes);

@@ -1,5 +1,6 @@
 package org.asyndgan.localstack;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -7,7 +8,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.asyndgan.localstack.LocalStackException.Trouble;
@@ -137,11 +137,8 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     private List<String> command() {
-        var archive = ClassArchive.ofRegistry();
-        var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(archive.flags());
-        command.addAll(List.of(
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 // The registry upper-cases enum names, which fails in a Turkish locale.
                 "-Duser.language=en",
@@ -160,9 +157,8 @@ public final class LocalRegistry implements AutoCloseable {
                 // Compare schemas in canonical form, as Confluent's registry does.
                 "-Dregistry.ccompat.use-canonical-hash=true",
                 "-cp",
-                archive.classPath(),
-                RegistryMain.class.getName()));
-        return command;
+                RegistryHome.runner() + File.pathSeparator + RegistryHome.classes(),
+                RegistryMain.class.getName());
     }
 
     private void awaitAnswer() throws InterruptedException {

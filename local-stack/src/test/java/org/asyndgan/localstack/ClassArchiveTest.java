@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,21 +19,43 @@ class ClassArchiveTest {
     Path folder;
 
     @Test
-    void letsAChildMapItsLibraries() throws IOException {
-        ClassArchive archive = ClassArchive.ofRegistry();
+    @Tag("long")
+    void letsAChildMapItsLibrariesOnceItIsMade() throws Exception {
+        ClassArchive archive = ofKafkaClients();
+        assertThat(archive.flags()).isEmpty();
+        archive.make();
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
         command.addAll(archive.flags());
-        command.addAll(List.of(
-                "-Xlog:class+load", "-cp", archive.classPath(), "--dry-run", "io.quarkus.runner.GeneratedMain"));
+        command.addAll(
+                List.of("-Xlog:class+load", "-cp", archive.classPath(), "--dry-run", TopicPartition.class.getName()));
 
         byte[] loaded = new ProcessBuilder(command).start().getInputStream().readAllBytes();
 
-        assertThat(new String(loaded, StandardCharsets.UTF_8)).contains("GeneratedMain source: shared objects file");
+        assertThat(new String(loaded, StandardCharsets.UTF_8)).contains("TopicPartition source: shared objects file");
+    }
+
+    @Test
+    void leavesNoPartialFileWhenItIsCancelled() throws Exception {
+        Thread making = new Thread(ofKafkaClients()::make);
+        making.start();
+        while (making.isAlive() && !Files.exists(folder.resolve("libraries.log"))) {
+            Thread.onSpinWait();
+        }
+
+        making.interrupt();
+        making.join();
+
+        assertThat(folder.toFile().list()).containsExactly("libraries.log");
+    }
+
+    private ClassArchive ofKafkaClients() throws Exception {
+        var jar = TopicPartition.class.getProtectionDomain().getCodeSource().getLocation();
+        return new ClassArchive(folder, List.of(Path.of(jar.toURI()).toString()), List.of());
     }
 
     @Test
     void putsTheArchivedJarsFirst() {
-        var archive = new ClassArchive(folder, "libraries", List.of("a.jar"), List.of("classes", "a.jar"));
+        var archive = new ClassArchive(folder, List.of("a.jar"), List.of("classes", "a.jar"));
 
         assertThat(archive.classPath()).isEqualTo("a.jar:classes");
     }
@@ -40,7 +64,10 @@ class ClassArchiveTest {
     void givesNoFlagsIfItCannotBeWritten() throws IOException {
         Path noFolder = Files.createFile(folder.resolve("file"));
 
-        assertThat(new ClassArchive(noFolder, "libraries", List.of("a.jar"), List.of()).flags())
-                .isEmpty();
+        var archive = new ClassArchive(noFolder, List.of("a.jar"), List.of());
+
+        archive.make();
+
+        assertThat(archive.flags()).isEmpty();
     }
 }

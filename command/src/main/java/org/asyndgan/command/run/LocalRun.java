@@ -38,6 +38,7 @@ public final class LocalRun {
 
     private static final Duration TURN = Duration.ofMillis(200);
     private static final int STOPPED = 130;
+    private static final long LONG_RUN_STEPS = 1000;
 
     private final RunFolder folder;
     private final RunSettings run;
@@ -49,6 +50,7 @@ public final class LocalRun {
     private final ManagedWorkers workers;
     private final Baselines baselines;
     private final StopSignal stop;
+    private final Thread archiving = new Thread(() -> ClassArchive.ofWorkers().make(), "class-archive");
 
     /** @param folder with the run's settings in it */
     public LocalRun(RunFolder folder, LocalData data, Screen screen, LivePage page) {
@@ -87,14 +89,23 @@ public final class LocalRun {
             return 0;
         } catch (CancellationException stopped) {
             return STOPPED;
+        } finally {
+            endArchiving();
+        }
+    }
+
+    private void endArchiving() {
+        archiving.interrupt();
+        try {
+            archiving.join();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
     /** Returns when the generator has published the run. Workers of a finished run end at once. */
     private void start() {
         screen.stage("Starting Kafka, the schema registry, the generator and one process a site");
-        screen.note("The first start also makes class archives, which can take a minute.");
-        ClassArchive.makeAll();
         workers.roles().stream().filter(role -> !role.equals(SEGMENTER)).forEach(workers::start);
         stack.start();
         try (RunCatalog catalog = new RunCatalog(workers.link())) {
@@ -110,6 +121,10 @@ public final class LocalRun {
         // Only now, so that they do not delay the first step.
         workers.start(SEGMENTER);
         page.start(new WorkerCommands(stack, folder));
+        // For later starts. A short run on few cores has no time to spare for it.
+        if (run.steps() >= LONG_RUN_STEPS || Runtime.getRuntime().availableProcessors() > 2) {
+            archiving.start();
+        }
         if (folder.local().baselines()) {
             screen.note("Meanwhile U-Nets learn from the real images, for comparison");
             baselines.start(data, folder);
