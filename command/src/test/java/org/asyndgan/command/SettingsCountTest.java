@@ -5,34 +5,49 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.micronaut.context.annotation.ConfigurationProperties;
-import java.util.Map;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.asyndgan.core.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 
 /** Every setting costs documentation and tests, so adding one is a decision: docs/decisions.md has these numbers. */
 class SettingsCountTest {
 
-    @Test
-    void aRunHas38() {
-        assertThat(RunSettings.DEFAULT.values()).hasSize(38);
-    }
+    /** How a process runs, not what it computes or shares. */
+    private static final List<String> OF_A_PROCESS = List.of(
+            "run",
+            "threads",
+            "exitWithParent",
+            "host",
+            "port",
+            "allowedHosts",
+            "linger",
+            "backend",
+            "device",
+            "dangerouslyOpenToOtherMachines",
+            "tensorboard");
 
     @Test
-    void partiesHave24AndTheirProcesses12() {
-        Map<String, Integer> counts = new ClassFileImporter()
+    void aRunHas37() {
+        assertThat(RunSettings.DEFAULT.values()).hasSize(37);
+    }
+
+    /** A name that several parties have, such as labelMap, counts once. */
+    @Test
+    void partiesHave23AndTheirProcesses11() {
+        Set<String> names = new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests())
                         .withImportOption(location -> location.contains("Properties.class"))
                         .importPackages("org.asyndgan")
                         .stream()
                         .filter(type -> type.isAnnotatedWith(ConfigurationProperties.class))
-                        .collect(Collectors.toMap(
-                                type -> type.getSimpleName().replace("Properties", ""),
-                                type -> type.reflect().getRecordComponents().length));
+                        .flatMap(type -> Stream.of(type.reflect().getRecordComponents()))
+                        .map(RecordComponent::getName)
+                        .collect(Collectors.toSet());
 
-        assertThat(counts)
-                .containsAllEntriesOf(Map.of("Site", 11, "Generator", 3, "Segmenter", 4, "Link", 6))
-                .containsAllEntriesOf(Map.of("Worker", 4, "Http", 4, "Engine", 2, "SitePage", 1, "Live", 1))
-                .hasSize(9);
+        assertThat(names).containsAll(OF_A_PROCESS).hasSize(23 + 11);
     }
 }

@@ -34,7 +34,6 @@ public record RunSettings(
         @Help("Optimiser steps of the generator") long steps,
         @Help("Images a site and step") int batchSize,
         @Help("Learning rate of the generator") double learningRate,
-        @Help("Share of the run after which the GAN's learning rates fall to 0") double decayFrom,
         @Help("Adversarial loss") AdversarialLoss loss,
         @Help("Weight of a site: its share of the images, or equal") SiteWeighting weighting,
         @Help("Sites that the first step and each sync step wait for; 0 for all") int quorum,
@@ -53,7 +52,6 @@ public record RunSettings(
             /* steps= */ 10_000,
             /* batchSize= */ 1,
             /* learningRate= */ 0.001,
-            /* decayFrom= */ 0.5,
             AdversarialLoss.LEAST_SQUARES,
             SiteWeighting.IMAGES,
             /* quorum= */ 0,
@@ -64,6 +62,9 @@ public record RunSettings(
             new GeneratorSettings(16, 4, 0, Decoder.NEAREST_MASK, 3, 0.995, 0),
             new DiscriminatorSettings(DiscriminatorKind.CLASSWISE_PATCH, 24, 2, 0.001, false),
             new SegmentationSettings(1000, 16, 16, 3, 0.002, "strong"));
+
+    /** Share of a run after which the GAN's learning rates fall to 0, as in pix2pix. */
+    private static final double DECAY_FROM = 0.5;
 
     private static final int MAX_STEPS = 1_000_000_000;
     private static final int MAX_ELEMENTS_PER_BATCH = 1 << 26;
@@ -78,7 +79,6 @@ public record RunSettings(
         requireRange("steps", steps, 1, MAX_STEPS);
         requireRange("batchSize", batchSize, 1, 4096);
         requireRate("learningRate", learningRate);
-        requireRange("decayFrom", decayFrom, 0, 1);
         requireRange("quorum", quorum, 0, 10_000);
         requireRange("deadline", deadline, 0, 10_000_000);
         requireRange("maxLag", maxLag, 0, 10_000);
@@ -134,12 +134,12 @@ public record RunSettings(
 
     /** The generator's learning rate over the run. */
     public LearningRate rate() {
-        return new LearningRate(learningRate, decayFrom);
+        return new LearningRate(learningRate, DECAY_FROM);
     }
 
     /** The discriminators' learning rate, by the generator's step. */
     public LearningRate discriminatorRate() {
-        return new LearningRate(discriminator.learningRate(), decayFrom);
+        return new LearningRate(discriminator.learningRate(), DECAY_FROM);
     }
 
     /** A U-Net's learning rate: nnU-Net's polynomial decay. */

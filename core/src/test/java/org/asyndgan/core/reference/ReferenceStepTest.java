@@ -65,8 +65,8 @@ class ReferenceStepTest {
     private static final double AFTER_FIVE_STEPS = 1e-3;
 
     private static final RunSettings RUN = RunSettings.DEFAULT
-            .with(Map.of("seed", 7, "mode", "SYNC", "steps", STEPS + 1, "batchSize", 2, "weighting", "EQUAL"))
-            .with(Map.of("loss", "CROSS_ENTROPY", "learningRate", RATE, "decayFrom", 1))
+            .with(Map.of("seed", 7, "mode", "SYNC", "steps", 2 * STEPS, "batchSize", 2, "weighting", "EQUAL"))
+            .with(Map.of("loss", "CROSS_ENTROPY", "learningRate", RATE))
             .with(Map.of(
                     "image.size", SIZE, "image.symmetry", "NONE", "generator.siteCode", 0, "generator.averaging", 0))
             .with(Map.of("discriminator.kind", "PATCH", "discriminator.learningRate", RATE));
