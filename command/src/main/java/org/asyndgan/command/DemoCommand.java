@@ -24,8 +24,17 @@ import picocli.CommandLine.Mixin;
 public final class DemoCommand implements Callable<Integer> {
 
     /** Where the demo differs from {@code train}: a short run, and the discriminators that suit nuclei. */
-    private static final Map<String, Object> SHORT_RUN =
-            Map.of("image.size", 64, "steps", 800, "discriminator.kind", "SEGMENTING_PATCH", "segmentation.steps", 150);
+    private static final Map<String, Object> SHORT_RUN = Map.of(
+            "image.size",
+            64,
+            "steps",
+            400,
+            "discriminator.kind",
+            "SEGMENTING_PATCH",
+            "segmentation.steps",
+            160,
+            "segmentation.batchSize",
+            4);
 
     @Mixin
     private final LocalOptions options = new LocalOptions();
