@@ -8,6 +8,8 @@
   <name>AsynDGAN core</name>
   <description>The algorithm and its values</description>
 
+  <properties><forkCount>${test.forks}</forkCount></properties>
+
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>nn</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>imaging</artifactId></dependency>

@@ -78,7 +78,8 @@
               <testExcludes>
                 <!-- specific to the nd4j backend -->
                 <exclude>org/asyndgan/nn/network/MemoryTest.java</exclude>
-                <!-- these use no backend -->
+                <!-- these do not depend on the backend -->
+                <exclude>org/asyndgan/nn/network/ParameterCountTest.java</exclude>
                 <exclude>org/asyndgan/nn/network/SafeTensorsTest.java</exclude>
                 <exclude>org/asyndgan/nn/network/LearningRateTest.java</exclude>
               </testExcludes>

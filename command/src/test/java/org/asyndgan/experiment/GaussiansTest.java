@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.List;
 import org.asyndgan.nn.backend.Engine;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GaussiansTest {
@@ -25,6 +26,7 @@ class GaussiansTest {
     }
 
     @Test
+    @Tag("long")
     void learnTheMixtureThroughThreeDiscriminators() {
         GaussianResults results = Gaussians.run(300, 1, new RecordingObserver());
 

@@ -13,6 +13,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class LocalRegistryIT {
     }
 
     @Test
+    @Tag("long")
     void saysWhereItsLogIsWhenItDoesNotStart() throws Exception {
         Files.writeString(folder.resolve("registry.mv.db"), "not a database");
 
@@ -63,6 +65,7 @@ class LocalRegistryIT {
     }
 
     @Test
+    @Tag("long")
     void endsWhenItsParentIsKilled() throws Exception {
         var child = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -68,7 +68,7 @@ public final class SecretCoins {
     /** The key stream, eight bytes a number. */
     private static final class Stream implements RandomGenerator {
 
-        private static final int BUFFER_BYTES = 8192;
+        private static final int BUFFER_BYTES = 256;
         private static final byte[] ZEROS = new byte[BUFFER_BYTES];
 
         private final Cipher cipher;

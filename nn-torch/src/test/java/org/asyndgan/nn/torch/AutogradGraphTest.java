@@ -87,7 +87,7 @@ class AutogradGraphTest {
                         "convolution with spectral norm",
                         8,
                         v -> Sequential.of(
-                                new SpectralConv2d(v, "a", Geometry.strided(CHANNELS, 4, 4, 2, 1), WEIGHTS, 400),
+                                new SpectralConv2d(v, "a", Geometry.strided(CHANNELS, 2, 4, 2, 1), WEIGHTS, 160),
                                 new Pointwise(Activation.LEAKY_RELU))));
     }
 

@@ -2,7 +2,9 @@ package org.asyndgan.nn.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -91,6 +93,33 @@ class ConvolutionTest {
             convolution.backwardWeight();
             convolution.addWeightGradient();
             assertThat(distance(vector.gradients(), loops.dw)).as("∂L/∂w alone").isLessThan(tolerance);
+        }
+    }
+
+    /** Both have 32 channels once they are padded to whole blocks. */
+    @Test
+    void isNotDisturbedByAWiderOneInItsWorkspace() {
+        try (var workspace = new Workspace();
+                var vector = new ParameterVector()) {
+            Parameter ones = vector.declare("ones", new Initializer.Constant(1), 1, 1, 24, 24);
+            Parameter nans = vector.declare("nans", new Initializer.Constant(Double.NaN), 1, 1, 32, 32);
+            vector.initialize(1);
+            vector.publish();
+            var narrow = new Convolution(
+                    workspace, new ConvolutionShape(1, 24, 24, 8, 8, 1, 1, 0), vector, ones, Optional.empty(), true);
+            var wide = new Convolution(
+                    workspace, new ConvolutionShape(1, 32, 32, 8, 8, 1, 1, 0), vector, nans, Optional.empty(), true);
+            FeatureMaps maps = workspace.maps(1, 24, 8, 8);
+            Arrays.fill(maps.values(), 1);
+
+            wide.forward();
+            wide.backward();
+            narrow.loadInput(maps);
+            narrow.forward();
+            narrow.backward();
+            narrow.storeInputGradient(maps);
+
+            assertThat(maps.values()).containsOnly(24 * 24);
         }
     }
 

@@ -4,15 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.asyndgan.nn.backend.Engine;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Same seed, machine and number of threads: same bits, over 20 steps of G, D and U-Net. */
 class DeterminismTest {
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void anotherProcessEndsInTheSameBits(int threads) throws Exception {
+    @Test
+    void onOneThread() throws Exception {
+        anotherProcessEndsInTheSameBits(1);
+    }
+
+    @Test
+    @Tag("long")
+    void onTwoThreads() throws Exception {
+        anotherProcessEndsInTheSameBits(2);
+    }
+
+    private static void anotherProcessEndsInTheSameBits(int threads) throws Exception {
         int usual = Engine.threads();
         try {
             Engine.useThreads(threads);

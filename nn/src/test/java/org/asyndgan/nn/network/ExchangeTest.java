@@ -19,10 +19,12 @@ import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Our weights in PyTorch's networks give the same output, and come back the same. */
+@Tag("long")
 class ExchangeTest {
 
     private static final Path PYTHON = Path.of("/usr/bin/python3");

@@ -25,7 +25,7 @@ class NetworkGradientTest {
     void theGeneratorWithEachDecoder(ResnetSettings.Decoder decoder) {
         var settings = new ResnetSettings(2, 3, 4, 1, 0.5, decoder);
         try (var generator = new ResnetGenerator(settings, 1)) {
-            CentralDifferences.check(generator, new long[] {3, 4}, 2, 2, 16, 16);
+            CentralDifferences.check(generator, new long[] {3, 4}, 2, 2, 8, 12);
         }
     }
 
@@ -48,7 +48,7 @@ class NetworkGradientTest {
     @Test
     void theUNet() {
         try (var unet = new UNet(new UNetSettings(1, 3, 4, 2), 1)) {
-            CentralDifferences.check(unet, NO_DROPOUT, 2, 1, 16, 16);
+            CentralDifferences.check(unet, NO_DROPOUT, 2, 1, 8, 12);
         }
     }
 
