@@ -19,10 +19,12 @@ import org.asyndgan.transport.link.GeneratorLink;
 import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.log.LinkSettings;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person reads of a run in which a record was refused, once the run is over and its broker is stopped. */
+@Tag("long")
 class DeadLettersCommandIT {
 
     private static final String REASON = "does not begin with the magic byte 0 and a schema's id";

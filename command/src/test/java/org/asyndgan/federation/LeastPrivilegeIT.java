@@ -177,7 +177,7 @@ class LeastPrivilegeIT {
             assertThatCode(inbox::poll).doesNotThrowAnyException();
         }
         for (SiteId site : List.of(MERCY, OTHER)) {
-            TOPICS.ofSite(site).forEach(topic -> assertRefusedToWrite("live", topic));
+            assertRefusedToWrite("live", TOPICS.ofSite(site));
             for (Topic<?> topic : List.of(
                     TOPICS.sites(site),
                     TOPICS.masks(site),
@@ -187,9 +187,7 @@ class LeastPrivilegeIT {
                 assertRefusedToRead("live", topic);
             }
         }
-        for (Topic<?> topic : CENTRAL) {
-            assertRefusedToWrite("live", topic);
-        }
+        assertRefusedToWrite("live", CENTRAL);
         assertRefusedToRead("live", TOPICS.samples());
         assertRefusedToRead("live", TOPICS.dead());
     }
@@ -256,8 +254,9 @@ class LeastPrivilegeIT {
 
     @Test
     void theGeneratorNeitherWritesForASiteNorRevokesOne() {
-        List.of(TOPICS.gradients(MERCY), TOPICS.sites(MERCY), TOPICS.events(MERCY), Topics.revoked("f"))
-                .forEach(topic -> assertRefusedToWrite("generator", topic));
+        assertRefusedToWrite(
+                "generator",
+                List.of(TOPICS.gradients(MERCY), TOPICS.sites(MERCY), TOPICS.events(MERCY), Topics.revoked("f")));
     }
 
     @Nested
@@ -288,15 +287,13 @@ class LeastPrivilegeIT {
         @Test
         void writeAnotherSitesTopics() {
             assertThat(TOPICS.ofSite(OTHER)).contains(TOPICS.sites(OTHER), TOPICS.events(OTHER), TOPICS.dead(OTHER));
-            for (Topic<?> topic : TOPICS.ofSite(OTHER)) {
-                assertRefusedToWrite(topic);
-            }
+            assertRefusedToWrite("mercy", TOPICS.ofSite(OTHER));
         }
 
         @Test
         void writeWhatTheGeneratorWrites() {
-            assertRefusedToWrite(TOPICS.synthetic(MERCY));
-            CENTRAL.forEach(LeastPrivilegeIT::assertRefusedToWrite);
+            assertRefusedToWrite("mercy", List.of(TOPICS.synthetic(MERCY)));
+            assertRefusedToWrite("mercy", CENTRAL);
         }
 
         @Test
@@ -538,16 +535,16 @@ class LeastPrivilegeIT {
         }
     }
 
-    private static void assertRefusedToWrite(Topic<?> topic) {
-        assertRefusedToWrite("mercy", topic);
-    }
-
-    private static void assertRefusedToWrite(String party, Topic<?> topic) {
-        try (var producer = producer(party, Map.of())) {
-            assertThatThrownBy(() -> producer.send(new ProducerRecord<>(topic.name(), 0, null, new byte[] {1}))
-                            .get())
-                    .as("%s writing %s", party, topic.name())
-                    .hasRootCauseInstanceOf(AuthorizationException.class);
+    /** Without idempotence a refusal leaves the producer usable, so the broker decides on each topic. */
+    private static void assertRefusedToWrite(String party, List<Topic<?>> topics) {
+        try (var producer = producer(party, Map.of("enable.idempotence", false))) {
+            for (Topic<?> topic : topics) {
+                assertThatThrownBy(() -> producer.send(new ProducerRecord<>(topic.name(), 0, null, new byte[] {1}))
+                                .get())
+                        .as("%s writing %s", party, topic.name())
+                        .hasRootCauseInstanceOf(TopicAuthorizationException.class)
+                        .hasMessageContaining(topic.name());
+            }
         }
     }
 

@@ -87,6 +87,20 @@ class CentralGeneratorTest {
     }
 
     @Test
+    void releasesInPassesOfWhichFourFitIntoTheCheckedMemory() {
+        SiteId north = new SiteId("north");
+        for (int i = 0; i < 39; i++) {
+            generator.masks().add(new SharedMask(north, "m" + i, MASK), i);
+        }
+        generator.apply(joining(north, 39));
+
+        new Release(generator).samples(samples -> {});
+
+        assertThat(passes).allMatch(pass -> 4 * pass.dim(0) <= RUN.rowsPerPass());
+        assertThat(passes.stream().mapToInt(pass -> pass.dim(0)).sum()).isEqualTo(1 + 39);
+    }
+
+    @Test
     void refusesARecordThatFoldsAClosedBatch() {
         generator.apply(fold(FIRST, 1, 1, 1));
 
