@@ -84,13 +84,13 @@ public final class LocalRun {
                 BooleanSupplier read = () -> recorder.take(events.poll(), previews.poll());
                 trainGan(read);
                 trainUNets(read);
+            } finally {
+                endArchiving(); // before stop is closed, which lets the JVM end
             }
             report();
             return 0;
         } catch (CancellationException stopped) {
             return STOPPED;
-        } finally {
-            endArchiving();
         }
     }
 
