@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Requires;
 import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
@@ -12,9 +13,11 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Produces;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import org.asyndgan.base.FileTrouble;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.worker.page.Drawing;
@@ -117,7 +120,12 @@ final class SiteController {
     @Post("/api/participation/{choice}")
     HttpResponse<String> choose(@PathVariable Participation.Choice choice) {
         LOG.info("Chosen on the page choice={}", choice);
-        participation.choose(choice);
+        try {
+            participation.choose(choice);
+        } catch (IOException unsaved) {
+            LOG.warn("A restart will forget choice={} because={}", choice, FileTrouble.reason(unsaved));
+            return HttpResponse.status(HttpStatus.INSUFFICIENT_STORAGE);
+        }
         return fresh(participation.choice().name());
     }
 

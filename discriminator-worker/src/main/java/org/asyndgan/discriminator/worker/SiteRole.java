@@ -53,6 +53,7 @@ final class SiteRole implements WorkerRole {
         this.state = Path.of(worker.state());
         this.view = settings.bean(SiteView.class);
         settings.bind(SitePageProperties.class);
+        settings.bean(Participation.class).restore(state.resolve("site-" + properties.site() + ".paused"));
         SiteImages.list(properties, state);
         this.secret = SiteSecret.keptIn(SiteSecret.file(state, properties.site()));
     }

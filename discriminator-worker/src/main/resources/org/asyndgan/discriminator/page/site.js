@@ -27,7 +27,7 @@ const kinds = {
 
 async function json(path, options) {
   const answer = await fetch(path, options);
-  if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
+  if (!answer.ok) throw new Error(`${path}: ${answer.status}`, { cause: answer.status });
   return answer.json();
 }
 
@@ -91,9 +91,9 @@ function showPart() {
 
 const questions = {
   pause: ['Pause this site?', 'The site leaves the run for a while: its state is saved, nothing is read or sent, no other run is joined. The run goes on'
-    + ' without it and its journal says so. It takes part again when you say so here, or when the worker is started again.', 'Pause'],
+    + ' without it and its journal says so. The pause lasts until you end it here, also after a restart.', 'Pause'],
   leave: ['Leave the run?', 'The site saves its state, says that it leaves, and its worker ends, this page with it. The run goes on'
-    + ' without it. What was sent stays sent. The site can come back: start its worker again with the same settings.', 'Leave'],
+    + ' without it. What was sent stays sent. A worker that is started again stays paused until you end the pause here.', 'Leave'],
 };
 
 async function choose(name) {
@@ -102,7 +102,9 @@ async function choose(name) {
     find('answer').textContent = { pause: 'Pausing.', leave: 'Leaving.', 'take-part': 'Coming back.' }[name];
     worker.choice = name.toUpperCase().replace('-', '_');
   } catch (failure) {
-    find('answer').textContent = 'The worker did not take the choice. Load the page again.';
+    find('answer').textContent = failure.cause === 507
+      ? 'The choice holds, but it could not be saved, so a restart would forget it. See the log, then choose again.'
+      : 'The worker did not take the choice. Load the page again.';
   }
   refresh();
 }

@@ -142,6 +142,28 @@ class SiteWorkerIT {
                 .isZero();
     }
 
+    @Test
+    void aSiteThatStartsPausedAnswersNothingAndSharesNothingWithANewRun() throws IOException {
+        RunSettings first = open(RUN.with("name", "first"));
+        answer(start(Map.of()), first, 0, 1).stop();
+        Path marker = Files.createFile(folder.resolve("state/site-mercy.paused"));
+        draw(first, 1, 2);
+
+        Started paused = start(Map.of());
+        paused.until(
+                () -> presences(first).contains(Presence.LEFT) || answers(first).size() > 1);
+        RunSettings second = open(RUN.with("name", "second"));
+        paused.until(() -> !read(link.topics(second).events(MERCY)).isEmpty());
+        paused.stop();
+
+        assertThat(answers(first)).hasSize(1);
+        assertThat(read(link.topics(second).masks(MERCY))).isEmpty();
+        assertThat(presences(second)).isEmpty();
+
+        Files.delete(marker);
+        start(Map.of("asyndgan.run", "first")).until(() -> answers(first).size() == 2);
+    }
+
     /** Noise is planned for 10 + 64 steps; this generator sends more batches than that. */
     @Test
     @Tag("long")
