@@ -182,7 +182,8 @@ final class PrivateHalf {
         return Math.sqrt(Arrays.stream(squares).sum());
     }
 
-    private float[] noisyHalf(double[] sum) {
+    /** Returns ½ · (sum + noise) / B. Each part of the vector has its own stream, so threads do not affect the result. */
+    float[] noisyHalf(double[] sum) {
         float[] half = new float[sum.length];
         double deviation = training.noise();
         double grid = Math.scalb(1.0, Math.getExponent(deviation / GRID));
