@@ -55,6 +55,14 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, l
             throw SettingsException.refused("privacy-unit=patient needs the patient of every training image; add a"
                     + " column patient to manifest.csv, or set privacy-unit=image, which protects less");
         }
+        if (properties.privacyEpsilon() != null
+                && properties.privacyUnit() == null
+                && patientsIn(folder).isEmpty()
+                && !folder.patients(Split.TRAIN).isEmpty()) {
+            throw SettingsException.refused("manifest.csv names the patient of some training images but not of all, so"
+                    + " differential privacy cannot protect patients; name the missing ones, or set privacy-unit=image,"
+                    + " which protects less");
+        }
         return folder;
     }
 

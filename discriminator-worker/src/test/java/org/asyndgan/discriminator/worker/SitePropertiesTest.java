@@ -1,12 +1,20 @@
 package org.asyndgan.discriminator.worker;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,5 +39,29 @@ class SitePropertiesTest {
         assertThatThrownBy(() -> SiteImages.list(Settings.bind(all, SiteProperties.class), Path.of("state")))
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining(why);
+    }
+
+    @Test
+    void oneImageWithoutAPatientDoesNotWeakenTheUnitSilently(@TempDir Path data) throws IOException {
+        for (String kind : List.of("images", "labels")) {
+            Files.createDirectory(data.resolve(kind));
+            for (String file : List.of("a.png", "b.png")) {
+                PngFile.write(data.resolve(kind).resolve(file), new int[1], 1, 1, 1, false);
+            }
+        }
+        Files.writeString(data.resolve("manifest.csv"), "file,split,patient\na.png,train,p1\nb.png,train,\n");
+        Map<String, Object> all = new HashMap<>(Map.of(
+                "asyndgan.site.name", "mercy",
+                "asyndgan.site.data", data.toString(),
+                "asyndgan.site.privacy-epsilon", "3",
+                "asyndgan.site.privacy-ledger", "ledger"));
+
+        assertThatThrownBy(() -> SiteImages.list(Settings.bind(all, SiteProperties.class), Path.of("state")))
+                .hasMessageContainingAll("ADG-503", "some training images", "privacy-unit=image");
+
+        all.put("asyndgan.site.privacy-unit", "image");
+        assertThat(SiteImages.list(Settings.bind(all, SiteProperties.class), Path.of("state"))
+                        .pairs(Split.TRAIN))
+                .hasSize(2);
     }
 }
