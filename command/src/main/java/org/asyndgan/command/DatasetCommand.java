@@ -61,16 +61,17 @@ public final class DatasetCommand implements Callable<Integer> {
     public Integer call() {
         LogFile.anywhere();
         SyntheticFolder folder = new SyntheticFolder(out.toAbsolutePath().normalize());
-        if (folder.exists()) {
-            say(folder.path() + " holds a data set already; nothing was changed.");
-            return 0;
-        }
         LinkSettings link = cluster.link(kit);
         RunSettings run;
         try (RunCatalog runs = new RunCatalog(link)) {
             run = runs.require(name).settings();
         }
         List<SyntheticSample> samples = ReleasedSamples.read(link, run);
+        if (folder.exists()) {
+            folder.requireWrittenFrom(samples, run.name());
+            say(folder.path() + " holds the data set of run " + run.name() + " already; nothing was changed.");
+            return 0;
+        }
         folder.write(samples, run.name(), scores(run), List.of());
         say(samples.size() + " synthetic images with their masks are in " + folder.path()
                 + "; to train nnU-Net on them:");

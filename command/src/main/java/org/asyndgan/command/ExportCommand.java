@@ -1,6 +1,7 @@
 package org.asyndgan.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.SiteCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import picocli.CommandLine.Command;
@@ -127,7 +129,12 @@ public final class ExportCommand implements Runnable {
                 ? CentralGenerator.network(run)
                 : run.discriminatorNetwork().open(0)) {
             network.parameters().assign(snapshot.tensor(average ? Snapshot.AVERAGE : Snapshot.WEIGHTS));
-            NetworkFile.write(out, name, run, network.parameters(), metadata);
+            NetworkFile weights = NetworkFile.of(name, run, network.parameters(), metadata);
+            JsonNode origin = snapshot.state().path("originOrNull");
+            if (origin.isObject()) {
+                weights = weights.withOrigin(new JsonMapper().treeToValue(origin, WeightsOrigin.class));
+            }
+            weights.writeTo(out);
             spec.commandLine()
                     .getOut()
                     .println("Wrote the " + name + " of step " + step + " ("

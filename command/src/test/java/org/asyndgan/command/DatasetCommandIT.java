@@ -65,7 +65,14 @@ class DatasetCommandIT {
                             "seed 7",
                             "| this data set | 3 | 0.750 | 2.0 |");
 
-            assertThat(told(dataset)).contains("holds a data set already; nothing was changed");
+            assertThat(told(dataset)).contains("nothing was changed");
+
+            RunSettings second = run.with("name", "second");
+            RunAdmin.open(link, second, sites);
+            try (var generator = new GeneratorLink(link, second, sites)) {
+                generator.release(samples(3));
+            }
+            assertThat(told(dataset)).contains("ADG-460", "run second");
         }
     }
 
@@ -82,7 +89,7 @@ class DatasetCommandIT {
                         count,
                         LabelMap.of(2, 2, 2, new byte[] {0, 1, 0, 1}),
                         FloatTensor.of(new float[] {-1, 1, -1, 1}, 1, 2, 2),
-                        new SampleOrigin(7, 2, false, Optional.empty())))
+                        new SampleOrigin(7, 2, false, Optional.empty(), Optional.empty())))
                 .toList();
     }
 

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.report.SyntheticFolder;
+import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.nn.network.StateDictionary;
@@ -79,6 +82,14 @@ class LocalRunIT {
         assertThat(SafeTensors.read(copy)).isEqualTo(SafeTensors.read(generator));
         assertThat(SafeTensors.read(second.stateOf("segmenter").resolve("initial.safetensors")))
                 .isEqualTo(SafeTensors.read(segmenter));
+        assertThat(SyntheticFolder.of(second.path()).path().resolve("README.md"))
+                .content()
+                .contains("weights from an earlier run", "10 steps in all");
+        Path again = folder.resolve("again.safetensors");
+        TinyTraining.succeed("export", "--state=" + second.stateOf("generator"), "--out=" + again);
+        assertThat(NetworkFile.read(again).origin())
+                .extracting(WeightsOrigin::complete, WeightsOrigin::runs, WeightsOrigin::steps)
+                .containsExactly(true, 2, 20L);
         Files.delete(generator);
         TinyTraining.succeed("replay", "second", "--runs=" + tiny.runs());
         // The weights of the seed do not lead to the recorded ones.

@@ -24,8 +24,8 @@ class SchemasTest {
     private static final Path RELEASED = Path.of("src/released/avro");
 
     /** What messages are made of; they are read first. */
-    private static final List<String> PARTS =
-            List.of("LabelsField", "PrivacyField", "RejectionField", "TensorField", "VersionField");
+    private static final List<String> PARTS = List.of(
+            "LabelsField", "PrivacyField", "RejectionField", "TensorField", "VersionField", "WeightsOriginField");
 
     static Stream<String> messages() throws IOException {
         return files(CURRENT)

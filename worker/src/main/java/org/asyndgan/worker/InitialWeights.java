@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.asyndgan.base.FileTrouble;
 import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.StateDictionary;
 import org.slf4j.Logger;
@@ -92,6 +93,14 @@ public final class InitialWeights {
         String checksum = Long.toHexString(parameters.checksum());
         LOG.info("Initial weights file={} checksum={}", file, checksum);
         return Optional.of(checksum);
+    }
+
+    /** The origin of the weights that {@link #assignTo} assigns; empty if there is neither copy nor file. */
+    public Optional<WeightsOrigin> origin() {
+        return Optional.of(state.resolve(COPY))
+                .filter(Files::exists)
+                .or(() -> given)
+                .map(file -> read(file, "The training begins with " + file).origin());
     }
 
     private static NetworkFile read(Path file, String subject) {

@@ -1,10 +1,11 @@
 package org.asyndgan.command.report;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.TextTable;
 
@@ -19,9 +20,7 @@ import org.asyndgan.experiment.TextTable;
  */
 record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> scores) {
 
-    private static final String UNBOUND =
-            "the discriminators learnt without differential privacy, so nothing bounds what an"
-                    + " image may tell of a real one.";
+    private static final String UNBOUND = ", so nothing bounds what an image may tell of a real one.";
 
     /** The card in Markdown. */
     String text() {
@@ -31,7 +30,7 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
                 # Synthetic data set of the run %s
 
                 %d synthetic images with their masks, %d x %d pixels, %s, 8 bits. One generator drew them after %d steps of training \
-                against the discriminators of %d %s, which kept their real images. No real image is in this folder.
+                against the discriminators of %d %s, which kept their real images. No real image is in this folder.%s
 
                 ## What it is worth
 
@@ -63,9 +62,10 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
                         first.drawnBy().step(),
                         origin.sites(),
                         origin.sites() == 1 ? "site" : "sites",
+                        origin.initialWeights().map(DataCard::initialWeights).orElse(""),
                         worth(),
                         masks(origin),
-                        origin.privacy().map(DataCard::bound).orElse(UNBOUND),
+                        images(origin),
                         Versions.all().get("asyndgan"),
                         run,
                         origin.seed());
@@ -98,14 +98,41 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
         };
     }
 
-    private static String masks(SampleOrigin origin) {
-        return origin.morphed()
-                ? "none is as it was drawn for a patient; each is put together of several and warped."
-                : "they were drawn for real patients, and whoever has such a mask can recognise it here.";
+    private static String initialWeights(WeightsOrigin origin) {
+        if (origin.runs() == 0) {
+            return "\n\nThe training began with weights of unknown origin.";
+        }
+        return "\n\nThe training began with weights from "
+                + (origin.runs() == 1 ? "an earlier run with " : origin.runs() + " earlier runs with up to ")
+                + origin.sites() + (origin.sites() == 1 ? " site and " : " sites and ") + origin.steps()
+                + " steps in all."
+                + (origin.complete() ? "" : " That training began with weights of unknown origin.");
     }
 
-    private static String bound(PrivacyStatement weakest) {
-        return "the discriminators learnt with differential privacy, at the weakest site with " + weakest.bound()
-                + ". It covers the real images, not the masks.";
+    private static String masks(SampleOrigin origin) {
+        if (!origin.morphed()) {
+            return "they were drawn for real patients, and whoever has such a mask can recognise it here.";
+        }
+        return "none is as it was drawn for a patient; each is put together of several and warped."
+                + (origin.initialWeights().map(WeightsOrigin::morphed).orElse(true)
+                        ? ""
+                        : " The initial weights may have learnt from patients' own masks.");
+    }
+
+    private static String images(SampleOrigin origin) {
+        Optional<WeightsOrigin> initial = origin.initialWeights();
+        if (origin.privacy().isPresent()) {
+            return "the discriminators learnt with differential privacy, "
+                    + (initial.isEmpty()
+                            ? "at the weakest site with "
+                            : "also those behind the initial weights. The bounds of each run's weakest site add up to ")
+                    + origin.privacy().get().bound() + ". It covers the real images, not the masks.";
+        }
+        if (initial.isEmpty() || initial.get().privacy().isPresent()) {
+            return "the discriminators learnt without differential privacy" + UNBOUND;
+        }
+        return initial.get().complete()
+                ? "the initial weights were trained without differential privacy" + UNBOUND
+                : "the initial weights may have learnt from any images without differential privacy" + UNBOUND;
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.CRC32C;
 import org.asyndgan.base.FileTrouble;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.command.plan.RunDisk;
@@ -28,6 +29,7 @@ import org.asyndgan.imaging.image.LabelMap;
 public record SyntheticFolder(Path path) {
 
     private static final String PNG = ".png";
+    private static final String RELEASE_FILE = "release.txt";
     private static final int LARGEST_BLOCK = 4096;
 
     public static SyntheticFolder of(Path run) {
@@ -36,6 +38,34 @@ public record SyntheticFolder(Path path) {
 
     public boolean exists() {
         return Files.exists(path.resolve(DatasetJson.FILE_NAME));
+    }
+
+    /**
+     * Checks that the existing data set was written from these samples. A run's name alone may have been used twice.
+     *
+     * @throws RunException ADG-460 if it was not
+     */
+    public void requireWrittenFrom(List<SyntheticSample> samples, String run) {
+        IOException cause = null;
+        try {
+            if (Files.readString(path.resolve(RELEASE_FILE)).equals(identity(samples, run))) {
+                return;
+            }
+        } catch (IOException e) {
+            cause = e;
+        }
+        throw new RunException(
+                "ADG-460",
+                path + " holds another data set than that of run " + run
+                        + ", and was not changed. Name a new folder with --out.",
+                cause);
+    }
+
+    private static String identity(List<SyntheticSample> samples, String run) {
+        CRC32C checksum = new CRC32C();
+        samples.forEach(sample -> checksum.update(EightBit.encode(sample.image())));
+        return "run " + run + ", " + samples.size() + " images, CRC-32C " + Long.toHexString(checksum.getValue())
+                + "\n";
     }
 
     /** The shell command that trains nnU-Net on this data set. */
@@ -64,6 +94,7 @@ public record SyntheticFolder(Path path) {
                     write(fresh, String.format("synthetic_%05d", i + 1), samples.get(i));
                 }
                 dataset(samples, classes).writeTo(fresh);
+                Files.writeString(fresh.resolve(RELEASE_FILE), identity(samples, run));
                 Files.writeString(fresh.resolve("README.md"), new DataCard(run, samples, scores).text());
             });
         } catch (IOException | UncheckedIOException refused) {

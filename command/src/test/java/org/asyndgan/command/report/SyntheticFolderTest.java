@@ -17,6 +17,7 @@ import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetJson;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SyntheticFolderTest {
 
-    private static final SampleOrigin ORIGIN = new SampleOrigin(7, 3, false, Optional.empty());
+    private static final SampleOrigin ORIGIN = new SampleOrigin(7, 3, false, Optional.empty(), Optional.empty());
 
     @TempDir
     private Path root;
@@ -91,13 +92,58 @@ class SyntheticFolderTest {
     void tellsWhatBoundsTheLossOfPrivacy() throws IOException {
         PrivacyStatement weakest = new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5);
 
-        String card = card(written(release(1, 1, new SampleOrigin(7, 3, true, Optional.of(weakest)))));
+        String card =
+                card(written(release(1, 1, new SampleOrigin(7, 3, true, Optional.of(weakest), Optional.empty()))));
 
         assertThat(card)
                 .contains(
                         "none is as it was drawn for a patient",
                         "epsilon 3 at delta 1.0E-5 by patient",
                         "It is not scored yet");
+    }
+
+    @Test
+    void reportsTheInitialWeightsAndTheBoundOfAllRuns() throws IOException {
+        var sum = Optional.of(new PrivacyStatement("patient", 9, 11, 2e-5, 8, 0.1, 0.5));
+        var initial = WeightsOrigin.ofRun(
+                2, 900, true, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
+
+        String card = card(written(release(1, 1, new SampleOrigin(7, 3, true, sum, Optional.of(initial)))));
+
+        assertThat(card)
+                .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
+                .doesNotContain("unknown", "own masks");
+    }
+
+    @Test
+    void statesNoEpsilonAfterInitialWeightsWithoutABound() {
+        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 900, false, Optional.empty());
+
+        assertThat(cardAfter(pilot))
+                .contains("initial weights were trained without differential privacy", "patients' own masks")
+                .doesNotContain("epsilon", "unknown");
+        assertThat(cardAfter(WeightsOrigin.UNKNOWN))
+                .contains("unknown origin", "nothing bounds")
+                .doesNotContain("epsilon", "earlier run");
+        assertThat(cardAfter(WeightsOrigin.UNKNOWN.then(pilot).then(pilot)))
+                .contains("2 earlier runs", "1800 steps", "unknown origin")
+                .doesNotContain("epsilon");
+    }
+
+    private static String cardAfter(WeightsOrigin initial) {
+        var origin = new SampleOrigin(7, 3, true, Optional.empty(), Optional.of(initial));
+        return new DataCard("nuclei", release(1, 1, origin), List.of()).text();
+    }
+
+    @Test
+    void isNotTakenForThatOfAnotherRunEvenOfTheSameName() {
+        SyntheticFolder folder = written(release(1, 2, ORIGIN));
+
+        folder.requireWrittenFrom(release(1, 2, ORIGIN), "nuclei");
+        assertThatThrownBy(() -> folder.requireWrittenFrom(release(1, 2, ORIGIN), "second"))
+                .hasMessageContaining("ADG-460");
+        assertThatThrownBy(() -> folder.requireWrittenFrom(release(3, 2, ORIGIN), "nuclei"))
+                .hasMessageContaining("ADG-460");
     }
 
     @Test

@@ -1,13 +1,20 @@
 package org.asyndgan.core.checkpoint;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.WholeFile;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.nn.network.StateDictionary;
@@ -20,6 +27,11 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
 
     private static final String NETWORK = "network";
     private static final String RUN = "run";
+    private static final String ORIGIN = "origin";
+    private static final String ORIGIN_CHECKSUM = "origin-checksum";
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .build();
 
     /**
      * Writes the file whole or not at all.
@@ -30,9 +42,52 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
     public static void write(
             Path file, String network, RunSettings run, Parameters parameters, Map<String, String> more)
             throws IOException {
+        of(network, run, parameters, more).writeTo(file);
+    }
+
+    /** The content that {@link #write} writes. */
+    public static NetworkFile of(String network, RunSettings run, Parameters parameters, Map<String, String> more) {
         Map<String, String> metadata = new TreeMap<>(more);
         metadata.putAll(Map.of("format", "pt", NETWORK, network, RUN, run.toJson()));
-        new NetworkFile(StateDictionary.of(parameters), metadata).writeTo(file);
+        return new NetworkFile(StateDictionary.of(parameters), metadata);
+    }
+
+    /** A copy that states the origin of its tensors. */
+    public NetworkFile withOrigin(WeightsOrigin origin) {
+        Map<String, String> more = new TreeMap<>(metadata);
+        more.put(ORIGIN, JSON.valueToTree(origin).toString());
+        more.put(ORIGIN_CHECKSUM, checksum());
+        return new NetworkFile(tensors, more);
+    }
+
+    /**
+     * The origin that the file states, or {@link WeightsOrigin#UNKNOWN}.
+     *
+     * <p>It is also unknown if another program has changed the tensors and kept the metadata. The checksum detects such an
+     * accident, not a forgery.
+     */
+    public WeightsOrigin origin() {
+        if (!metadata.containsKey(ORIGIN) || !checksum().equals(metadata.get(ORIGIN_CHECKSUM))) {
+            return WeightsOrigin.UNKNOWN;
+        }
+        try {
+            return Objects.requireNonNullElse(
+                    JSON.readValue(metadata.get(ORIGIN), WeightsOrigin.class), WeightsOrigin.UNKNOWN);
+        } catch (JsonProcessingException e) {
+            return WeightsOrigin.UNKNOWN;
+        }
+    }
+
+    private String checksum() {
+        CRC32C checksum = new CRC32C();
+        for (FloatTensor tensor : new TreeMap<>(tensors).values()) {
+            ByteBuffer bytes = ByteBuffer.allocate(Float.BYTES * tensor.size());
+            for (int i = 0; i < tensor.size(); i++) {
+                bytes.putFloat(tensor.at(i));
+            }
+            checksum.update(bytes.flip());
+        }
+        return Long.toHexString(checksum.getValue());
     }
 
     /** Reads any safetensors file, also one of another program. */

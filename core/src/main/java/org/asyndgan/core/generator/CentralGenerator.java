@@ -6,6 +6,7 @@ import static org.asyndgan.core.checkpoint.Snapshot.WEIGHTS;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.Snapshot;
@@ -25,6 +27,7 @@ import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.backend.StoredVector;
@@ -49,6 +52,7 @@ public final class CentralGenerator {
     private final RunSettings run;
     private final Network network;
     private final Optimizer optimizer;
+    private final Optional<WeightsOrigin> initialOrigin;
     private final MaskLibrary masks;
     private final DrawnPasses passes;
     private final WeightVersions versions = new WeightVersions();
@@ -57,6 +61,11 @@ public final class CentralGenerator {
 
     /** @param network with its initial weights: x [B, K(1 + E), H, W] in, ŷ [B, C, H, W] out; E is the {@link SiteCode}'s length */
     public CentralGenerator(RunSettings run, Network network, Optimizer optimizer) {
+        this(run, network, optimizer, Optional.empty());
+    }
+
+    CentralGenerator(RunSettings run, Network network, Optimizer optimizer, Optional<WeightsOrigin> initialOrigin) {
+        this.initialOrigin = initialOrigin;
         this.run = run;
         this.network = network;
         this.optimizer = optimizer;
@@ -69,7 +78,16 @@ public final class CentralGenerator {
 
     /** A generator that learns by Adam. */
     public static CentralGenerator of(RunSettings run, Network network) {
-        return new CentralGenerator(run, network, new Adam(network.parameters(), AdamSettings.GAN));
+        return of(run, network, Optional.empty());
+    }
+
+    /**
+     * A generator that learns by Adam and may begin with trained weights.
+     *
+     * @param initialOrigin of the network's weights; empty if they are random
+     */
+    public static CentralGenerator of(RunSettings run, Network network, Optional<WeightsOrigin> initialOrigin) {
+        return new CentralGenerator(run, network, new Adam(network.parameters(), AdamSettings.GAN), initialOrigin);
     }
 
     /** The run's network, initialised from its seed. The caller closes it. */
@@ -229,6 +247,15 @@ public final class CentralGenerator {
         return versions.today().checksum();
     }
 
+    Optional<WeightsOrigin> initialOrigin() {
+        return initialOrigin;
+    }
+
+    /** What the current weights have learnt from, in this run and before it; empty while they are random. */
+    Optional<WeightsOrigin> origin() {
+        return Stream.concat(initialOrigin.stream(), state.origin().stream()).reduce(WeightsOrigin::then);
+    }
+
     RunState state() {
         return state;
     }
@@ -239,7 +266,8 @@ public final class CentralGenerator {
         tensors.put(WEIGHTS, versions.today()::asArray);
         tensors.put(AVERAGE, average::asArray);
         versions.earlierSteps().forEach(step -> tensors.put(WEIGHTS + "." + step, versions.at(step)::asArray));
-        return new Snapshot<>(new Saved(journalPosition, state, versions.earlierSteps()), tensors)
+        return new Snapshot<>(
+                        new Saved(journalPosition, state, versions.earlierSteps(), origin().orElse(null)), tensors)
                 .with(optimizer.state());
     }
 
@@ -260,6 +288,11 @@ public final class CentralGenerator {
         return snapshot.state().journalPosition();
     }
 
-    /** The JSON part of a snapshot. {@code earlierSteps} are those whose weights open batches still need. */
-    record Saved(long journalPosition, RunState run, List<Long> earlierSteps) {}
+    /**
+     * The JSON part of a snapshot.
+     *
+     * @param earlierSteps those whose weights open batches still need
+     * @param originOrNull {@link #origin}, for an export of the snapshot
+     */
+    record Saved(long journalPosition, RunState run, List<Long> earlierSteps, WeightsOrigin originOrNull) {}
 }

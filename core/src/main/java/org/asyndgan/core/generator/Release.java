@@ -2,7 +2,6 @@ package org.asyndgan.core.generator;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -14,11 +13,11 @@ import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.Preview;
-import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.LabelMap;
 
@@ -75,15 +74,10 @@ final class Release {
         }
     }
 
-    /** The data card promises no more than the weakest site does. */
     private SampleOrigin origin() {
-        Collection<Member> members = generator.members().values();
-        boolean morphed = members.stream().allMatch(Member::morphed);
-        var weakest = members.stream()
-                .map(Member::privacy)
-                .reduce(PrivacyStatement::weaker)
-                .orElseThrow();
-        return new SampleOrigin(run.seed(), sites.size(), morphed, weakest);
+        boolean morphed = generator.members().values().stream().allMatch(Member::morphed);
+        var privacy = generator.origin().flatMap(WeightsOrigin::privacy);
+        return new SampleOrigin(run.seed(), sites.size(), morphed, privacy, generator.initialOrigin());
     }
 
     /** After the first step, and then up to a hundred times a run. */

@@ -13,8 +13,10 @@ import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.MemberChange;
 import org.asyndgan.core.protocol.FoldRecord.Status;
 import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteWeighting;
+import org.asyndgan.core.protocol.WeightsOrigin;
 
 /**
  * The generator's state without its weights: the sum of the journal's records.
@@ -51,6 +53,15 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
                     change.site(), (site, before) -> Member.after(change, Optional.ofNullable(before), version.step()));
         }
         return new RunState(version, after, positions);
+    }
+
+    /** What this run has added to the weights, with the privacy of its weakest site; empty until a site has joined. */
+    Optional<WeightsOrigin> origin() {
+        boolean morphed = members.values().stream().allMatch(Member::morphed);
+        return members.values().stream()
+                .map(Member::privacy)
+                .reduce(PrivacyStatement::weaker)
+                .map(weakest -> WeightsOrigin.ofRun(members.size(), version.step(), morphed, weakest));
     }
 
     boolean has(SiteId site, Status status) {

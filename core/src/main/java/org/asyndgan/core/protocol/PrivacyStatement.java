@@ -1,5 +1,6 @@
 package org.asyndgan.core.protocol;
 
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -34,6 +35,31 @@ public record PrivacyStatement(
     /** The bound that holds under both statements; empty if one is. A bound for patients also holds for single images. */
     public static Optional<PrivacyStatement> weaker(Optional<PrivacyStatement> one, Optional<PrivacyStatement> other) {
         return one.flatMap(a -> other.map(b -> a.epsilon > b.epsilon ? a.covering(b) : b.covering(a)));
+    }
+
+    /**
+     * The bound for a result of two runs; empty if a run has none, or if δ reaches 1.
+     *
+     * <p>ε and δ add up (basic composition). The larger bound would suffice if each patient were in one ledger for both
+     * runs, but only the sites know that. The sum holds in either case.
+     */
+    static Optional<PrivacyStatement> composed(Optional<PrivacyStatement> earlier, Optional<PrivacyStatement> later) {
+        return earlier.flatMap(a -> later.filter(b -> sum(a.delta, b.delta) < 1)
+                .map(b -> new PrivacyStatement(
+                        b.covering(a).unit,
+                        b.units,
+                        sum(a.epsilon, b.epsilon),
+                        sum(a.delta, b.delta),
+                        b.noise,
+                        b.rate,
+                        a.spent + b.spent)));
+    }
+
+    /** Adds in decimal, so that 0.1 and 0.2 are printed as 0.3. */
+    private static double sum(double a, double b) {
+        return Double.isFinite(a + b)
+                ? BigDecimal.valueOf(a).add(BigDecimal.valueOf(b)).doubleValue()
+                : a + b;
     }
 
     private PrivacyStatement covering(PrivacyStatement other) {

@@ -16,6 +16,7 @@ import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.simulation.LinearNetwork;
 import org.asyndgan.core.simulation.Momentum;
 import org.asyndgan.core.simulation.WatchedNetwork;
@@ -31,6 +32,7 @@ class ReleaseTest {
 
     private final List<String> drawn = new ArrayList<>();
     private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
+    private Optional<WeightsOrigin> initial = Optional.empty();
 
     @Test
     void drawsEveryMaskOnceInTheStyleOfItsSiteAndPublishesWholePasses() {
@@ -56,10 +58,11 @@ class ReleaseTest {
         promise(MERCY, true, strong);
 
         promise(NORTH, false, Optional.empty());
-        assertThat(release(0).get(0).get(0).origin()).isEqualTo(new SampleOrigin(1, 2, false, Optional.empty()));
+        assertThat(release(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(1, 2, false, Optional.empty(), Optional.empty()));
 
         promise(NORTH, true, weak);
-        assertThat(release(0).get(0).get(0).origin()).isEqualTo(new SampleOrigin(1, 2, true, weak));
+        assertThat(release(0).get(0).get(0).origin()).isEqualTo(new SampleOrigin(1, 2, true, weak, Optional.empty()));
     }
 
     @Test
@@ -71,6 +74,44 @@ class ReleaseTest {
                 .contains(new PrivacyStatement("image", 9, 3, 1e-4, 8, 0.1, 0.5));
     }
 
+    @Test
+    void addsTheBoundOfTheInitialWeights() {
+        promise(MERCY, false, Optional.of(new PrivacyStatement("patient", 9, 0.1, 1e-5, 8, 0.1, 0.5)));
+        promise(NORTH, false, Optional.of(new PrivacyStatement("patient", 9, 8, 1e-5, 8, 0.1, 0.5)));
+        var earlier =
+                WeightsOrigin.ofRun(1, 50, false, Optional.of(new PrivacyStatement("image", 9, 1.5, 1e-5, 8, 0.1, 1)));
+        initial = Optional.of(earlier.then(earlier));
+
+        SampleOrigin origin = release(0).get(0).get(0).origin();
+
+        // 1.5 + 1.5 + max(0.1, 8); one run protected only images.
+        assertThat(origin.privacy().map(PrivacyStatement::bound))
+                .contains("epsilon 11 at delta 3.0E-5 by image (zero-out)");
+        assertThat(origin.initialWeights()).isEqualTo(initial);
+    }
+
+    @Test
+    void statesNoBoundIfAnyEarlierTrainingHadNone() {
+        var bound = Optional.of(new PrivacyStatement("patient", 9, 8, 0.4, 8, 0.1, 0.5));
+        promise(MERCY, false, bound);
+        promise(NORTH, false, bound);
+        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 50, false, Optional.empty());
+        WeightsOrigin bounded = WeightsOrigin.ofRun(2, 50, false, bound);
+
+        // In the last chain the deltas add up to 1.2.
+        for (WeightsOrigin earlier : List.of(
+                pilot,
+                WeightsOrigin.UNKNOWN,
+                pilot.then(bounded),
+                WeightsOrigin.UNKNOWN.then(bounded),
+                bounded.then(bounded))) {
+            initial = Optional.of(earlier);
+            assertThat(release(0).get(0).get(0).origin().privacy())
+                    .as("after %s", earlier)
+                    .isEmpty();
+        }
+    }
+
     private void promise(SiteId site, boolean morphed, Optional<PrivacyStatement> privacy) {
         promises.add(new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, morphed, privacy, 1));
     }
@@ -78,7 +119,7 @@ class ReleaseTest {
     private List<List<SyntheticSample>> release(int count) {
         RunSettings run = RunSettings.DEFAULT.with(Map.of("generator.siteCode", 1, "generator.samples", count));
         Network network = new WatchedNetwork(new LinearNetwork(8, 1, new float[8]), this::note);
-        CentralGenerator generator = new CentralGenerator(run, network, new Momentum(network.parameters()));
+        CentralGenerator generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
         for (byte i = 0; i < 4; i++) {
             generator
                     .masks()

@@ -103,9 +103,9 @@ public final class GeneratorWorker implements WorkerRole {
         }
         Path state = context.state();
         Network network = context.own(CentralGenerator.network(run));
-        InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights())
-                .assignTo(network.parameters(), SHAPE_FLAGS);
-        CentralGenerator generator = CentralGenerator.of(run, network);
+        InitialWeights initial = InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights());
+        initial.assignTo(network.parameters(), SHAPE_FLAGS);
+        CentralGenerator generator = CentralGenerator.of(run, network, initial.origin());
         TrainingIdentity identity = TrainingIdentity.of(run, NAME)
                 .with("checksum of the initial weights", Long.toHexString(generator.checksum()));
         SnapshotFolder snapshots = new SnapshotFolder(state, identity, telemetry::damagedSnapshot);

@@ -1,8 +1,11 @@
 package org.asyndgan.transport.codec;
 
+import java.util.Optional;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.schemas.SampleMessage;
+import org.asyndgan.schemas.WeightsOriginField;
 
 record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMessage> {
 
@@ -19,13 +22,38 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 origin.seed(),
                 origin.sites(),
                 origin.morphed(),
+                Fields.encode(origin.privacy()),
+                origin.initialWeights().map(SampleCodec::encodeOrigin).orElse(null));
+    }
+
+    private static WeightsOriginField encodeOrigin(WeightsOrigin origin) {
+        return new WeightsOriginField(
+                origin.complete(),
+                origin.runs(),
+                origin.sites(),
+                origin.steps(),
+                origin.morphed(),
                 Fields.encode(origin.privacy()));
+    }
+
+    private static WeightsOrigin decodeOrigin(WeightsOriginField field) {
+        return new WeightsOrigin(
+                field.getComplete(),
+                field.getRuns(),
+                field.getSites(),
+                field.getSteps(),
+                field.getMorphed(),
+                Fields.decode(field.getPrivacy()).orElse(null));
     }
 
     @Override
     public SyntheticSample decode(SampleMessage message) {
         SampleOrigin origin = new SampleOrigin(
-                message.getSeed(), message.getSites(), message.getMorphed(), Fields.decode(message.getPrivacy()));
+                message.getSeed(),
+                message.getSites(),
+                message.getMorphed(),
+                Fields.decode(message.getPrivacy()),
+                Optional.ofNullable(message.getInitialWeights()).map(SampleCodec::decodeOrigin));
         return new SyntheticSample(
                 Fields.decode(message.getDrawnBy()),
                 Fields.name("sample id", message.getId()),

@@ -101,7 +101,8 @@ class InvalidMessagesTest {
     void samples() {
         var sample = new Sample(
                 TOPICS.samples(),
-                new SampleMessage(new VersionField(1, 0L), "s", 0, 4, labels(), tensor(1, 16, 16), 1L, 1, false, null));
+                new SampleMessage(
+                        new VersionField(1, 0L), "s", 0, 4, labels(), tensor(1, 16, 16), 1L, 1, false, null, null));
 
         sample.refuses("image.shape", List.of(1, 8, 32), "the run [1, 16, 16]");
         sample.refuses("index", 4, "Sample 4 is not among the 4");

@@ -36,6 +36,7 @@ import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.transport.Decoded;
@@ -249,7 +250,15 @@ class RoundTripIT {
                         count,
                         labels,
                         EightBit.rounded(labels.oneHot()),
-                        new SampleOrigin(version.step(), count, count % 2 == 0, privacy)));
+                        new SampleOrigin(
+                                version.step(),
+                                count,
+                                count % 2 == 0,
+                                privacy,
+                                count % 3 == 0
+                                        ? Optional.empty()
+                                        : Optional.of(new WeightsOrigin(
+                                                true, 2, 3, 4, count % 2 == 1, privacy.orElse(null))))));
     }
 
     @Provide

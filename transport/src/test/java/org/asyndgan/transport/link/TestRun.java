@@ -245,7 +245,7 @@ final class TestRun implements AutoCloseable {
                 count,
                 mask(MERCY, "m", index).labels(),
                 stripes(1, 1, SIZE, SIZE),
-                new SampleOrigin(1, 2, false, Optional.empty()));
+                new SampleOrigin(1, 2, false, Optional.empty(), Optional.empty()));
     }
 
     static byte[] garbage() {

@@ -1,0 +1,53 @@
+package org.asyndgan.core.protocol;
+
+import java.util.Optional;
+
+/**
+ * What a generator's weights have learnt from, summed over a chain of runs in which each began with the weights of the
+ * one before.
+ *
+ * @param complete true if the chain began with random weights, false if with weights of unknown origin
+ * @param runs number of known runs in the chain
+ * @param sites largest number of sites in one of these runs
+ * @param steps of these runs together
+ * @param morphed true if the chain is complete and all its sites shared morphed masks
+ * @param privacyOrNull {@link #privacy}, as JSON can hold it
+ */
+public record WeightsOrigin(
+        boolean complete, int runs, int sites, long steps, boolean morphed, PrivacyStatement privacyOrNull) {
+
+    /** Weights that may have learnt from any images, without any protection. */
+    public static final WeightsOrigin UNKNOWN = new WeightsOrigin(false, 0, 0, 0, false, null);
+
+    public WeightsOrigin {
+        int minimum = complete ? 1 : 0;
+        if (runs < minimum || sites < minimum || steps < 0) {
+            throw new IllegalArgumentException(
+                    "Weights cannot come from " + runs + " runs, " + sites + " sites and " + steps + " steps");
+        }
+        if (!complete && (morphed || privacyOrNull != null)) {
+            throw new IllegalArgumentException("Weights of unknown origin cannot state any protection");
+        }
+    }
+
+    /** The origin of the weights of one run that began with random weights. */
+    public static WeightsOrigin ofRun(int sites, long steps, boolean morphed, Optional<PrivacyStatement> privacy) {
+        return new WeightsOrigin(true, 1, sites, steps, morphed, privacy.orElse(null));
+    }
+
+    /** The origin of these weights after further training. Privacy bounds add up: {@link PrivacyStatement#composed}. */
+    public WeightsOrigin then(WeightsOrigin later) {
+        return new WeightsOrigin(
+                complete && later.complete,
+                runs + later.runs,
+                Math.max(sites, later.sites),
+                steps + later.steps,
+                morphed && later.morphed,
+                PrivacyStatement.composed(privacy(), later.privacy()).orElse(null));
+    }
+
+    /** The bound for the whole chain; empty if it is not complete or one of its sites had no differential privacy. */
+    public Optional<PrivacyStatement> privacy() {
+        return Optional.ofNullable(privacyOrNull);
+    }
+}
