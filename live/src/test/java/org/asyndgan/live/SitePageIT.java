@@ -28,9 +28,9 @@ import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SiteManifest.Presence;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.imaging.dataset.Augmentation;
@@ -61,7 +61,7 @@ class SitePageIT {
     private static final RunSettings RUN =
             RunSettings.DEFAULT.with(Map.of("name", "nuclei", "batchSize", 2, "discriminator.width", 4));
 
-    private final TreeMap<Long, Presence> presented = new TreeMap<>();
+    private final TreeMap<Long, ParticipationState> presented = new TreeMap<>();
     private final List<String> masks = new ArrayList<>();
     private long answers;
     private Process site;
@@ -100,13 +100,13 @@ class SitePageIT {
                 script.say("done");
 
                 script.await("paused");
-                until(generator, () -> newest() == Presence.LEFT);
+                until(generator, () -> newest() == ParticipationState.LEFT);
                 draw(generator, 4);
                 idle(generator);
                 assertThat(answers).as("answers during the pause").isEqualTo(4);
                 script.say("done");
                 until(generator, () -> answers == 5);
-                assertThat(newest()).isEqualTo(Presence.JOINED);
+                assertThat(newest()).isEqualTo(ParticipationState.JOINED);
 
                 script.await("about to leave");
                 assertThat(statusOf(port, "GET / HTTP/1.1", "Host: evil.example:" + port))
@@ -123,7 +123,7 @@ class SitePageIT {
                 script.finish();
                 assertThat(site.waitFor(2, TimeUnit.MINUTES)).isTrue();
                 assertThat(site.exitValue()).isZero();
-                until(generator, () -> newest() == Presence.LEFT);
+                until(generator, () -> newest() == ParticipationState.LEFT);
                 assertThat(answers).isEqualTo(5);
             } finally {
                 site.destroyForcibly();
@@ -132,13 +132,13 @@ class SitePageIT {
         }
     }
 
-    private Presence newest() {
+    private ParticipationState newest() {
         return presented.isEmpty() ? null : presented.lastEntry().getValue();
     }
 
     private void see(Arrival arrival) {
         if (arrival instanceof Arrival.Presented one) {
-            presented.put(one.offset(), one.manifest().presence());
+            presented.put(one.offset(), one.manifest().participation().state());
         } else if (arrival instanceof Arrival.Shared one) {
             masks.add(one.mask().id());
         } else if (arrival instanceof Arrival.Answered) {

@@ -3,6 +3,7 @@ package org.asyndgan.core.generator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,8 @@ import org.asyndgan.core.protocol.FoldRecord.Fold;
 import org.asyndgan.core.protocol.FoldRecord.MemberChange;
 import org.asyndgan.core.protocol.FoldRecord.Status;
 import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.Rejection.Kind;
@@ -36,7 +39,8 @@ import org.asyndgan.core.protocol.SiteRefusal;
  * Decides the next journal record: who takes part, which gradients count how much, and which batches are drawn.
  *
  * <ul>
- *   <li>A <b>site</b> joins when its manifest and all its masks have arrived.
+ *   <li>A <b>site</b> joins when its manifest and all its masks have arrived. The first step also waits for a site that is
+ *       silent or awaits approval, and for none in any other {@link ParticipationState}.
  *   <li>A <b>batch</b> gets one answer, which closes it and the site's earlier ones. A site has two open batches at most, in sync
  *       mode one. So an absent site is not flooded, and no heartbeat is needed.
  *   <li>A <b>step</b> folds all gradients that wait. Async mode takes it as soon as there is one. Sync mode waits for the quorum,
@@ -65,6 +69,7 @@ final class FoldPlanner {
     private final SiteNorms norms = new SiteNorms();
     private final Set<SiteId> revoked = new HashSet<>();
     private final Map<SiteId, SiteManifest> manifests = new TreeMap<>();
+    private final Map<SiteId, Participation> participations = new TreeMap<>();
     private final Map<BatchId, Waiting> waiting = new TreeMap<>();
     private final Map<BatchId, Drop> drops = new TreeMap<>();
     private final Map<SiteId, Long> readUpTo = new TreeMap<>();
@@ -85,7 +90,10 @@ final class FoldPlanner {
         } else if (arrival instanceof Arrival.Presented presented) {
             budgets.count(site, Source.MANIFESTS, presented.offset());
             budgets.clearFaults(site, Source.MANIFESTS);
-            manifests.put(site, presented.manifest());
+            participations.put(site, presented.manifest().participation());
+            if (!presented.manifest().isStateOnly()) {
+                manifests.put(site, presented.manifest());
+            }
         } else if (arrival instanceof Arrival.Shared shared) {
             budgets.count(site, Source.MASKS, shared.offset());
             budgets.clearFaults(site, Source.MASKS);
@@ -242,8 +250,16 @@ final class FoldPlanner {
         if (budgets.isBarred(site) || generator.state().has(site, Status.SUSPENDED)) {
             return Status.SUSPENDED;
         }
-        boolean hasLeft = manifests.containsKey(site) && manifests.get(site).presence() == SiteManifest.Presence.LEFT;
-        return hasLeft || revoked.contains(site) || !invited.contains(site) ? Status.LEFT : Status.JOINED;
+        return stateOf(site) == ParticipationState.JOINED && isInvited(site) ? Status.JOINED : Status.LEFT;
+    }
+
+    /** A site that has said nothing yet is expected to join. */
+    private ParticipationState stateOf(SiteId site) {
+        return participations.getOrDefault(site, Participation.JOINED).state();
+    }
+
+    private boolean isInvited(SiteId site) {
+        return invited.contains(site) && !revoked.contains(site);
     }
 
     private boolean hasAllMasks(SiteId site) {
@@ -253,9 +269,21 @@ final class FoldPlanner {
 
     /** The sites that are joined; before the first record, those that may still join. */
     private List<SiteId> expected() {
-        Set<SiteId> sites =
-                generator.members().isEmpty() ? invited : generator.members().keySet();
-        return sites.stream().filter(site -> statusOf(site) == Status.JOINED).toList();
+        boolean hasBegun = !generator.members().isEmpty();
+        return (hasBegun ? generator.members().keySet() : invited)
+                .stream()
+                        .filter(site -> statusOf(site) == Status.JOINED || (!hasBegun && awaitsApproval(site)))
+                        .toList();
+    }
+
+    private boolean awaitsApproval(SiteId site) {
+        return stateOf(site) == ParticipationState.AWAITING_APPROVAL && mayTakePart(site);
+    }
+
+    private boolean mayTakePart(SiteId site) {
+        return isInvited(site)
+                && statusOf(site) != Status.SUSPENDED
+                && stateOf(site).mayTakePart();
     }
 
     /** A quorum that was set holds while sites pause. It shrinks only if too few can ever come back. */
@@ -263,10 +291,7 @@ final class FoldPlanner {
         if (run.quorum() == 0) {
             return expected().size();
         }
-        return invited.stream()
-                .filter(site -> !revoked.contains(site) && statusOf(site) != Status.SUSPENDED)
-                .limit(run.quorum())
-                .count();
+        return invited.stream().filter(this::mayTakePart).limit(run.quorum()).count();
     }
 
     private boolean isTimeToStep(boolean isDeadlineOver) {
@@ -329,8 +354,22 @@ final class FoldPlanner {
     Set<SiteId> awaited() {
         boolean hasBegun = !generator.members().isEmpty();
         return expected().stream()
-                .filter(site -> hasBegun ? !unanswered(site).isEmpty() : !hasAllMasks(site))
+                .filter(site -> hasBegun ? !unanswered(site).isEmpty() : !hasAllMasks(site) || awaitsApproval(site))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The latest state of each site that has stated one. */
+    Map<SiteId, Participation> participations() {
+        return Collections.unmodifiableMap(participations);
+    }
+
+    /** Whether no step can be taken until a site comes back that the run does not wait for. */
+    boolean lacksSites() {
+        boolean needsQuorum = generator.version().step() == 0 || (run.mode() == FoldMode.SYNC && run.deadline() == 0);
+        long coming = invited.stream()
+                .filter(site -> statusOf(site) == Status.JOINED || awaitsApproval(site))
+                .count();
+        return coming < Math.max(1, needsQuorum ? quorum() : 0);
     }
 
     private record Waiting(SiteGradient gradient, long offset, double norm) {}

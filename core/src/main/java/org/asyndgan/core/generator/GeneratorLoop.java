@@ -12,6 +12,7 @@ import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.LogLostException;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ReplayException;
 import org.asyndgan.core.protocol.SiteId;
 
@@ -192,6 +193,16 @@ public final class GeneratorLoop {
     /** The sites whose masks or answers are missing for the next step. */
     public Set<SiteId> awaited() {
         return planner.awaited();
+    }
+
+    /** The latest state of each site that has stated one, by name. The map is a read-only view. */
+    public Map<SiteId, Participation> participations() {
+        return planner.participations();
+    }
+
+    /** Whether no step can be taken until a site comes back that has declined, paused, left or given up. */
+    public boolean lacksSites() {
+        return planner.lacksSites();
     }
 
     public boolean isFinished() {

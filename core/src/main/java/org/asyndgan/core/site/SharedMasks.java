@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
@@ -102,8 +103,8 @@ public final class SharedMasks {
         return dataset.trainSize();
     }
 
-    public SiteManifest manifest(String session, SiteManifest.Presence presence, Optional<PrivacyStatement> privacy) {
-        return new SiteManifest(site, session, presence, images(), count(), morph.isPresent(), privacy);
+    public SiteManifest manifest(String session, Participation participation, Optional<PrivacyStatement> privacy) {
+        return new SiteManifest(site, session, participation, images(), count(), morph.isPresent(), privacy);
     }
 
     /** A hash of the masks' ids and of all real pairs, in hexadecimal. It stays at the site. */

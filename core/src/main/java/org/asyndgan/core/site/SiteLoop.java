@@ -5,9 +5,10 @@ import java.util.Deque;
 import java.util.function.LongSupplier;
 import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.protocol.NotFiniteException;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteGradient;
-import org.asyndgan.core.protocol.SiteManifest.Presence;
 import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SyntheticBatch;
 
@@ -28,7 +29,7 @@ public final class SiteLoop {
     private final LongSupplier nanoTime;
     private final SiteObserver observer;
     private final Deque<SiteInbox.Delivery> unread = new ArrayDeque<>();
-    private Presence presence = Presence.LEFT;
+    private Participation participation = new Participation(ParticipationState.LEFT, "has not joined yet");
 
     /** The next offset to read. */
     private long position;
@@ -37,7 +38,6 @@ public final class SiteLoop {
     private long answered;
 
     private long replayed;
-    private boolean isBudgetSpent;
 
     /**
      * @param session random, new at each start of the worker
@@ -73,8 +73,7 @@ public final class SiteLoop {
             discriminator.restore(snapshot);
             position = snapshot.state().position();
         });
-        outbox.share(discriminator.masks().all());
-        present(Presence.JOINED);
+        transitionTo(Participation.JOINED);
         answered = outbox.answered();
         inbox.startAt(position);
         if (!isReplaying()) {
@@ -88,10 +87,10 @@ public final class SiteLoop {
      * @return 0 if there was nothing to do
      */
     public int turn() {
-        if (presence == Presence.JOINED && unread.isEmpty()) {
+        if (isJoined() && unread.isEmpty()) {
             unread.addAll(inbox.poll());
         }
-        if (presence == Presence.LEFT || unread.isEmpty()) {
+        if (!isJoined() || unread.isEmpty()) {
             return 0;
         }
         boolean wasReplaying = isReplaying();
@@ -116,8 +115,7 @@ public final class SiteLoop {
         boolean wasAnswered = drawn.offset() < answered;
         if (!discriminator.pay(drawn.batch(), wasAnswered)) {
             // The batch stays unanswered: somebody may raise the budget.
-            isBudgetSpent = true;
-            leave();
+            leave(Participation.BUDGET_SPENT);
             return;
         }
         long start = nanoTime.getAsLong();
@@ -140,7 +138,7 @@ public final class SiteLoop {
         try {
             return discriminator.answer(batch);
         } catch (NotFiniteException diverged) {
-            present(Presence.LEFT);
+            transitionTo(Participation.failed(diverged.code()));
             throw diverged;
         }
     }
@@ -170,24 +168,36 @@ public final class SiteLoop {
         observer.refused(position - 1, refusal.reason());
     }
 
-    /** Saves the state and tells the generator to go on without this site. Nothing is answered until {@link #rejoin}. */
-    public void leave() {
+    /**
+     * Saves the state and tells the generator to go on without this site. Nothing is answered until {@link #rejoin}.
+     *
+     * @param next any state but JOINED. A site's worker makes PAUSED last until someone at the site resumes
+     */
+    public void leave(Participation next) {
         snapshot();
-        present(Presence.LEFT);
+        transitionTo(next);
     }
 
-    /** Takes part again, at the first unanswered batch, unless the privacy budget is spent. */
+    /** Takes part again, at the first unanswered batch, unless the site's state is terminal. */
     public void rejoin() {
-        if (!isBudgetSpent) {
-            present(Presence.JOINED);
+        if (!participation.state().isTerminal()) {
+            transitionTo(Participation.JOINED);
         }
     }
 
-    private void present(Presence next) {
-        if (next != presence) {
+    private void transitionTo(Participation next) {
+        if (!next.equals(participation)) {
+            participation = participation.transitionTo(next);
+            observer.changing(next);
+            if (isJoined()) {
+                outbox.share(discriminator.masks().all());
+            }
             outbox.present(discriminator.masks().manifest(session, next, discriminator.privacy()));
-            presence = next;
         }
+    }
+
+    private boolean isJoined() {
+        return participation.is(ParticipationState.JOINED);
     }
 
     /** Saves the state now, unless nothing has been read yet. */
@@ -202,8 +212,8 @@ public final class SiteLoop {
         return position < answered;
     }
 
-    /** True once the site has left because its privacy budget allows no further answer. */
-    public boolean isBudgetSpent() {
-        return isBudgetSpent;
+    /** The state that the site has last published in this run. */
+    public Participation participation() {
+        return participation;
     }
 }

@@ -1,6 +1,7 @@
 package org.asyndgan.core.site;
 
 import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SyntheticBatch;
 
@@ -9,6 +10,9 @@ public interface SiteObserver extends SnapshotCadence.Observer {
 
     /** Watches nothing. */
     SiteObserver NONE = new SiteObserver() {};
+
+    /** The site's state changes. Called before masks or manifest are sent, so that a record of it can precede them. */
+    default void changing(Participation next) {}
 
     /** The site is ready for new batches, after it has replayed so many. */
     default void started(long position, long replayed) {}

@@ -15,13 +15,15 @@ import org.asyndgan.core.protocol.FoldRecord.Drop;
 import org.asyndgan.core.protocol.FoldRecord.Fold;
 import org.asyndgan.core.protocol.FoldRecord.MemberChange;
 import org.asyndgan.core.protocol.FoldRecord.Status;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
+import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.Rejection.Kind;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
-import org.asyndgan.core.protocol.SiteManifest.Presence;
 import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.simulation.LinearNetwork;
 import org.asyndgan.core.simulation.Momentum;
@@ -53,7 +55,7 @@ class FoldPlannerTest {
     void waitsForAllSitesAndTheirMasksBeforeTheFirstRecord() {
         invite(ASYNC.with("quorum", 0), MERCY, ST_MARY);
         join(MERCY);
-        present(ST_MARY, Presence.JOINED);
+        present(ST_MARY, ParticipationState.JOINED);
         assertThat(next()).isEmpty();
         assertThat(planner.awaited()).containsExactly(ST_MARY);
 
@@ -65,6 +67,61 @@ class FoldPlannerTest {
                         new MemberChange(MERCY, Status.JOINED, 1, false, Optional.empty(), 1),
                         new MemberChange(ST_MARY, Status.JOINED, 3, false, Optional.empty(), 3));
         assertThat(record.batches()).containsExactly(id(MERCY, 0), id(MERCY, 1), id(ST_MARY, 0), id(ST_MARY, 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DECLINED", "PAUSED", "BUDGET_SPENT", "FAILED", "LEFT"})
+    void waitsForASiteThatAwaitsApprovalButInNoOtherState(ParticipationState state) {
+        invite(SYNC, MERCY, ST_MARY);
+        join(MERCY);
+        presentStateOnly(ST_MARY, ParticipationState.AWAITING_APPROVAL);
+        assertThat(next()).isEmpty();
+        assertThat(planner.awaited()).containsExactly(ST_MARY);
+        assertThat(planner.lacksSites()).isFalse();
+
+        presentStateOnly(ST_MARY, state);
+
+        assertThat(next().orElseThrow().batches()).containsExactly(id(MERCY, 0));
+        assertThat(planner.participations().get(ST_MARY).state()).isEqualTo(state);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DECLINED, false", "BUDGET_SPENT, false", "FAILED, false", "PAUSED, true", "LEFT, true"})
+    void shrinksAQuorumThatWasSetOnlyForASiteThatWillNotCome(ParticipationState state, boolean lacksSites) {
+        invite(SYNC.with("quorum", 2), MERCY, ST_MARY);
+        join(MERCY);
+        presentStateOnly(ST_MARY, state);
+
+        assertThat(next().isEmpty()).isEqualTo(lacksSites);
+        assertThat(planner.lacksSites()).isEqualTo(lacksSites);
+    }
+
+    @Test
+    void lacksSitesWhileAllHaveDeclinedAndBeginsWhenOneJoins() {
+        invite(SYNC, MERCY, ST_MARY);
+        presentStateOnly(MERCY, ParticipationState.DECLINED);
+        presentStateOnly(ST_MARY, ParticipationState.DECLINED);
+        assertThat(next()).isEmpty();
+        assertThat(planner.lacksSites()).isTrue();
+
+        join(MERCY);
+
+        assertThat(next().orElseThrow().batches()).containsExactly(id(MERCY, 0));
+        assertThat(planner.lacksSites()).isFalse();
+    }
+
+    @Test
+    void keepsAMembersFactsWhenItSendsOnlyItsState() {
+        var privacy = Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5));
+        invite(SYNC, MERCY);
+        join(MERCY);
+        log.of(MERCY).manifests.add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, false, privacy));
+        next();
+
+        presentStateOnly(MERCY, ParticipationState.FAILED);
+
+        assertThat(next().orElseThrow().members())
+                .containsExactly(new MemberChange(MERCY, Status.LEFT, 1, false, privacy, 1));
     }
 
     @Test
@@ -136,7 +193,7 @@ class FoldPlannerTest {
         start(SYNC.with("quorum", 2));
         answer(MERCY, 0, 0, 1);
         answer(ST_MARY, 0, 0, 1);
-        present(MERCY, Presence.LEFT);
+        present(MERCY, ParticipationState.LEFT);
 
         FoldRecord record = next().orElseThrow();
 
@@ -154,7 +211,7 @@ class FoldPlannerTest {
 
         planner.take(new Arrival.Revoked(MERCY, true));
         assertThat(next().orElseThrow().folds()).extracting(Fold::weight).containsExactly(1.0);
-        present(MERCY, Presence.JOINED);
+        present(MERCY, ParticipationState.JOINED);
         assertThat(next()).isEmpty();
 
         planner.take(new Arrival.Revoked(MERCY, false));
@@ -269,7 +326,7 @@ class FoldPlannerTest {
 
         @Test
         void thatClaimsMoreImagesThanMasks() {
-            assertThatThrownBy(() -> new SiteManifest(MERCY, "s", Presence.JOINED, 9, 8, false, Optional.empty()))
+            assertThatThrownBy(() -> new SiteManifest(MERCY, "s", Participation.JOINED, 9, 8, false, Optional.empty()))
                     .hasMessage(
                             "Site mercy claims 9 images and 8 masks; it needs at least 1 image, and at least one mask an image");
         }
@@ -292,12 +349,19 @@ class FoldPlannerTest {
         for (int i = 0; i < IMAGES.get(site); i++) {
             log.of(site).masks.add(new SharedMask(site, "m" + i, LabelMap.of(1, 1, 2, new byte[] {1})));
         }
-        present(site, Presence.JOINED);
+        present(site, ParticipationState.JOINED);
     }
 
-    void present(SiteId site, Presence presence) {
+    void present(SiteId site, ParticipationState presence) {
         int images = IMAGES.get(site);
-        log.of(site).manifests.add(new SiteManifest(site, "s", presence, images, images, false, Optional.empty()));
+        log.of(site)
+                .manifests
+                .add(new SiteManifest(
+                        site, "s", new Participation(presence, ""), images, images, false, Optional.empty()));
+    }
+
+    void presentStateOnly(SiteId site, ParticipationState state) {
+        log.of(site).manifests.add(SiteManifest.stateOnly(site, "s", new Participation(state, "")));
     }
 
     void answer(SiteId site, long sequence, long step, float... values) {

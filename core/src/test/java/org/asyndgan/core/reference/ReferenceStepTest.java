@@ -25,10 +25,10 @@ import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.NotFiniteException;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.simulation.TinySites;
 import org.asyndgan.core.site.DiscriminatorInput;
@@ -150,7 +150,7 @@ class ReferenceStepTest {
                 site.masks().all().forEach(log.of(site.id()).masks::add);
                 log.of(site.id())
                         .manifests
-                        .add(site.masks().manifest("session", SiteManifest.Presence.JOINED, Optional.empty()));
+                        .add(site.masks().manifest("session", Participation.JOINED, Optional.empty()));
             }
             var loop = new GeneratorLoop(
                     generator,

@@ -10,10 +10,11 @@ import org.asyndgan.core.checkpoint.SnapshotStore;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SiteManifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,7 +115,7 @@ class AbsenceSimulation {
         var stated = Optional.of(new PrivacyStatement("image", 4, 1, 1e-5, 8, 0.5, 0));
         for (SiteId site : simulated.siteIds()) {
             var manifests = simulated.log.of(site).manifests;
-            manifests.add(manifests.all().get(0).with(SiteManifest.Presence.JOINED, stated));
+            manifests.add(manifests.all().get(0).with(Participation.JOINED, stated));
         }
         simulated.runTo(STEPS);
         simulated.loop().release();
@@ -151,7 +152,7 @@ class AbsenceSimulation {
         simulated.runTo(3);
 
         for (int pause = 0; pause < 20; pause++) {
-            simulated.site(MERCY).leave();
+            simulated.site(MERCY).leave(new Participation(ParticipationState.PAUSED, ""));
             simulated.loop().turn();
             simulated.site(MERCY).rejoin();
             simulated.loop().turn();

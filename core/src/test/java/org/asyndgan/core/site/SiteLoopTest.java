@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteManifest;
-import org.asyndgan.core.protocol.SiteManifest.Presence;
 import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
@@ -72,8 +73,8 @@ class SiteLoopTest {
         SiteLoop loop = start();
         draw(2);
         loop.turn();
-        loop.leave();
-        loop.leave();
+        loop.leave(new Participation(ParticipationState.LEFT, ""));
+        loop.leave(new Participation(ParticipationState.LEFT, ""));
 
         assertThat(loop.turn()).isZero();
         assertThat(answered()).containsExactly(0L);
@@ -83,7 +84,8 @@ class SiteLoopTest {
         drain(loop);
 
         assertThat(answered()).containsExactly(0L, 1L);
-        assertThat(log.presented).containsExactly(Presence.JOINED, Presence.LEFT, Presence.JOINED);
+        assertThat(log.presented)
+                .containsExactly(ParticipationState.JOINED, ParticipationState.LEFT, ParticipationState.JOINED);
     }
 
     /** The first snapshot is saved after the first batch. */
@@ -102,7 +104,7 @@ class SiteLoopTest {
         assertThat(discriminator.checksum()).isEqualTo(undisturbed);
         assertThat(log.sent).hasSize(5);
         assertThat(told).containsExactly("started at 0 after 0", "started at 5 after 3");
-        assertThat(log.presented).containsOnly(Presence.JOINED);
+        assertThat(log.presented).containsOnly(ParticipationState.JOINED);
     }
 
     @Test
@@ -168,9 +170,9 @@ class SiteLoopTest {
         drain(again);
         again.rejoin();
 
-        assertThat(again.isBudgetSpent()).isTrue();
+        assertThat(again.participation()).isEqualTo(Participation.BUDGET_SPENT);
         assertThat(log.sent).hasSize(3);
-        assertThat(log.presented).endsWith(Presence.LEFT);
+        assertThat(log.presented).endsWith(ParticipationState.BUDGET_SPENT);
     }
 
     @Test
@@ -183,7 +185,7 @@ class SiteLoopTest {
 
         assertThatThrownBy(start()::turn).hasMessageContaining("ADG-401");
 
-        assertThat(log.presented).containsExactly(Presence.JOINED, Presence.LEFT);
+        assertThat(log.presented).containsExactly(ParticipationState.JOINED, ParticipationState.FAILED);
         assertThat(snapshots.newest(SiteState.class)).isEmpty();
     }
 
@@ -233,7 +235,7 @@ class SiteLoopTest {
 
         private final List<Delivery> batches = new ArrayList<>();
         private final List<SiteAnswer> sent = new ArrayList<>();
-        private final List<Presence> presented = new ArrayList<>();
+        private final List<ParticipationState> presented = new ArrayList<>();
         private int first;
         private int next;
         private long answered;
@@ -269,7 +271,7 @@ class SiteLoopTest {
 
         @Override
         public void present(SiteManifest manifest) {
-            presented.add(manifest.presence());
+            presented.add(manifest.participation().state());
         }
 
         @Override

@@ -20,6 +20,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
 import org.asyndgan.base.FileTrouble;
 import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
@@ -84,7 +85,7 @@ final class DryRun {
                 .map(LedgerBook::readOrEmpty)
                 .map(book -> LedgerAccount.plan(properties, images, book)
                         .statement(book.epsilon(properties.privacyDelta())));
-        SiteManifest manifest = masks.manifest(UUID.randomUUID().toString(), SiteManifest.Presence.JOINED, privacy);
+        SiteManifest manifest = masks.manifest(UUID.randomUUID().toString(), Participation.JOINED, privacy);
         String summary = summary(manifest, images.patients().stream().distinct().count());
         try {
             requireEmptyFolder();

@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.worker;
 import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.discriminator.page.Participation;
 import org.asyndgan.discriminator.page.Participation.Choice;
@@ -65,7 +66,7 @@ final class SiteTask implements RunTask {
             if (takesPart) {
                 loop.rejoin();
             } else {
-                loop.leave();
+                loop.leave(new org.asyndgan.core.protocol.Participation(ParticipationState.PAUSED, ""));
             }
             telemetry.paused(isPaused);
         }
@@ -78,12 +79,12 @@ final class SiteTask implements RunTask {
 
     @Override
     public boolean isDone() {
-        return hasFailed || loop.isBudgetSpent();
+        return hasFailed || loop.participation().is(ParticipationState.BUDGET_SPENT);
     }
 
     @Override
     public void finish() {
-        if (loop.isBudgetSpent()) {
+        if (loop.participation().is(ParticipationState.BUDGET_SPENT)) {
             telemetry.budgetSpent();
         } else if (!hasFailed) {
             loop.snapshot();
@@ -102,7 +103,7 @@ final class SiteTask implements RunTask {
     @Override
     public void leave() {
         if (!hasFailed) {
-            loop.leave();
+            loop.leave(new org.asyndgan.core.protocol.Participation(ParticipationState.LEFT, ""));
             telemetry.stopped();
         }
     }

@@ -29,12 +29,11 @@ import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SiteManifest;
-import org.asyndgan.core.protocol.SiteManifest.Presence;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -121,7 +120,8 @@ class SiteWorkerIT {
         RunAdmin.finish(link, second);
         answer(site, first, 1, 2);
 
-        assertThat(presences(first)).containsExactly(Presence.JOINED, Presence.LEFT, Presence.JOINED);
+        assertThat(presences(first))
+                .containsExactly(ParticipationState.JOINED, ParticipationState.LEFT, ParticipationState.JOINED);
         assertThat(misfits).allSatisfy(run -> assertThat(read(link.topics(run).masks(MERCY)))
                 .isEmpty());
         assertThat(((SiteGradient) answers(first).get(1).answer()).report().discriminatorSteps())
@@ -130,7 +130,7 @@ class SiteWorkerIT {
         Started newer = start(Map.of());
         assertThat(site.exit().join()).as("the older worker is replaced").isEqualTo(3);
         assertThat(newer.stop()).isZero();
-        assertThat(presences(first)).as("neither has left").hasSize(4).endsWith(Presence.JOINED);
+        assertThat(presences(first)).as("neither has left").hasSize(4).endsWith(ParticipationState.JOINED);
         assertThat(start(Map.of("asyndgan.run", "second")).exit().join())
                 .as("a finished run")
                 .isZero();
@@ -150,8 +150,8 @@ class SiteWorkerIT {
         draw(first, 1, 2);
 
         Started paused = start(Map.of());
-        paused.until(
-                () -> presences(first).contains(Presence.LEFT) || answers(first).size() > 1);
+        paused.until(() -> presences(first).contains(ParticipationState.LEFT)
+                || answers(first).size() > 1);
         RunSettings second = open(RUN.with("name", "second"));
         paused.until(() -> !read(link.topics(second).events(MERCY)).isEmpty());
         paused.stop();
@@ -188,7 +188,7 @@ class SiteWorkerIT {
         LedgerBook book = LedgerBook.read(ledger.getParent());
         assertThat(book.steps()).isEqualTo(answers(run).size()).isBetween(74L, 75L);
         assertThat(book.epsilon(1e-5)).isBetween(2.95, 3.0);
-        assertThat(presences(run)).endsWith(Presence.LEFT);
+        assertThat(presences(run)).endsWith(ParticipationState.LEFT);
         Map<String, Object> named = new HashMap<>(privacy());
         named.put("asyndgan.run", "abandoned");
         assertThat(start(named).exit().join()).isEqualTo(Worker.FAILED);
@@ -319,9 +319,9 @@ class SiteWorkerIT {
         }
     }
 
-    private List<Presence> presences(RunSettings run) {
+    private List<ParticipationState> presences(RunSettings run) {
         return read(link.topics(run).sites(MERCY)).stream()
-                .map(SiteManifest::presence)
+                .map(manifest -> manifest.participation().state())
                 .toList();
     }
 

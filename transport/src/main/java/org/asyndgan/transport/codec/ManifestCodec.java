@@ -1,8 +1,11 @@
 package org.asyndgan.transport.codec;
 
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.schemas.ManifestMessage;
+import org.asyndgan.schemas.ParticipationField;
 
 record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage> {
 
@@ -10,7 +13,8 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
     public ManifestMessage encode(SiteManifest manifest) {
         return new ManifestMessage(
                 manifest.session(),
-                manifest.presence() == SiteManifest.Presence.JOINED,
+                ParticipationField.valueOf(manifest.participation().state().name()),
+                manifest.participation().reason(),
                 manifest.images(),
                 manifest.masks(),
                 manifest.morphed(),
@@ -22,7 +26,7 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
         return new SiteManifest(
                 site,
                 Fields.name("session", message.getSession()),
-                message.getJoined() ? SiteManifest.Presence.JOINED : SiteManifest.Presence.LEFT,
+                new Participation(ParticipationState.valueOf(message.getState().name()), message.getReason()),
                 message.getImages(),
                 message.getMasks(),
                 message.getMorphed(),

@@ -21,6 +21,7 @@ import org.asyndgan.schemas.LabelsField;
 import org.asyndgan.schemas.ManifestMessage;
 import org.asyndgan.schemas.MaskMessage;
 import org.asyndgan.schemas.MaskUseField;
+import org.asyndgan.schemas.ParticipationField;
 import org.asyndgan.schemas.RejectionField;
 import org.asyndgan.schemas.RejectionKind;
 import org.asyndgan.schemas.RunMessage;
@@ -90,7 +91,8 @@ class InvalidMessagesTest {
 
     @Test
     void manifests() {
-        var manifest = new Sample(TOPICS.sites(MERCY), new ManifestMessage("s", true, 1, 1, false, null));
+        var manifest = new Sample(
+                TOPICS.sites(MERCY), new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, false, null));
 
         manifest.refuses("images", 0, "claims 0 images");
         manifest.refuses("images", Integer.MAX_VALUE, "claims 2147483647 images and 1 masks");

@@ -21,6 +21,8 @@ import org.asyndgan.core.protocol.EightBitGradient;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.Rejection;
@@ -218,7 +220,8 @@ class RoundTripIT {
         return Combinators.combine(
                         ids(),
                         Arbitraries.integers().between(1, 1000),
-                        Arbitraries.of(SiteManifest.Presence.values()),
+                        Arbitraries.of(ParticipationState.values())
+                                .map(state -> new Participation(state, "reason of " + state)),
                         privacy())
                 .as((session, images, presence, privacy) ->
                         new SiteManifest(MERCY, session, presence, images, 2 * images, images % 2 == 0, privacy));

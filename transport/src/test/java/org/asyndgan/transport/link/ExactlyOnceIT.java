@@ -21,6 +21,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SyntheticBatch;
@@ -117,7 +119,8 @@ class ExactlyOnceIT {
     void aNewerSessionOfASiteEndsTheOlderWhichCannotMakeItLeave() {
         String message =
                 "A newer worker of site mercy has joined run tiny, so this one ends. Run one worker for each site. (ADG-121)";
-        SiteManifest leaving = manifest(MERCY, "old").with(SiteManifest.Presence.LEFT, Optional.empty());
+        SiteManifest leaving =
+                manifest(MERCY, "old").with(new Participation(ParticipationState.LEFT, ""), Optional.empty());
         SiteLink older = run.site(MERCY);
         older.present(manifest(MERCY, "old"));
         SiteLink newer = run.site(MERCY);

@@ -29,6 +29,7 @@ import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SharedMask;
@@ -195,7 +196,7 @@ final class TestRun implements AutoCloseable {
     }
 
     static SiteManifest manifest(SiteId site, String session) {
-        return new SiteManifest(site, session, SiteManifest.Presence.JOINED, 2, 2, false, Optional.empty());
+        return new SiteManifest(site, session, Participation.JOINED, 2, 2, false, Optional.empty());
     }
 
     static SharedMask mask(SiteId site, String id, int seed) {

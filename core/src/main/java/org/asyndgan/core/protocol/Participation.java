@@ -1,0 +1,49 @@
+package org.asyndgan.core.protocol;
+
+/**
+ * A site's state in a run, with the reason for it.
+ *
+ * @param reason leaves the site, so it holds only fixed text, error codes and settings of the run: never an exception's message,
+ *     a file name or a count of patients. May be empty. It is cut to {@value #MAX_REASON} printable characters
+ */
+public record Participation(ParticipationState state, String reason) {
+
+    public static final int MAX_REASON = 500;
+
+    public static final Participation JOINED = new Participation(ParticipationState.JOINED, "");
+
+    public static final Participation BUDGET_SPENT =
+            new Participation(ParticipationState.BUDGET_SPENT, "too little privacy budget is left (ADG-425)");
+
+    public Participation {
+        reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");
+    }
+
+    /** @param code of the error, such as {@code ADG-306} */
+    public static Participation failed(String code) {
+        return new Participation(ParticipationState.FAILED, "gave up the run (" + code + ")");
+    }
+
+    public boolean is(ParticipationState other) {
+        return state == other;
+    }
+
+    /**
+     * Checks a transition.
+     *
+     * @return {@code next}
+     * @throws IllegalStateException if {@link ParticipationState#successors} does not allow it
+     */
+    public Participation transitionTo(Participation next) {
+        if (next.state != state && !state.successors().contains(next.state)) {
+            throw new IllegalStateException("A site cannot go from " + state + " to " + next.state);
+        }
+        return next;
+    }
+
+    /** Such as {@code failed: gave up the run (ADG-306)}. */
+    @Override
+    public String toString() {
+        return reason.isEmpty() ? state.label() : state.label() + ": " + reason;
+    }
+}

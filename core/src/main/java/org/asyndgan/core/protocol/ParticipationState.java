@@ -1,0 +1,62 @@
+package org.asyndgan.core.protocol;
+
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * The state of one site in one run.
+ *
+ * <p>{@link #successors} lists all transitions. They hold within one process of the site's worker: after a restart, possibly
+ * with other settings or files, the site evaluates each run again and may begin in any state.
+ */
+public enum ParticipationState {
+
+    /** The run is within the site's policy, and nobody at the site has decided yet. The first step waits for the site. */
+    AWAITING_APPROVAL,
+
+    /** The run is outside the site's policy, does not fit its data, or was declined by someone at the site. */
+    DECLINED,
+
+    /** The site has shared its masks and answers batches. This is the only state in which it does. */
+    JOINED,
+
+    /** The site takes part in no run until someone there resumes it. */
+    PAUSED,
+
+    /** The site's privacy budget allows no further answer in this run. */
+    BUDGET_SPENT,
+
+    /** The site has given up the run after an error that would recur. */
+    FAILED,
+
+    /** The site works on another run, or was shut down on its page. */
+    LEFT;
+
+    /** The states that may follow this one. A state with successors may also be repeated with another reason. */
+    public Set<ParticipationState> successors() {
+        return switch (this) {
+            case AWAITING_APPROVAL -> EnumSet.of(DECLINED, JOINED, PAUSED, BUDGET_SPENT, FAILED, LEFT);
+            case DECLINED -> EnumSet.of(AWAITING_APPROVAL, JOINED, PAUSED, BUDGET_SPENT, FAILED, LEFT);
+            case JOINED -> EnumSet.of(AWAITING_APPROVAL, DECLINED, PAUSED, BUDGET_SPENT, FAILED, LEFT);
+            case PAUSED -> EnumSet.of(AWAITING_APPROVAL, DECLINED, JOINED, BUDGET_SPENT, FAILED, LEFT);
+            case LEFT -> EnumSet.of(AWAITING_APPROVAL, DECLINED, JOINED, PAUSED, BUDGET_SPENT, FAILED);
+            case BUDGET_SPENT, FAILED -> EnumSet.noneOf(ParticipationState.class);
+        };
+    }
+
+    /** Whether only a restart of the site's worker leads out of this state. */
+    public boolean isTerminal() {
+        return successors().isEmpty();
+    }
+
+    /** Whether the site is expected to take part later without a change of its decision, settings or files. */
+    public boolean mayTakePart() {
+        return this != DECLINED && !isTerminal();
+    }
+
+    /** The name for people, such as {@code awaiting approval}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}
