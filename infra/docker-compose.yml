@@ -3,6 +3,8 @@
 # It ends with a scored segmentation model in the volume "segmenter". Everything else survives down and up in volumes too.
 # JAVA_OPTS gives options to the Java of every worker, SEGMENTATION_STEPS and STEPS shorten the run, LOG_FORMAT=text is
 # for people. A run's settings never change: with other steps, give another RUN_NAME.
+# The sites approve each run within their policy automatically. With APPROVAL=manual each waits, as a hospital does, for
+#   docker compose -f infra/docker-compose.yml exec site-tissue /app/asyndgan runs show demo     (it prints the command to approve)
 #
 # Nothing leaves the network of this file but the ports published on 127.0.0.1 below, and inside it nothing is encrypted:
 # the setting DANGEROUSLY_ALLOW_PLAIN_TEXT says so. For more than one machine, with encryption, certificates and access
@@ -62,6 +64,7 @@ x-site: &site-settings
   ASYNDGAN_SITE_DATA: /data
   # These images are public; the dashboard shows losses on them.
   ASYNDGAN_SITE_SEND_REAL_SCORES: "true"
+  ASYNDGAN_SITE_POLICY_APPROVAL: ${APPROVAL:-automatic}
 
 services:
   kafka:

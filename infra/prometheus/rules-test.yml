@@ -31,3 +31,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, site: loud}
             exp_annotations: {summary: "Gradients of site loud are far longer than those of the others.", action: "docs/deploy.md, A site is loud"}
+  - interval: 1m
+    input_series:
+      - {series: 'asyndgan_generator_step', values: '0+0x40'}
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: RunNotBegun
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "The run has not taken its first step; a site awaits approval or is silent.", action: "docs/deploy.md, No step is taken"}

@@ -8,6 +8,20 @@ groups:
         annotations:
           summary: "The generator has taken no step for two minutes (at {{ $value }} changes)."
           action: "docs/deploy.md, No step is taken"
+      - alert: TooFewSites
+        expr: asyndgan_generator_stalled == 1
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "No step can be taken: too many sites have declined, paused, left or given up."
+          action: "docs/troubles.md, ADG-438"
+      - alert: RunNotBegun
+        expr: asyndgan_generator_step == 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The run has not taken its first step; a site awaits approval or is silent."
+          action: "docs/deploy.md, No step is taken"
       - alert: SiteSilent
         expr: asyndgan_generator_site_silence_seconds > 120
         labels: {severity: page}
@@ -19,7 +33,7 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "Site {{ $labels.site }} takes no part: it is suspended, has left, or was revoked."
+          summary: "Site {{ $labels.site }} takes no part: it is suspended or revoked, or has paused, left or given up; the generator's /health says which."
           action: "docs/deploy.md, A site is suspended"
       - alert: LossNotFinite
         expr: >

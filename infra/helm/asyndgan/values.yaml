@@ -9,6 +9,8 @@ kit: ""
 flags:
   # Also the CPU request. Keep it for a whole run, because another number of threads rounds differently.
   threads: 2
+  # A site joins a run only after someone approves it (docs/hospital.md). To approve all runs within its policy instead:
+  # approval: automatic
 # Required for site and segment: the claim with the real images, and the folder in it. It is mounted read-only.
 data: {claim: "", folder: ""}
 # The worker's user and group id. It must be allowed to read the images.

@@ -11,7 +11,15 @@ async function judged(page, number) {
 
 await browser.run(async () => {
   const page = await browser.open();
+  await browser.until(page, () => document.querySelector('#badge').textContent === 'awaiting approval');
+  assert.match(await browser.text(page, '#runs'), /site mercy would publish \d+ masks[^]*SHA-256 [0-9a-f]{64}/);
+  await browser.checkAccessibility(page);
+  await page.screenshot({ path: `${browser.screenshots}/site-approval.png` });
+  await page.locator('#by').fill('Ada');
+  await page.locator('#runs button', { hasText: 'Approve' }).click();
+  await page.locator('#sure-yes').click();
   await browser.until(page, () => document.querySelector('#badge').textContent === 'taking part');
+  assert.match(await browser.text(page, '#audit'), /approved\s+nuclei\s+Ada \(page\)/);
   await browser.turn('ready for batches');
   await judged(page, 3);
   assert.match(await browser.text(page, '#name'), /^mercy in run /);
@@ -30,8 +38,8 @@ await browser.run(async () => {
 
   await browser.checkAccessibility(page);
   await page.locator('#zoom').selectOption('fit');
-  // Without the settings: they name folders of the machine.
-  const height = await page.evaluate(() => document.querySelector('#h-settings').getBoundingClientRect().top + scrollY - 12);
+  // Without audit log and settings: they name folders of the machine.
+  const height = await page.evaluate(() => document.querySelector('#h-audit').getBoundingClientRect().top + scrollY - 12);
   await page.screenshot({ path: `${browser.screenshots}/site-light.png`, fullPage: true, clip: { x: 0, y: 0, width: 1280, height } });
   const dark = await browser.open({ colorScheme: 'dark' });
   await judged(dark, 3);
@@ -69,6 +77,7 @@ await browser.run(async () => {
   });
   assert.deepEqual(answers, [403, 403]);
 
+  await page.locator('#audit').screenshot({ path: `${browser.screenshots}/site-audit.png` });
   await browser.turn('about to leave');
   await page.locator('#leave').click();
   await page.locator('#sure-yes').click();

@@ -132,7 +132,8 @@ class TwoRunsIT {
         centre.connect(site, SITES.indexOf(name) + 1);
         Files.move(centre.file("federation/kits/" + name), site.file("kit"));
         Squares.draw(site.file("data"), 32, 10, new SplittableRandom(name.hashCode()));
-        return serve(site, "site", ASYNDGAN, "site --kit kit --data data --accept-doubts");
+        return serve(
+                site, "site", ASYNDGAN, "site --kit kit --data data --accept-doubts --approval DANGEROUSLY_UNCHECKED");
     }
 
     /** In sync mode each step needs a gradient of every site. */

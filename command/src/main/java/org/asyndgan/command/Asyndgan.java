@@ -38,6 +38,7 @@ public final class Asyndgan implements Runnable {
             RegistryProxyCommand.class,
             GeneratorCommand.class,
             SiteCommand.class,
+            RunsCommand.class,
             SegmentCommand.class,
             DatasetCommand.class,
             LiveCommand.class,

@@ -130,6 +130,7 @@ public final class ProvisionCommand implements Callable<Integer> {
         say("On Kubernetes (docs/kubernetes.md), a site such as " + site + " starts from its kit with:");
         say("  kubectl create secret generic " + site + "-kit --from-file=" + site);
         say("  helm install " + site + " infra/helm/asyndgan --set image=IMAGE,data.claim=CLAIM");
+        say("A site joins a run only after someone there has approved it (docs/hospital.md).");
     }
 
     private void requireConsistentOptions(boolean isFirst) {

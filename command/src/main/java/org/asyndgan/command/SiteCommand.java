@@ -3,6 +3,7 @@ package org.asyndgan.command;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
+import org.asyndgan.discriminator.worker.PolicyProperties;
 import org.asyndgan.discriminator.worker.SiteProperties;
 import org.asyndgan.worker.setting.WorkerArguments;
 import picocli.CommandLine.Command;
@@ -19,7 +20,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs one site's discriminator beside the site's images, which it never sends anywhere.",
             "The site sends its masks, and gradients and losses on synthetic images.",
-            "It takes part in one run after the other. Run flags are conditions: it skips runs with other values."
+            "It joins one run after the other, each only within its policy and after approval: see `asyndgan runs`.",
+            "Run flags are further conditions: it declines runs with other values."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -51,7 +53,7 @@ public final class SiteCommand implements Callable<Integer> {
 
     static final class SiteFlags extends WorkerFlags {
         SiteFlags() {
-            super(SiteProperties.class);
+            super(SiteProperties.class, PolicyProperties.class);
         }
     }
 }

@@ -75,7 +75,12 @@ class OtherTrainingIT {
 
     @Test
     void aSite() throws IOException {
-        refuses("site", "site-mercy", "--name=mercy", "--data=" + folder.resolve("data/mercy"));
+        refuses(
+                "site",
+                "site-mercy",
+                "--name=mercy",
+                "--approval=DANGEROUSLY_UNCHECKED",
+                "--data=" + folder.resolve("data/mercy"));
     }
 
     @Test

@@ -85,10 +85,12 @@ class SitePageIT {
             try (GeneratorLink generator = new GeneratorLink(link, RUN, List.of(MERCY))) {
                 generator.gather(this::see);
                 generator.startAt(Map.of());
-                until(generator, () -> masks.size() >= 10);
+                until(generator, () -> !presented.isEmpty());
+                assertThat(newest()).isEqualTo(ParticipationState.AWAITING_APPROVAL);
 
                 var script = Browser.script("site.mjs", "http://127.0.0.1:" + port);
                 script.await("ready for batches");
+                until(generator, () -> masks.size() >= 10);
                 draw(generator, 0);
                 draw(generator, 1);
                 draw(generator, 2);
@@ -100,7 +102,7 @@ class SitePageIT {
                 script.say("done");
 
                 script.await("paused");
-                until(generator, () -> newest() == ParticipationState.LEFT);
+                until(generator, () -> newest() == ParticipationState.PAUSED);
                 draw(generator, 4);
                 idle(generator);
                 assertThat(answers).as("answers during the pause").isEqualTo(4);

@@ -17,7 +17,7 @@ import org.asyndgan.worker.telemetry.Telemetry;
 
 /**
  * Decides which run a worker works on: the named one, or else the newest that meets its conditions and is not done. For a
- * site the run must also be open and have topics for it.
+ * site the run must also be open and have topics for it. A role's {@link RunSelector} may choose among those runs instead.
  */
 final class RunChoice {
 
@@ -48,10 +48,15 @@ final class RunChoice {
         if (role.site().isPresent()) {
             newestFirst.stream().filter(RunStatus::finished).forEach(status -> done(status.settings()));
         }
-        Optional<RunSettings> chosen = newestFirst.stream()
+        List<RunSettings> open = newestFirst.stream()
                 .map(RunStatus::settings)
-                .filter(run -> only.map(run.name()::equals).orElse(true))
                 .filter(run -> !isDone(run) && hasTopics(run, catalog))
+                .toList();
+        if (role.selector().isPresent()) {
+            return role.selector().get().select(open);
+        }
+        Optional<RunSettings> chosen = open.stream()
+                .filter(run -> only.map(run.name()::equals).orElse(true))
                 .filter(run -> accepted.computeIfAbsent(run.name(), name -> accepts(run)))
                 .findFirst();
         if (chosen.isPresent() && !role.followsNewestRun()) {
@@ -72,15 +77,19 @@ final class RunChoice {
         return done.contains(run.name());
     }
 
-    /** Whether the worker's only run is done. */
+    /** Whether the worker's only run is done, or its role has shut it down. */
     boolean isOver() {
-        return only.filter(done::contains).isPresent();
+        return only.filter(done::contains).isPresent()
+                || role.selector().filter(RunSelector::isShutDown).isPresent();
     }
 
     /** What the worker waits for while no run is chosen. */
     String wanted() {
-        return "the generator to open " + only.map(name -> "run " + name).orElse("a run")
-                + role.site().map(site -> " with site " + site).orElse("");
+        return role.selector()
+                .flatMap(RunSelector::waitingFor)
+                .orElseGet(() -> "the generator to open "
+                        + only.map(name -> "run " + name).orElse("a run")
+                        + role.site().map(site -> " with site " + site).orElse(""));
     }
 
     /** A no is asked again after a while, because a site may be added to an open run. */
@@ -95,7 +104,7 @@ final class RunChoice {
     }
 
     private boolean accepts(RunSettings run) {
-        Optional<String> objection = arguments.unmetCondition(run).or(() -> role.objection(run));
+        Optional<String> objection = arguments.unmetCondition(run);
         if (objection.isPresent() && only.isPresent()) {
             throw new WorkerException("ADG-505", "Run " + run.name() + " does not fit. " + objection.get(), null);
         }

@@ -85,11 +85,6 @@ public final class RunContext implements AutoCloseable {
         }
     }
 
-    /** Ends the worker after this turn, as SIGTERM does. */
-    public void requestStop(String why) {
-        stop.request(why);
-    }
-
     @Override
     public void close() {
         resources.close();

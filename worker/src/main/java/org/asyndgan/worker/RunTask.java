@@ -22,6 +22,6 @@ public interface RunTask {
     /** The process ends before the task is done. */
     default void stop() {}
 
-    /** The worker goes to a newer run, and may come back later. */
+    /** The worker goes to a newer run or to none, and may come back later. */
     default void leave() {}
 }

@@ -90,17 +90,18 @@ final class WorkerLoop {
 
     private void workOnRuns() {
         try (RunCatalog catalog = new RunCatalog(link)) {
-            boolean wasIdle = false;
+            String waitingFor = "";
             while (goesOn()) {
                 Optional<RunSettings> run = choice.among(catalog);
                 if (run.isPresent()) {
                     workOn(run.get(), catalog);
-                } else if (wasIdle) {
+                    waitingFor = "";
+                } else if (waitingFor.equals(choice.wanted())) {
                     stop.await(SHORTEST_PAUSE);
                 } else if (goesOn()) {
-                    telemetry.event(IDLE).with("waitingFor", choice.wanted()).emit();
+                    waitingFor = choice.wanted();
+                    telemetry.event(IDLE).with("waitingFor", waitingFor).emit();
                 }
-                wasIdle = run.isEmpty();
             }
         }
     }

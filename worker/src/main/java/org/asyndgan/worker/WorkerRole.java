@@ -1,7 +1,6 @@
 package org.asyndgan.worker;
 
 import java.util.Optional;
-import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 
 /** What one kind of worker does in a run. By default it works on one run: the one that is named, or else the newest. */
@@ -20,8 +19,8 @@ public interface WorkerRole {
         return site().isPresent();
     }
 
-    /** Why the worker cannot take part in a run, in whole sentences. Asked once a run, before the present run is left. */
-    default Optional<String> objection(RunSettings run) {
+    /** The role's own choice of runs, if it has one. It then also applies the worker's conditions and its named run. */
+    default Optional<RunSelector> selector() {
         return Optional.empty();
     }
 

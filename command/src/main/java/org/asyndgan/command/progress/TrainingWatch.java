@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunEvent;
 
 /** Collects a run's events for display. Events may be lost, so no result depends on them. Not thread-safe. */
@@ -35,6 +36,20 @@ public final class TrainingWatch {
                 }
             });
         }
+    }
+
+    /** What a person has to be told of an event: that a site does not take part, or that no step can be taken. */
+    public static Optional<String> noteOf(RunEvent event) {
+        if (!event.source().equals("generator")) {
+            return Optional.empty();
+        }
+        String state = event.texts().getOrDefault("state", "");
+        String reason = event.texts().getOrDefault("reason", "");
+        if (event.type().equals("participation") && !state.equals(ParticipationState.JOINED.label())) {
+            return Optional.of(
+                    "Site " + event.texts().get("site") + ", " + state + (reason.isEmpty() ? "" : ": " + reason));
+        }
+        return event.type().equals("stalled") ? Optional.of(reason) : Optional.empty();
     }
 
     /** The generator's highest step so far. */

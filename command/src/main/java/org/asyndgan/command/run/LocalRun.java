@@ -59,7 +59,7 @@ public final class LocalRun {
         this.data = data;
         this.screen = screen;
         this.page = page;
-        this.recorder = new RunRecorder(run, data);
+        this.recorder = new RunRecorder(run, data, screen::note);
         this.stack = LocalStack.prepare(folder.path());
         this.workers = new ManagedWorkers(stack, folder, data, new Launcher(folder));
         this.baselines = new Baselines(run);

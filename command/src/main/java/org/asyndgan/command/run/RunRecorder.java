@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.TrainingWatch;
@@ -44,11 +45,14 @@ final class RunRecorder {
     private final Instant start = Instant.now();
     private final TrainingWatch watch = new TrainingWatch();
     private final PreviewScores previewScores = new PreviewScores();
+    private final Consumer<String> notes;
 
     /** By probe: the preview of step 1, and the last one of each sixth of the run. */
     private final Map<Integer, TreeMap<Long, Preview>> shown = new TreeMap<>();
 
-    RunRecorder(RunSettings run, LocalData data) {
+    /** @param notes takes a sentence whenever a site stops taking part, and when no site is left */
+    RunRecorder(RunSettings run, LocalData data, Consumer<String> notes) {
+        this.notes = notes;
         this.run = run;
         this.data = data;
     }
@@ -56,6 +60,7 @@ final class RunRecorder {
     /** Returns whether there was anything. */
     boolean take(List<RunEvent> events, List<Preview> previews) {
         events.forEach(watch::see);
+        events.forEach(event -> TrainingWatch.noteOf(event).ifPresent(notes));
         for (Preview preview : previews) {
             previewScores.add(preview);
             long part = Math.floorDiv((preview.drawnBy().step() - 2) * PREVIEWS_SHOWN, run.steps());

@@ -106,9 +106,10 @@ class ContainersIT {
         await().atMost(LONG).untilAsserted(() -> assertThat(metrics(generator))
                 .contains("asyndgan_process_memory_bytes", "asyndgan_kafka_sent_bytes_total"));
 
-        GenericContainer<?> site = start(link(worker("site", "--name=a", "--data=/data"))
-                .withFileSystemBind(
-                        ROOT.resolve("samples/nuclei/fluorescence-b").toString(), "/data", BindMode.READ_ONLY));
+        GenericContainer<?> site =
+                start(link(worker("site", "--name=a", "--data=/data", "--approval=DANGEROUSLY_UNCHECKED"))
+                        .withFileSystemBind(
+                                ROOT.resolve("samples/nuclei/fluorescence-b").toString(), "/data", BindMode.READ_ONLY));
         GenericContainer<?> segmenter = start(link(worker("segment", "--test=/data"))
                 .withFileSystemBind(
                         ROOT.resolve("samples/nuclei/fluorescence-b").toString(), "/data", BindMode.READ_ONLY)

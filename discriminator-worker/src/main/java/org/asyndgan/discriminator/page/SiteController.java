@@ -11,21 +11,28 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Produces;
+import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
-import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.audit.AuditLog;
+import org.asyndgan.discriminator.audit.RunReview;
+import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.worker.page.Drawing;
 import org.asyndgan.worker.page.Json;
 import org.asyndgan.worker.page.PageFiles;
 import org.asyndgan.worker.telemetry.WorkerHealth;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves a site's page and its JSON API. The browser caches no data. */
 @Requires(env = "site")
@@ -33,21 +40,17 @@ import org.slf4j.LoggerFactory;
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class SiteController {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SiteController.class);
     private static final String PAGE = "index.html";
 
-    private final PageFiles files =
-            new PageFiles(SiteController.class, "/org/asyndgan/discriminator/page/", Set.of(PAGE, "site.js"));
+    private final PageFiles files = new PageFiles(
+            SiteController.class, "/org/asyndgan/discriminator/page/", Set.of(PAGE, "site.js", "audit.js"));
     private final SiteView view;
-    private final Participation participation;
     private final PageToken token;
     private final WorkerHealth health;
     private final MeterRegistry meters;
 
-    SiteController(
-            SiteView view, Participation participation, PageToken token, WorkerHealth health, MeterRegistry meters) {
+    SiteController(SiteView view, PageToken token, WorkerHealth health, MeterRegistry meters) {
         this.view = view;
-        this.participation = participation;
         this.token = token;
         this.health = health;
         this.meters = meters;
@@ -68,7 +71,7 @@ final class SiteController {
     HttpResponse<String> site() {
         return fresh(new SiteStatus(
                 view.summary(Instant.now()),
-                participation.choice().name(),
+                decisions().pause().orElse(null),
                 health.waitingFor(),
                 bytes("asyndgan.kafka.sent"),
                 bytes("asyndgan.kafka.received"),
@@ -116,29 +119,88 @@ final class SiteController {
         return drawing.png(pair.labels(), pair.image().dim(0), EightBit.encode(pair.image()));
     }
 
-    /** @param choice take-part, pause or leave */
-    @Post("/api/participation/{choice}")
-    HttpResponse<String> choose(@PathVariable Participation.Choice choice) {
-        LOG.info("Chosen on the page choice={}", choice);
-        try {
-            participation.choose(choice);
-        } catch (IOException unsaved) {
-            LOG.warn("A restart will forget choice={} because={}", choice, FileTrouble.reason(unsaved));
-            return HttpResponse.status(HttpStatus.INSUFFICIENT_STORAGE);
-        }
-        return fresh(participation.choice().name());
+    /** The runs that the site has seen, and its audit log without run files and without superseded counts. */
+    @Get("/api/audit")
+    HttpResponse<String> audit() {
+        SiteDecisions decisions = decisions();
+        List<AuditEntry> entries = new ArrayList<>(decisions.log().entries());
+        Collections.reverse(entries);
+        Set<String> counted = new HashSet<>();
+        return fresh(new Audit(
+                decisions.log().file().toString(),
+                decisions.reviews(),
+                view.refusals(),
+                entries.stream()
+                        .filter(entry -> entry.type() != AuditEntry.Type.SENT || counted.add(entry.sha256()))
+                        .map(entry -> entry.withRunFile(""))
+                        .toList()));
     }
+
+    /**
+     * Answers 507 if a pause holds but could not be saved.
+     *
+     * @param choice take-part, pause or leave
+     */
+    @Post("/api/participation/{choice}")
+    HttpResponse<String> choose(@PathVariable String choice, @QueryValue(defaultValue = "") String by) {
+        AuditLog log = decisions().log();
+        return switch (choice) {
+            case "take-part" -> decided(() -> log.append(AuditEntry.of(AuditEntry.Type.RESUMED, author(by), "")));
+            case "pause", "leave" -> {
+                var type = choice.equals("pause") ? AuditEntry.Type.PAUSED : AuditEntry.Type.SHUT_DOWN;
+                yield log.appendOrRemember(AuditEntry.of(type, author(by), ""))
+                        ? fresh("")
+                        : HttpResponse.status(HttpStatus.INSUFFICIENT_STORAGE);
+            }
+            default -> HttpResponse.notFound();
+        };
+    }
+
+    @Post("/api/runs/{run}/approve")
+    HttpResponse<String> approve(
+            @PathVariable String run, @QueryValue String sha256, @QueryValue(defaultValue = "") String by) {
+        return decided(() -> decisions().approve(run, sha256, author(by)));
+    }
+
+    @Post("/api/runs/{run}/decline")
+    HttpResponse<String> decline(@PathVariable String run, @QueryValue(defaultValue = "") String by) {
+        return decided(() -> decisions().decline(run, author(by), ""));
+    }
+
+    private static HttpResponse<String> decided(Runnable decision) {
+        try {
+            decision.run();
+            return fresh("");
+        } catch (CodedException e) {
+            return HttpResponse.<String>status(HttpStatus.CONFLICT)
+                    .contentType(MediaType.TEXT_PLAIN_TYPE)
+                    .body(e.getMessage());
+        }
+    }
+
+    private static String author(String name) {
+        return (name.isBlank() ? "someone" : name.strip()) + " (page)";
+    }
+
+    /** The server starts only after the site's role has handed them over. */
+    private SiteDecisions decisions() {
+        return view.decisions().orElseThrow();
+    }
+
+    /** @param entries the latest first */
+    record Audit(String file, List<RunReview> runs, Map<String, String> refusals, List<AuditEntry> entries) {}
 
     /**
      * The status that the page polls.
      *
+     * @param pause the entry that has paused the site; null if it is not paused
      * @param waitingFor what has to come before the worker does more
      * @param bytesSent by all Kafka clients of this process; null before they are there
      * @param bytesReceived likewise
      */
     record SiteStatus(
             SiteView.Summary site,
-            String choice,
+            AuditEntry pause,
             String waitingFor,
             Double bytesSent,
             Double bytesReceived,

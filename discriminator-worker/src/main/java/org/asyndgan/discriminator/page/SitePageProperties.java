@@ -7,7 +7,7 @@ import io.micronaut.core.bind.annotation.Bindable;
  * Settings of a site's own page.
  *
  * @param dangerouslyOpenToOtherMachines says that whoever reaches the port, not this machine alone, sees real images and may
- *     pause the site or make it leave; there is no login
+ *     approve runs, pause the site or make it leave; there is no login
  */
 @ConfigurationProperties(SitePageProperties.PREFIX)
 public record SitePageProperties(@Bindable(defaultValue = "false") boolean dangerouslyOpenToOtherMachines) {

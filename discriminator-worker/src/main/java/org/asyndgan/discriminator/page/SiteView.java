@@ -6,10 +6,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.worker.page.Series;
 
 /**
@@ -24,7 +26,27 @@ public final class SiteView {
     private static final int BUCKETS = 1024;
     private static final int MAX_SERIES = 16;
 
+    private final Map<String, String> refusals = new TreeMap<>();
+    private Optional<SiteDecisions> decisions = Optional.empty();
     private Shown shown = new Shown();
+
+    /** Gives the page the site's audit log; until then it shows no runs and takes no decision. */
+    public synchronized void decisions(SiteDecisions ofSite) {
+        decisions = Optional.of(ofSite);
+    }
+
+    synchronized Optional<SiteDecisions> decisions() {
+        return decisions;
+    }
+
+    /** Notes why the site cannot join a run. The message may name patients' files, which only the page may show. */
+    public synchronized void refusedRun(String run, String message) {
+        refusals.put(run, message);
+    }
+
+    synchronized Map<String, String> refusals() {
+        return new TreeMap<>(refusals);
+    }
 
     /** Forgets the run, and lets go of its images. */
     public synchronized void clear() {
@@ -37,6 +59,7 @@ public final class SiteView {
         if (shown.facts != null && !shown.facts.run().equals(run.name())) {
             clear();
         }
+        refusals.remove(run.name());
         shown.state = "connecting";
         shown.real = Optional.of(new RealImages(masks));
         shown.facts = new Facts(
@@ -52,7 +75,7 @@ public final class SiteView {
                 run.values());
     }
 
-    /** @param state taking part, paused, finished or left */
+    /** @param state taking part, finished or waiting for a run */
     public synchronized void state(String state) {
         shown.state = state;
     }

@@ -20,7 +20,7 @@ public final class DiscriminatorWorker {
 
     /** Runs until it is told to end, or until the end of the run if one is named. Returns the exit code. */
     public static int run(WorkerArguments arguments) {
-        return Worker.run(KIND, arguments, SiteRole::new);
+        return Worker.run(KIND, arguments, settings -> new SiteRole(settings, arguments));
     }
 
     /**

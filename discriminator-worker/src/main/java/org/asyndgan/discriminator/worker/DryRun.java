@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
@@ -86,7 +87,7 @@ final class DryRun {
                 .map(book -> LedgerAccount.plan(properties, images, book)
                         .statement(book.epsilon(properties.privacyDelta())));
         SiteManifest manifest = masks.manifest(UUID.randomUUID().toString(), Participation.JOINED, privacy);
-        String summary = summary(manifest, images.patients().stream().distinct().count());
+        String summary = summary(manifest, images);
         try {
             requireEmptyFolder();
             writeMasks(masks);
@@ -137,36 +138,60 @@ final class DryRun {
                 event -> events.add(fields(topics.events(site).encode(event), "")),
                 settings.bean(Meters.class),
                 settings.bean(WorkerHealth.class));
-        new SiteTelemetry(properties, telemetry, new SiteView(), () -> privacy).started(0, 0);
+        new SiteTelemetry(properties, telemetry, new SiteView(), () -> privacy, next -> {}, (answers, sent) -> {})
+                .started(0, 0);
         return events;
     }
 
-    private String summary(SiteManifest manifest, long patients) {
+    private String summary(SiteManifest manifest, SiteImages images) {
+        return String.join(
+                "\n",
+                disclosure(properties, images, manifest),
+                policyVerdict(images),
+                "Other runs may ask for larger or more masks. To refuse them, start the site with --image-size "
+                        + run.image().size() + " --image-views " + run.image().views() + " --image-fit "
+                        + run.image().fit() + ".",
+                "All this is in " + folder
+                        + ": the run (run.json), the masks (masks/, masks.json), the manifest (manifest.json),"
+                        + " the first event (events.json) and the fields of later records (later.txt).",
+                "Nothing was sent and nothing connected.");
+    }
+
+    private String policyVerdict(SiteImages images) {
+        var policy = new SitePolicy(
+                settings.bind(PolicyProperties.class), properties.ledger().isPresent(), UnaryOperator.identity());
+        try {
+            policy.check(run);
+            policy.checkPatients(images.patientCount());
+            return "The run is within the site's policy.";
+        } catch (WorkerException e) {
+            return "The site would decline the run. " + e.getMessage();
+        }
+    }
+
+    /** What leaves the site and what stays if it joins a run with this manifest, in sentences that name no file. */
+    static String disclosure(SiteProperties properties, SiteImages images, SiteManifest manifest) {
+        RunSettings run = images.run();
         int size = run.image().size();
         return String.join(
                 "\n",
-                "By joining a run with the settings in run.json, site " + site + " would publish "
+                "By joining the run, site " + manifest.site() + " would publish "
                         + counted(manifest.masks(), "mask")
                         + (manifest.morphed() ? ", morphed from those of " : " of ")
                         + counted(manifest.images(), "image")
-                        + (patients > 0
-                                ? " of " + counted(patients, "patient")
-                                : "; manifest.csv does not name a patient for each")
-                        + ". Each mask is " + size + " x " + size + " pixels of " + run.classes()
-                        + " classes (masks/, masks.json).",
-                "Other runs may ask for larger or more masks. To refuse them, start the site with --image-size " + size
-                        + " --image-views " + run.image().views() + " --image-fit "
-                        + run.image().fit() + ".",
-                "It would also publish one manifest (manifest.json) and one event (events.json).",
-                "For each batch of synthetic images it would then send a gradient, and now and then an event; later.txt"
-                        + " explains their fields.",
+                        + (images.patients().isEmpty()
+                                ? "; manifest.csv does not name a patient for each. The policy therefore counts each image as one patient"
+                                : " of " + counted(images.patientCount(), "patient"))
+                        + ". Each mask is " + size + " x " + size + " pixels of " + run.classes() + " classes.",
+                "It would also publish these counts of masks and images, and its state.",
+                "For each batch of synthetic images it would then send a gradient, and now and then an event. The run has "
+                        + counted(run.steps(), "step") + ".",
                 properties.sendRealScores()
                         ? "It also sends how it judges its real images and how long it computed (send-real-scores)."
                         : "It keeps how it judges its real images and how long it computed: these fields are sent empty.",
                 privacy(manifest),
                 "What stays at the site: its images, " + (manifest.morphed() ? "its own masks, " : "")
-                        + "the network that judges images, names of files, ids of patients, and which mask belongs to which image.",
-                "All this is in " + folder + ". Nothing was sent and nothing connected.");
+                        + "the network that judges images, names of files, ids of patients, and which mask belongs to which image.");
     }
 
     private static String privacy(SiteManifest presented) {

@@ -1,8 +1,10 @@
 package org.asyndgan.discriminator.worker;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -15,6 +17,7 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.imaging.volume.SliceCache;
 import org.asyndgan.worker.EnoughMemory;
+import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;
@@ -47,7 +50,8 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, l
         LabelMapping mapping =
                 Settings.mapped(SiteProperties.PREFIX + ".label-map", () -> LabelMapping.parse(properties.labelMap()));
         Path slices = state.resolve("site-" + properties.site() + ".slices");
-        Path data = SliceCache.of(Path.of(properties.data()), slices, report -> LOG.info("Cut {}", report));
+        Path data = SliceCache.of(
+                Path.of(properties.data()), slices, report -> LOG.info("Cut volumes into slices folder={}", slices));
         SiteFolder folder = SiteFolder.open(data).named(properties.name()).with(mapping);
         folder.require(Split.TRAIN, 1);
         if (properties.privacyUnit() == PrivacyUnit.PATIENT
@@ -86,9 +90,38 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, l
 
         var classes = Optional.of(new ClassTable(run.image().labels()));
         InspectedSite read = InspectedSite.load(Path.of(properties.data()), folder, classes, run.dataset());
-        read.inspection().doubts().forEach(doubt -> LOG.warn("Doubt site={} text=\"{}\"", folder.name(), doubt.text()));
+        int warnings = read.inspection().doubts().size();
+        if (warnings > 0) {
+            LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
+        }
         read.inspection().requireAccepted(properties.acceptDoubts(), "--accept-doubts");
         return new SiteImages(run, read.dataset(), patientsIn(folder), bytes);
+    }
+
+    /**
+     * An error of {@link #list} or {@link #read} as it may appear in logs and in {@code /health}. The messages of the code that
+     * reads images name files and patients, so only the error's code is kept, and not the cause.
+     */
+    static CodedException withoutFileNames(SiteProperties properties, RuntimeException error) {
+        boolean isSafe = error instanceof SettingsException
+                || error instanceof WorkerException
+                || !Files.isDirectory(Path.of(properties.data()));
+        if (isSafe && error instanceof CodedException coded) {
+            return coded;
+        }
+        return new WorkerException(
+                CodedException.in(error).map(CodedException::code).orElse("ADG-432"),
+                "The files in " + properties.data()
+                        + " cannot be used, or do not fit the run. Logs name no patient's file:"
+                        + " `asyndgan inspect` prints the details, and so does `asyndgan site --dry-run` with the run's file.",
+                null);
+    }
+
+    /** Each image counts as one patient unless all are named. */
+    long patientCount() {
+        return patients.isEmpty()
+                ? dataset.trainSize()
+                : patients.stream().distinct().count();
     }
 
     private static List<String> patientsIn(SiteFolder folder) {

@@ -1,33 +1,50 @@
 package org.asyndgan.discriminator.worker;
 
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
+import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.PrivateTraining;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteLoop;
-import org.asyndgan.discriminator.page.Participation;
+import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.audit.AuditLog;
+import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.discriminator.page.SitePageProperties;
 import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.link.SiteLink;
+import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.RunContext;
+import org.asyndgan.worker.RunSelector;
 import org.asyndgan.worker.RunTask;
+import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.WorkerRole;
+import org.asyndgan.worker.setting.LinkProperties;
 import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.SettingsLine;
+import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
+import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides which runs a site can serve, and puts its parts together for each. */
-final class SiteRole implements WorkerRole {
+/** Reviews runs against a site's policy and data, and puts the site's parts together for the run that it joins. */
+final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteRole.class);
 
@@ -38,6 +55,10 @@ final class SiteRole implements WorkerRole {
     private final Path state;
     private final SiteView view;
     private final byte[] secret;
+    private final LinkSettings link;
+    private final SitePolicy policy;
+    private final SiteDecisions decisions;
+    private final SiteRuns runs;
     private Optional<SiteImages> lastRead = Optional.empty();
 
     /** Of the images of the open run; 0 between runs. */
@@ -46,16 +67,36 @@ final class SiteRole implements WorkerRole {
     private Optional<LedgerAccount> account = Optional.empty();
 
     /** Fails at once for settings or folders that no run could work with. */
-    SiteRole(Settings settings) {
+    SiteRole(Settings settings, WorkerArguments arguments) {
         this.settings = settings;
         this.properties = settings.bind(SiteProperties.class);
         this.worker = settings.bind(WorkerProperties.class);
         this.state = Path.of(worker.state());
         this.view = settings.bean(SiteView.class);
         settings.bind(SitePageProperties.class);
-        settings.bean(Participation.class).restore(state.resolve("site-" + properties.site() + ".paused"));
-        SiteImages.list(properties, state);
+        PolicyProperties policyProperties = settings.bind(PolicyProperties.class);
+        this.policy = new SitePolicy(policyProperties, properties.ledger().isPresent(), arguments.runFlags());
+        this.link = settings.bind(LinkProperties.class).settings();
+        try {
+            SiteImages.list(properties, state);
+        } catch (RuntimeException e) {
+            throw SiteImages.withoutFileNames(properties, e);
+        }
         this.secret = SiteSecret.keptIn(SiteSecret.file(state, properties.site()));
+        this.decisions = new SiteDecisions(new AuditLog(state, properties.site().slug()));
+        this.runs = new SiteRuns(
+                this,
+                decisions,
+                policy.approval(),
+                Optional.ofNullable(worker.run()),
+                settings.bean(WorkerHealth.class));
+        Map<String, String> inForce = new TreeMap<>(SettingsLine.entries(properties, policyProperties));
+        policy.rules().forEach((path, allowed) -> inForce.put("policy." + path, allowed));
+        decisions
+                .log()
+                .appendOrRemember(AuditEntry.of(AuditEntry.Type.STARTED, AuditEntry.WORKER, "")
+                        .withDetails(inForce));
+        view.decisions(decisions);
     }
 
     @Override
@@ -64,25 +105,83 @@ final class SiteRole implements WorkerRole {
     }
 
     @Override
-    public Optional<String> objection(RunSettings run) {
+    public Optional<RunSelector> selector() {
+        return Optional.of(runs);
+    }
+
+    @Override
+    public void announce() {
+        runs.reconnected();
+    }
+
+    /** The policy comes first, so that a run outside it makes the site read no file. */
+    @Override
+    public SiteRuns.Review review(RunSettings run) {
         try {
+            policy.check(run);
+            run.requireNetworksFit();
             SiteImages images = imagesFor(run);
-            properties.ledger().ifPresent(folder -> plan(images, folder));
-            return Optional.empty();
-        } catch (CodedException | IllegalArgumentException misfit) {
-            return Optional.of(misfit.getMessage());
+            policy.checkPatients(images.patientCount());
+            Optional<PrivacyStatement> privacy = properties.ledger().map(folder -> plan(images, folder)
+                    .statement(book(folder).epsilon(properties.privacyDelta())));
+            SharedMasks masks = SharedMasks.of(run, images.dataset(), properties.maskSource(), secret);
+            Map<String, String> terms = new TreeMap<>(SettingsLine.entries(properties));
+            terms.put("data.images", Integer.toString(masks.images()));
+            terms.put("data.fingerprint", masks.fingerprint());
+            return new SiteRuns.Offer(
+                    DryRun.disclosure(properties, images, masks.manifest(session, Participation.JOINED, privacy)),
+                    terms);
+        } catch (CodedException | IllegalArgumentException e) {
+            CodedException error =
+                    e instanceof CodedException coded ? coded : new WorkerException("ADG-432", e.getMessage() + ".", e);
+            Participation participation =
+                    switch (error.code()) {
+                        case "ADG-425" -> Participation.BUDGET_SPENT;
+                        case "ADG-430", "ADG-431" -> new Participation(ParticipationState.DECLINED, error.getMessage());
+                        default ->
+                            new Participation(
+                                    ParticipationState.DECLINED,
+                                    "the run does not fit the site's data or machine (" + error.code() + ")");
+                    };
+            return new SiteRuns.Refusal(participation, error.getMessage());
+        }
+    }
+
+    /** A run whose topics have been deleted must not end the work on another. */
+    @Override
+    public void publish(RunSettings run, Participation participation, boolean onlyIfFirst) {
+        try (SiteLink topics = new SiteLink(link, run, properties.site())) {
+            if (!onlyIfFirst || !topics.hasManifest()) {
+                topics.present(SiteManifest.stateOnly(properties.site(), session, participation));
+            }
+        } catch (TransportException e) {
+            if (e.isRetriable() || e.code().equals("ADG-121")) {
+                throw e;
+            }
+            LOG.warn("Cannot tell the centre the site's state run={} because={}", run.name(), e.getMessage());
         }
     }
 
     @Override
     public RunTask open(RunContext context) {
-        RunSettings run = context.run();
-        // Files or budget may have changed while the site was in another run.
-        Optional<String> objection = worker.run() == null ? objection(run) : Optional.empty();
-        if (objection.isPresent()) {
-            LOG.warn("Skips run={} because={}", run.name(), objection.get());
-            return new Skipped();
+        context.own((AutoCloseable) runs::deactivate);
+        try {
+            if (runs.activate(context.run())) {
+                return join(context);
+            }
+        } catch (CodedException e) {
+            runs.giveUp(context.run(), e);
+            LOG.warn("Gave up run={} because={}", context.run().name(), e.getMessage());
+            view.state("waiting for a run");
+            view.refusedRun(context.run().name(), e.getMessage());
         }
+        // The run is no longer selected, so this task is left at once.
+        return () -> 0;
+    }
+
+    private RunTask join(RunContext context) {
+        RunSettings run = context.run();
+        Path folder = context.state();
         SiteImages images = imagesFor(run);
         heldBytes = images.heapBytes();
         context.own((AutoCloseable) () -> {
@@ -91,19 +190,25 @@ final class SiteRole implements WorkerRole {
         });
         account = properties
                 .ledger()
-                .map(folder -> context.own(new LedgerAccount(folder, run.name(), plan(images, folder))));
+                .map(ledger -> context.own(new LedgerAccount(ledger, run.name(), plan(images, ledger))));
         LocalSite site = context.own(LocalSite.of(
                 run, images.dataset(), properties.maskSource(), secret, account.map(PrivacyAccount.class::cast)));
         view.opened(
                 run, site.masks(), site.network().parameters().count(), properties.sendRealScores(), settings.line());
 
-        var telemetry = new SiteTelemetry(properties, context.telemetry(), view, site.discriminator()::privacy);
+        var telemetry = new SiteTelemetry(
+                properties,
+                context.telemetry(),
+                view,
+                site.discriminator()::privacy,
+                next -> runs.changing(run, next),
+                new SentCounts(decisions, run, site.masks().count())::record);
         TrainingIdentity identity = TrainingIdentity.of(run, "site " + properties.name())
                 .with("hash of images, mask-source and secret", site.masks().fingerprint())
                 .with(
                         "differential privacy",
                         account.map(own -> own.training().identity()).orElse("off"));
-        var snapshots = new SnapshotFolder(context.state(), identity, warning -> LOG.warn("{}", warning));
+        var snapshots = new SnapshotFolder(folder, identity, warning -> LOG.warn("{}", warning));
         SiteLoop loop = new SiteLoop(
                 site.discriminator(),
                 session,
@@ -112,13 +217,17 @@ final class SiteRole implements WorkerRole {
                 new SnapshotCadence(snapshots, System::nanoTime, telemetry),
                 System::nanoTime,
                 telemetry);
-        return new SiteTask(loop, telemetry, settings.bean(Participation.class), context, worker.run() != null);
+        loop.recover();
+        return new SiteTask(run, loop, telemetry, runs);
+    }
+
+    private PrivateTraining plan(SiteImages images, Path ledger) {
+        return LedgerAccount.plan(properties, images, book(ledger));
     }
 
     /** An open ledger is not read again: closing a second channel to its file would release the lock. */
-    private PrivateTraining plan(SiteImages images, Path ledger) {
-        LedgerBook book = account.map(LedgerAccount::book).orElseGet(() -> LedgerBook.readOrEmpty(ledger));
-        return LedgerAccount.plan(properties, images, book);
+    private LedgerBook book(Path ledger) {
+        return account.map(LedgerAccount::book).orElseGet(() -> LedgerBook.readOrEmpty(ledger));
     }
 
     private SiteImages imagesFor(RunSettings run) {
@@ -128,21 +237,13 @@ final class SiteRole implements WorkerRole {
             if (heldBytes == 0) {
                 view.clear();
             }
-            lastRead = Optional.of(SiteImages.read(properties, state, run, heldBytes));
+            try {
+                lastRead = Optional.of(SiteImages.read(properties, state, run, heldBytes));
+            } catch (RuntimeException e) {
+                view.refusedRun(run.name(), String.valueOf(e.getMessage()));
+                throw SiteImages.withoutFileNames(properties, e);
+            }
         }
         return lastRead.orElseThrow();
-    }
-
-    private static final class Skipped implements RunTask {
-
-        @Override
-        public int turn() {
-            return 0;
-        }
-
-        @Override
-        public boolean isDone() {
-            return true;
-        }
     }
 }

@@ -4,8 +4,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteReport;
@@ -45,10 +48,6 @@ final class SiteTelemetry implements SiteObserver {
             .published()
             .counter("asyndgan.site.snapshot.failures", "site")
             .trouble("snapshots", "{reason}");
-    private static final EventType PAUSED =
-            EventType.info("paused").published().health("paused", "the choice to take part again");
-    private static final EventType RESUMED =
-            EventType.info("resumed").published().health("resumed", BATCHES);
     private static final EventType RETIRED =
             EventType.warn("retired").published().health("gave the run up: {code}", "another run");
     private static final EventType FINISHED =
@@ -59,17 +58,27 @@ final class SiteTelemetry implements SiteObserver {
     private final Telemetry telemetry;
     private final SiteView view;
     private final Supplier<Optional<PrivacyStatement>> privacy;
+    private final Consumer<Participation> onChange;
+    private final BiConsumer<Long, Long> onSent;
     private long answers;
 
+    /** Answers that an earlier process sent after its last snapshot, and so did not count. */
+    private long replayed;
+
+    /** @param onSent takes the numbers of answers and of events so far, at each snapshot and at the end */
     SiteTelemetry(
             SiteProperties properties,
             Telemetry telemetry,
             SiteView view,
-            Supplier<Optional<PrivacyStatement>> privacy) {
+            Supplier<Optional<PrivacyStatement>> privacy,
+            Consumer<Participation> onChange,
+            BiConsumer<Long, Long> onSent) {
         this.properties = properties;
         this.telemetry = telemetry;
         this.view = view;
         this.privacy = privacy;
+        this.onChange = onChange;
+        this.onSent = onSent;
     }
 
     private static EventType withBudget(EventType type) {
@@ -79,7 +88,14 @@ final class SiteTelemetry implements SiteObserver {
     }
 
     @Override
+    public void changing(Participation next) {
+        onChange.accept(next);
+        countSent();
+    }
+
+    @Override
     public void started(long position, long replayed) {
+        this.replayed = replayed;
         event(STARTED).local("position", position).with("replayed", replayed).emit();
         view.state("taking part");
     }
@@ -123,17 +139,14 @@ final class SiteTelemetry implements SiteObserver {
     public void snapshotted(long position) {
         event(SNAPSHOTTED).emit();
         view.snapshotted(Instant.now());
+        countSent();
     }
 
     @Override
     public void notSnapshotted(long position, String why) {
         event(UNSNAPSHOTTED).local("reason", why).emit();
         view.trouble(why);
-    }
-
-    void paused(boolean isPaused) {
-        event(isPaused ? PAUSED : RESUMED).emit();
-        view.state(isPaused ? "paused" : "taking part");
+        countSent();
     }
 
     void budgetSpent() {
@@ -146,18 +159,25 @@ final class SiteTelemetry implements SiteObserver {
                 .with("code", why.code())
                 .local("reason", why.getMessage())
                 .emit();
-        view.state("left");
+        view.state("waiting for a run");
         view.trouble(why.getMessage());
+        countSent();
     }
 
     void finished() {
         event(FINISHED).emit();
         view.state("finished");
+        countSent();
     }
 
     void stopped() {
         event(STOPPED).emit();
-        view.state("left");
+        view.state("waiting for a run");
+        countSent();
+    }
+
+    private void countSent() {
+        onSent.accept(answers + replayed, telemetry.published());
     }
 
     private Telemetry.Event event(EventType type) {

@@ -1,4 +1,5 @@
 // A site's own page. It polls its worker every two seconds while it is visible.
+import { showAudit } from './audit.js';
 import { Chart, csv } from './charts.js';
 import { bytes, duration, element, number, save } from './format.js';
 import { cell, overlay, picture, sized } from './pictures.js';
@@ -9,12 +10,14 @@ const every = 2000;
 
 let site;
 let worker;
+let audit;
 let table;
 let shownRun;
 let shownBatch;
 let shownGallery = '';
 let clockSkew = 0;
 let isLost = false;
+let hasLeft = false;
 
 const kinds = {
   discriminatorLoss: 'loss of the discriminator',
@@ -27,14 +30,16 @@ const kinds = {
 
 async function json(path, options) {
   const answer = await fetch(path, options);
-  if (!answer.ok) throw new Error(`${path}: ${answer.status}`, { cause: answer.status });
+  if (!answer.ok) throw new Error(await answer.text(), { cause: answer.status });
   return answer.json();
 }
 
 async function refresh() {
   try {
     worker = await json('/api/site');
+    audit = await json('/api/audit');
     site = worker.site;
+    site.state = stateOfSite();
     isLost = false;
     clockSkew = Date.now() - site.now;
     table = site.seriesNames.length ? await json('/api/series') : undefined;
@@ -43,6 +48,12 @@ async function refresh() {
     isLost = true;
   }
   showState();
+}
+
+function stateOfSite() {
+  if (site.state === 'taking part') return site.state;
+  if (worker.pause) return 'paused';
+  return audit.runs.some((run) => run.state === 'awaiting approval') ? 'awaiting approval' : site.state;
 }
 
 function show() {
@@ -58,10 +69,12 @@ function show() {
   find('big-batches').textContent = number(site.batches);
   find('big-received').textContent = bytes(worker.bytesReceived);
   find('big-sent').textContent = bytes(worker.bytesSent);
-  const alerts = [site.trouble].filter((text) => text);
+  const pause = worker.pause && `Paused by ${worker.pause.by} at ${worker.pause.at}. ${worker.pause.text ?? ''}`;
+  const alerts = [pause, site.trouble].filter((text) => text);
   find('alerts').hidden = alerts.length === 0;
   find('alerts').firstElementChild.replaceChildren(...alerts.map((text) => element('li', text)));
   showPart();
+  showAudit(audit, decide);
   if (!find('hold').checked) showBatch();
   showGallery();
   showSeries();
@@ -73,17 +86,16 @@ function show() {
 
 function showState() {
   const badge = find('badge');
-  const tone = { 'taking part': 'good', finished: 'good', paused: 'warn', left: 'warn' }[site?.state] ?? 'warn';
-  const text = isLost ? (site?.state === 'left' || worker?.choice === 'LEAVE' ? 'left, the worker has ended' : 'no answer from the worker') : site.state;
+  const tone = { 'taking part': 'good', finished: 'good' }[site?.state] ?? 'warn';
+  const text = isLost ? (hasLeft ? 'left, the worker has ended' : 'no answer from the worker') : site.state;
   if (badge.textContent !== text) badge.textContent = text;
   badge.className = `badge ${isLost ? 'bad' : tone}`;
   find('age').textContent = !site?.judged ? '' : `last batch judged ${duration(Math.max(0, Date.now() - clockSkew - site.judged.at))} ago`;
-  for (const id of ['pause', 'take-part']) find(id).disabled = isLost;
-  find('leave').disabled = isLost || !['taking part', 'paused'].includes(site?.state);
+  for (const id of ['pause', 'take-part', 'leave']) find(id).disabled = isLost;
 }
 
 function showPart() {
-  const isPaused = worker.choice === 'PAUSE';
+  const isPaused = Boolean(worker.pause);
   find('pause').hidden = isPaused;
   find('take-part').hidden = !isPaused;
   find('part-note').textContent = `Waits for ${worker.waitingFor}.`;
@@ -96,26 +108,51 @@ const questions = {
     + ' without it. What was sent stays sent. A worker that is started again stays paused until you end the pause here.', 'Leave'],
 };
 
-async function choose(name) {
+/** Returns whether the worker has taken the decision. */
+async function post(path, parameters, done) {
+  const query = new URLSearchParams({ ...parameters, by: find('by').value });
+  let isTaken = true;
   try {
-    await json(`/api/participation/${name}`, { method: 'POST', headers: { 'X-AsynDGAN-Token': worker.token } });
-    find('answer').textContent = { pause: 'Pausing.', leave: 'Leaving.', 'take-part': 'Coming back.' }[name];
-    worker.choice = name.toUpperCase().replace('-', '_');
+    await json(`${path}?${query}`, { method: 'POST', headers: { 'X-AsynDGAN-Token': worker.token } });
+    find('answer').textContent = done;
   } catch (failure) {
-    find('answer').textContent = failure.cause === 507
-      ? 'The choice holds, but it could not be saved, so a restart would forget it. See the log, then choose again.'
-      : 'The worker did not take the choice. Load the page again.';
+    isTaken = failure.cause === 507;
+    find('answer').textContent = {
+      409: failure.message,
+      507: 'The choice holds, but it could not be saved, so a restart would forget it. See the log, then choose again.',
+    }[failure.cause] ?? 'The worker did not take the choice. Load the page again.';
   }
   refresh();
+  return isTaken;
 }
 
-function ask(name) {
-  const [title, text, yes] = questions[name];
+async function choose(name) {
+  const isTaken = await post(`/api/participation/${name}`, {}, { pause: 'Pausing.', leave: 'Leaving.', 'take-part': 'Coming back.' }[name]);
+  hasLeft ||= isTaken && name === 'leave';
+}
+
+function confirm([title, text, yes], action) {
   find('sure-title').textContent = title;
   find('sure-text').textContent = text;
   find('sure-yes').textContent = yes;
-  find('sure-yes').onclick = () => { find('sure').close(); choose(name); };
+  find('sure-yes').onclick = () => { find('sure').close(); action(); };
   find('sure').showModal();
+}
+
+function ask(name) {
+  confirm(questions[name], () => choose(name));
+}
+
+function decide(decision, review) {
+  if (!find('by').value.trim()) {
+    find('answer').textContent = 'Enter your name first: the audit log records who decides.';
+    find('by').focus();
+    return;
+  }
+  const question = decision === 'approve'
+    ? [`Approve run ${review.run}?`, 'The site publishes its masks and begins to answer. What is sent cannot be taken back.', 'Approve']
+    : [`Decline run ${review.run}?`, 'The run goes on without this site. You can still approve it later.', 'Decline'];
+  confirm(question, () => post(`/api/runs/${review.run}/${decision}`, { sha256: review.sha256 }, `Run ${review.run} is ${decision}d.`));
 }
 
 function figure(batch, row) {

@@ -66,6 +66,8 @@ class SiteTelemetryTest {
                 new SiteProperties("mercy", "data", null, false, MaskSource.OWN, sends, null, 1e-5, null, 8, null),
                 new Telemetry("site/mercy", events::add, new Meters(meters), new WorkerHealth()),
                 new SiteView(),
-                Optional::empty);
+                Optional::empty,
+                next -> {},
+                (answers, sent) -> {});
     }
 }

@@ -29,12 +29,16 @@ import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
@@ -50,6 +54,7 @@ import org.asyndgan.transport.link.GeneratorLink;
 import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.transport.log.LogReader;
+import org.asyndgan.worker.StateFolder;
 import org.asyndgan.worker.StopSignal;
 import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.setting.WorkerArguments;
@@ -122,8 +127,14 @@ class SiteWorkerIT {
 
         assertThat(presences(first))
                 .containsExactly(ParticipationState.JOINED, ParticipationState.LEFT, ParticipationState.JOINED);
-        assertThat(misfits).allSatisfy(run -> assertThat(read(link.topics(run).masks(MERCY)))
-                .isEmpty());
+        assertThat(misfits).allSatisfy(run -> {
+            assertThat(read(link.topics(run).masks(MERCY))).isEmpty();
+            assertThat(presences(run)).containsExactly(ParticipationState.DECLINED);
+        });
+        assertThat(Files.readString(new AuditLog(folder.resolve("state"), "mercy").file()))
+                .as("the audit log, which has the texts of log and health")
+                .contains("ADG-2")
+                .doesNotContain(".png");
         assertThat(((SiteGradient) answers(first).get(1).answer()).report().discriminatorSteps())
                 .isEqualTo(2);
 
@@ -136,31 +147,47 @@ class SiteWorkerIT {
                 .isZero();
 
         Started changed = start(Map.of("asyndgan.site.mask-source", "morphed"));
-        changed.until(() -> retirements(first).contains("ADG-306"));
+        changed.until(() -> manifests(first)
+                .toString()
+                .contains(Participation.failed("ADG-306").toString()));
         assertThat(changed.stop())
                 .as("a run that it cannot go on with does not end it")
                 .isZero();
     }
 
     @Test
+    void givesUpARunWhoseNameAnEarlierRunHadAndServesTheOthers() {
+        RunSettings first = open(RUN.with("name", "first"));
+        RunSettings reused = open(RUN.with("name", "reused"));
+        StateFolder.open(folder.resolve("state/reused/site-mercy"), reused.with("seed", 2));
+
+        answer(start(Map.of()), first, 0, 1);
+
+        assertThat(manifests(reused))
+                .extracting(SiteManifest::participation)
+                .containsExactly(Participation.failed("ADG-507"));
+    }
+
+    @Test
     void aSiteThatStartsPausedAnswersNothingAndSharesNothingWithANewRun() throws IOException {
         RunSettings first = open(RUN.with("name", "first"));
         answer(start(Map.of()), first, 0, 1).stop();
-        Path marker = Files.createFile(folder.resolve("state/site-mercy.paused"));
+        AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
+        audit.append(AuditEntry.of(AuditEntry.Type.PAUSED, "Ada", ""));
         draw(first, 1, 2);
 
         Started paused = start(Map.of());
-        paused.until(() -> presences(first).contains(ParticipationState.LEFT)
+        paused.until(() -> presences(first).contains(ParticipationState.PAUSED)
                 || answers(first).size() > 1);
         RunSettings second = open(RUN.with("name", "second"));
-        paused.until(() -> !read(link.topics(second).events(MERCY)).isEmpty());
+        paused.until(() -> !presences(second).isEmpty());
         paused.stop();
 
         assertThat(answers(first)).hasSize(1);
         assertThat(read(link.topics(second).masks(MERCY))).isEmpty();
-        assertThat(presences(second)).isEmpty();
+        assertThat(presences(second)).containsExactly(ParticipationState.PAUSED);
 
-        Files.delete(marker);
+        audit.append(AuditEntry.of(AuditEntry.Type.RESUMED, "Ada", ""));
         start(Map.of("asyndgan.run", "first")).until(() -> answers(first).size() == 2);
     }
 
@@ -188,11 +215,13 @@ class SiteWorkerIT {
         LedgerBook book = LedgerBook.read(ledger.getParent());
         assertThat(book.steps()).isEqualTo(answers(run).size()).isBetween(74L, 75L);
         assertThat(book.epsilon(1e-5)).isBetween(2.95, 3.0);
-        assertThat(presences(run)).endsWith(ParticipationState.LEFT);
+        assertThat(presences(run)).endsWith(ParticipationState.BUDGET_SPENT);
         Map<String, Object> named = new HashMap<>(privacy());
         named.put("asyndgan.run", "abandoned");
         assertThat(start(named).exit().join()).isEqualTo(Worker.FAILED);
-        assertThat(presences(abandoned)).isEmpty();
+        assertThat(presences(abandoned))
+                .doesNotContain(ParticipationState.JOINED)
+                .endsWith(ParticipationState.BUDGET_SPENT);
     }
 
     @Test
@@ -291,14 +320,15 @@ class SiteWorkerIT {
         StopSignal stop = new StopSignal();
         var arguments = new WorkerArguments(settings(more), Map.of(), run -> run.with("image.views", 1));
         var exit = CompletableFuture.supplyAsync(
-                () -> Worker.run("site", arguments, SiteRole::new, stop), work -> new Thread(work).start());
+                () -> Worker.run("site", arguments, settings -> new SiteRole(settings, arguments), stop),
+                work -> new Thread(work).start());
         Started started = new Started(stop, exit);
         workers.add(started);
         return started;
     }
 
     private Started answer(Started site, RunSettings run, int from, int to) {
-        site.until(() -> !presences(run).isEmpty());
+        site.until(() -> presences(run).contains(ParticipationState.JOINED));
         draw(run, from, to);
         site.until(() -> answers(run).size() == to);
         return site;
@@ -323,6 +353,10 @@ class SiteWorkerIT {
         return read(link.topics(run).sites(MERCY)).stream()
                 .map(manifest -> manifest.participation().state())
                 .toList();
+    }
+
+    private List<SiteManifest> manifests(RunSettings run) {
+        return read(link.topics(run).sites(MERCY));
     }
 
     private List<PositionedAnswer> answers(RunSettings run) {
@@ -365,6 +399,7 @@ class SiteWorkerIT {
         settings.put("asyndgan.link.federation", link.federation());
         settings.put("asyndgan.link.brokers", link.broker().bootstrapServers());
         settings.put("asyndgan.link.registry", link.registry().url());
+        settings.put("asyndgan.site-policy.approval", "dangerously-unchecked");
         settings.put("asyndgan.http.port", 0);
         settings.put("asyndgan.state", folder.resolve("state").toString());
         settings.put("asyndgan.site.name", "mercy");

@@ -14,10 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.RunSettings;
@@ -62,6 +65,16 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .gauge("asyndgan.generator.pending.batches", "pending", "site")
             .gauge("asyndgan.generator.site.active", "active", "site");
     private static final EventType MEMBER = info("member").published().trouble("{site}", "");
+    private static final EventType PARTICIPATION =
+            info("participation").published().trouble("state of {site}", "{trouble}");
+    private static final EventType STALLED = warn("stalled")
+            .published()
+            .gauge("asyndgan.generator.stalled", "stalled")
+            .trouble("sites", "{reason}");
+    private static final EventType UNSTALLED = info("unstalled")
+            .published()
+            .gauge("asyndgan.generator.stalled", "stalled")
+            .trouble("sites", "");
     private static final EventType REFUSED = warn("refused")
             .published()
             .counter("asyndgan.generator.refused", "site")
@@ -90,6 +103,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final LossyOutbox<Preview> previews;
     private final Pace pace = new Pace();
     private final Map<BatchId, Long> drawnAtNanos = new HashMap<>();
+    private final Map<SiteId, Participation> participations = new HashMap<>();
+    private boolean isStalled;
     private long turnBeganNanos;
 
     GeneratorTelemetry(RunContext context) {
@@ -122,9 +137,48 @@ final class GeneratorTelemetry implements GeneratorObserver {
         showSites(generator);
     }
 
-    void beginTurn(Set<SiteId> awaited) {
+    void beginTurn(GeneratorLoop loop) {
         turnBeganNanos = System.nanoTime();
+        loop.participations().forEach((site, participation) -> {
+            if (!participation.equals(participations.put(site, participation))) {
+                showParticipation(site, participation);
+            }
+        });
+        if (loop.lacksSites() != isStalled) {
+            isStalled = !isStalled;
+            showStall();
+        }
+        Set<SiteId> awaited = loop.awaited();
         context.health().waitFor(awaited.isEmpty() ? "a site that takes part" : "sites " + names(awaited));
+    }
+
+    private void showParticipation(SiteId site, Participation participation) {
+        String advice = participation.is(ParticipationState.AWAITING_APPROVAL)
+                ? "; a run that has not begun waits for it. Ask the site to approve or decline run " + run.name()
+                        + ", or restart the generator with --without " + site
+                : "";
+        telemetry
+                .event(PARTICIPATION)
+                .with("site", site)
+                .with("state", participation.state().label())
+                .with("reason", participation.reason())
+                .local(
+                        "trouble",
+                        participation.is(ParticipationState.JOINED)
+                                ? ""
+                                : "site " + site + " " + participation + advice)
+                .emit();
+    }
+
+    private void showStall() {
+        Telemetry.Event event = telemetry.event(isStalled ? STALLED : UNSTALLED).with("stalled", isStalled ? 1 : 0);
+        if (isStalled) {
+            event.with(
+                    "reason",
+                    "No step can be taken: too few sites take part, and none is about to join. Ask the sites to approve or"
+                            + " resume, add others with --sites, or open a run that their policies allow. (ADG-438)");
+        }
+        event.emit();
     }
 
     @Override

@@ -131,7 +131,7 @@ public final class GeneratorWorker implements WorkerRole {
                         names.stream().map(String::strip).map(SiteId::new).toList()));
     }
 
-    /** Checks all it can first, because sites join a run as soon as it is announced and its settings never change. */
+    /** Checks all it can first, because sites review a run as soon as it is announced and its settings never change. */
     private RunSettings newRun() {
         RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
         run.requireNetworksFit();
@@ -170,7 +170,7 @@ public final class GeneratorWorker implements WorkerRole {
 
         @Override
         public int turn() {
-            telemetry.beginTurn(loop.awaited());
+            telemetry.beginTurn(loop);
             return loop.turn();
         }
 

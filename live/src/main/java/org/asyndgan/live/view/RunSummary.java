@@ -36,7 +36,8 @@ public record RunSummary(
     /**
      * One line of the table of sites.
      *
-     * @param state not joined, active, no answer, finished, left or suspended
+     * @param state not joined, active, no answer, finished, suspended, or a state that the site has stated, such as declined
+     * @param reason that the site gives for its state; may be empty
      * @param idleMillis since it joined or last answered
      * @param lag of the newest folded gradient, in steps
      * @param tripP50 median time from drawing a batch to folding its gradient, in milliseconds
@@ -47,6 +48,7 @@ public record RunSummary(
     public record SiteRow(
             String site,
             String state,
+            String reason,
             Integer images,
             Long idleMillis,
             Long lag,

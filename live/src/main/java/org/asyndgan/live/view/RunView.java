@@ -43,6 +43,7 @@ public final class RunView {
     private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
     private boolean isReleased;
+    private Optional<String> stall = Optional.empty();
     private Optional<Double> stepsPerSecond = Optional.empty();
     private Optional<Instant> lastStep = Optional.empty();
     private Optional<Instant> lastRecord = Optional.empty();
@@ -79,6 +80,15 @@ public final class RunView {
                         event.values().getOrDefault("segmentationStep", 0.0).longValue(),
                         event);
             case "scored" -> scored(new TreeMap<>(event.values()));
+            case "participation" ->
+                Optional.ofNullable(event.texts().get("site"))
+                        .filter(SiteId::isSlug)
+                        .ifPresent(name -> site(new SiteId(name))
+                                .participates(
+                                        event.texts().getOrDefault("state", ""),
+                                        event.texts().getOrDefault("reason", "")));
+            case "stalled" -> stall = Optional.ofNullable(event.texts().get("reason"));
+            case "unstalled", "started" -> stall = Optional.empty();
             case "released" -> isReleased = true;
             default -> {}
         }
@@ -186,6 +196,7 @@ public final class RunView {
     private List<String> alerts(Instant now, List<RunSummary.SiteRow> rows, Convergence convergence) {
         List<String> alerts = new ArrayList<>();
         String overdue = " for more than " + OVERDUE.toMinutes() + " minutes.";
+        stall.filter(reason -> !isFinished()).ifPresent(alerts::add);
         if (isStalled(now)) {
             alerts.add("No step" + overdue + " /health of the generator says what it waits for.");
         }
@@ -193,6 +204,10 @@ public final class RunView {
             if (row.state().equals("suspended")) {
                 alerts.add("Site " + row.site()
                         + " is suspended for faulty records. \"asyndgan dead-letters\" lists them.");
+            } else if (row.state().equals("awaiting approval") && lastStep.isEmpty()) {
+                alerts.add(
+                        "Site " + row.site() + " has not approved the run yet. Ask it to approve or decline, or restart"
+                                + " the generator with --without " + row.site() + ".");
             } else if (row.state().equals("no answer") && state(now).equals("training")) {
                 // Without steps the journal does not show who has answered.
                 alerts.add("Site " + row.site() + " has not answered" + overdue);

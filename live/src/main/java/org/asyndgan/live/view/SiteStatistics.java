@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.PrivacyStatement;
 
-/** Status and counts of one site, from the journal. Not thread-safe. */
+/** Status and counts of one site, from the journal and the generator's events. Not thread-safe. */
 final class SiteStatistics {
 
     private static final int MAX_TRIPS = 256;
@@ -25,6 +25,8 @@ final class SiteStatistics {
     private Optional<Instant> heard = Optional.empty();
     private Optional<FoldRecord.Fold> newest = Optional.empty();
     private Optional<String> privacy = Optional.empty();
+    private Optional<String> absence = Optional.empty();
+    private String reason = "";
     private long folded;
 
     void changed(FoldRecord.MemberChange change, Instant at) {
@@ -34,6 +36,12 @@ final class SiteStatistics {
         if (status == FoldRecord.Status.JOINED) {
             heard = Optional.of(at);
         }
+    }
+
+    /** The state that the site has told the generator. The journal knows only whether it is joined. */
+    void participates(String state, String why) {
+        absence = Optional.of(state).filter(label -> !label.equals(ParticipationState.JOINED.label()));
+        reason = why;
     }
 
     void drawn(BatchId batch, Instant at) {
@@ -71,6 +79,7 @@ final class SiteStatistics {
         return new RunSummary.SiteRow(
                 name,
                 state(now, end),
+                reason,
                 images.orElse(null),
                 heard.map(at -> Math.max(0, Duration.between(at, now).toMillis()))
                         .orElse(null),
@@ -84,11 +93,14 @@ final class SiteStatistics {
     }
 
     private String state(Instant now, Optional<Instant> end) {
-        if (status != FoldRecord.Status.JOINED) {
-            return status.name().toLowerCase(Locale.ROOT);
+        if (status == FoldRecord.Status.SUSPENDED) {
+            return "suspended";
+        }
+        if (status == FoldRecord.Status.LEFT) {
+            return absence.orElse("left");
         }
         if (heard.isEmpty()) {
-            return "not joined";
+            return absence.orElse("not joined");
         }
         if (heard.get().plus(RunView.OVERDUE).isBefore(end.orElse(now))) {
             return "no answer";

@@ -1,9 +1,11 @@
 // The table of sites. Rows are kept, so that selection and scrolling survive an update.
 import { duration, element, number } from './format.js';
 
+const tones = { active: 'good', finished: '', 'not joined': '', 'no answer': 'bad', suspended: 'bad', failed: 'bad' };
+
 const columns = [
   ['Site', (r) => r.site],
-  ['State', (r) => r.state, (r) => ({ active: 'good', 'no answer': 'bad', suspended: 'bad', left: 'warn' })[r.state]],
+  ['State', (r) => (r.reason ? `${r.state}: ${r.reason}` : r.state), (r) => `${tones[r.state] ?? 'warn'}${r.reason ? ' wraps' : ''}`],
   ['Last answer', (r) => (r.idleMillis === null ? '–' : `${duration(r.idleMillis)} ago`)],
   ['Lag, steps', (r) => number(r.lag)],
   ['Round trip p50', (r) => duration(r.tripP50)],

@@ -52,7 +52,8 @@ final class TestFolders {
         HeldOut heldOut = properties.ownPairs() ? HeldOut.FIFTH : HeldOut.ALL;
         for (int i = 0; i < folders.size(); i++) {
             Path slices = state.resolve("slices").resolve(Integer.toString(i));
-            Path images = SliceCache.of(Path.of(folders.get(i)), slices, report -> LOG.info("Cut {}", report));
+            Path images = SliceCache.of(
+                    Path.of(folders.get(i)), slices, report -> LOG.info("Cut volumes into slices folder={}", slices));
             for (SiteFolder site : DatasetFolder.open(images, heldOut).sites()) {
                 site.require(Split.TEST, 1);
                 if (sites.put(site.name(), site.with(properties.mapping())) != null) {

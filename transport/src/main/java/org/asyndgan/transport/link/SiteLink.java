@@ -102,6 +102,11 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         write(topics.sites(site), List.of(manifest));
     }
 
+    /** Whether any worker of this site has published a manifest in the run. */
+    public boolean hasManifest() {
+        return scanner.end(topics.sites(site)) > 0;
+    }
+
     private void noteSession(SiteManifest manifest) {
         if (!sessions.contains(manifest.session())) {
             sessions.add(manifest.session());

@@ -28,6 +28,7 @@ public final class Telemetry {
     private final Meters meters;
     private final WorkerHealth health;
     private final Map<EventType, Long> counts = new HashMap<>();
+    private long published;
     private long step;
     private boolean hasStep;
 
@@ -42,6 +43,11 @@ public final class Telemetry {
     /** Begins an event, which takes effect with {@link Event#emit}. */
     public Event event(EventType type) {
         return hasStep ? new Event(type).step(step) : new Event(type);
+    }
+
+    /** The number of events that were handed to the outbox. */
+    public long published() {
+        return published;
     }
 
     /** One event with its fields. */
@@ -95,6 +101,7 @@ public final class Telemetry {
                 line.log(Character.toUpperCase(type.name.charAt(0)) + type.name.substring(1));
             }
             if (type.isPublished && (count == 1 || count % type.publishEvery == 0)) {
+                published++;
                 outbox.accept(new RunEvent(source, Instant.now(), type.name, step, numbers, texts));
             }
         }

@@ -1,0 +1,175 @@
+package org.asyndgan.command;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.audit.AuditLog;
+import org.asyndgan.discriminator.audit.RunReview;
+import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.asyndgan.worker.setting.WorkerProperties;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** {@code asyndgan runs}: a site's decisions. It works on the audit log alone, so it needs no kit, broker or terminal. */
+@Command(
+        name = "runs",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "[COMMAND]",
+        description = {
+            "At a site: lists the runs that it has seen, approves or declines one, pauses or resumes the site.",
+            "It works on the site's state folder. A running worker follows a decision at once."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./asyndgan runs",
+            "  ./asyndgan runs show pilot",
+            "  ./asyndgan runs approve pilot --sha256 HASH --by 'A. Meier'"
+        })
+public final class RunsCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--state",
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description = "The state folder of the site's worker. Default: ASYNDGAN_STATE, or else state.")
+    private Path state;
+
+    @Option(
+            names = "--name",
+            paramLabel = "SITE",
+            scope = ScopeType.INHERIT,
+            description = "The site, if several share the folder.")
+    private String site;
+
+    @Option(
+            names = "--by",
+            paramLabel = "PERSON",
+            scope = ScopeType.INHERIT,
+            description = "Who decides. The audit log records it beside the name of the system's user.")
+    private String person;
+
+    @Override
+    public void run() {
+        SiteDecisions decisions = decisions();
+        List<RunReview> reviews = decisions.reviews();
+        decisions
+                .pause()
+                .ifPresent(pause -> print("The site was paused by " + pause.by() + " at " + pause.at()
+                        + (pause.text().isEmpty() ? "" : ": " + pause.text())
+                        + ". `asyndgan runs resume` ends the pause."));
+        reviews.forEach(review -> print(String.format("%-24s %s", review.run(), review.state())));
+        print(
+                reviews.isEmpty()
+                        ? "The site has seen no run yet."
+                        : "`asyndgan runs show RUN` prints what a run asks for.");
+        print("The audit log is " + decisions.log().file());
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Prints a run's file, what would leave the site, and what differs from the last approved run.")
+    void show(@Parameters(paramLabel = "RUN", description = "Name of the run.") String run) {
+        RunReview review = decisions().review(run);
+        print("Run file, with SHA-256 " + review.sha256() + ":\n" + review.runFile());
+        print(review.summary() + "\n");
+        if (review.comparedWith().isEmpty()) {
+            print("The site has approved no other run.");
+        } else {
+            print("Differences from the last approved run, " + review.comparedWith() + ":"
+                    + (review.differences().isEmpty() ? " none" : ""));
+            review.differences().forEach(difference -> print("  " + difference));
+        }
+        print("\nState: " + review.state());
+        print("Last decision: " + (review.decision().isEmpty() ? "none" : review.decision()));
+        String where = (state == null ? "" : " --state " + state) + (site == null ? "" : " --name " + site);
+        if (review.isApprovable()) {
+            print("To approve: asyndgan runs approve " + run + " --sha256 " + review.sha256() + where);
+        }
+        if (review.isDeclinable()) {
+            print("To decline: asyndgan runs decline " + run + where);
+        }
+    }
+
+    @Command(
+            name = "approve",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Lets the site join a run, as long as the run file and the site's settings and data stay the same.")
+    void approve(
+            @Parameters(paramLabel = "RUN", description = "Name of the run.") String run,
+            @Option(
+                            names = "--sha256",
+                            required = true,
+                            paramLabel = "HASH",
+                            description = "As `runs show` has printed it.")
+                    String sha256) {
+        SiteDecisions decisions = decisions();
+        decisions.approve(run, sha256, by());
+        print("Run " + run + " is approved." + (decisions.pause().isPresent() ? " The site is paused." : ""));
+    }
+
+    @Command(
+            name = "decline",
+            mixinStandardHelpOptions = true,
+            description = "Declines a run, or withdraws its approval. The run goes on without the site.")
+    void decline(
+            @Parameters(paramLabel = "RUN", description = "Name of the run.") String run,
+            @Option(
+                            names = "--note",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "Why; it stays at the site.")
+                    String note) {
+        decisions().decline(run, by(), note);
+        print("Run " + run + " is declined.");
+    }
+
+    @Command(
+            name = "pause",
+            mixinStandardHelpOptions = true,
+            description = "Takes the site out of all runs until it is resumed, also after a restart.")
+    void pause(
+            @Option(
+                            names = "--note",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "Why; it stays at the site.")
+                    String note) {
+        decisions().log().append(AuditEntry.of(AuditEntry.Type.PAUSED, by(), note));
+        print("The site is paused.");
+    }
+
+    @Command(name = "resume", mixinStandardHelpOptions = true, description = "Ends a pause, whatever has caused it.")
+    void resume() {
+        decisions().log().append(AuditEntry.of(AuditEntry.Type.RESUMED, by(), ""));
+        print("The site takes part again in the runs that are approved.");
+    }
+
+    private SiteDecisions decisions() {
+        Path folder = state != null
+                ? state
+                : Path.of(System.getenv().getOrDefault("ASYNDGAN_STATE", WorkerProperties.DEFAULT_STATE));
+        return new SiteDecisions(AuditLog.existing(folder, Optional.ofNullable(site)));
+    }
+
+    private String by() {
+        return (person == null ? "" : person + ", ") + "user " + System.getProperty("user.name") + " (command)";
+    }
+
+    private void print(String text) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(text);
+        out.flush();
+    }
+}

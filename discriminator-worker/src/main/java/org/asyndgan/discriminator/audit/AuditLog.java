@@ -1,0 +1,198 @@
+package org.asyndgan.discriminator.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DSYNC;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.asyndgan.base.FileTrouble;
+import org.asyndgan.worker.WorkerException;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An append-only file of JSON lines, one {@link AuditEntry} per line.
+ *
+ * <p>Several processes may append: each entry is one synchronous write in append mode. Every query first reads what has been
+ * appended since the last one. Thread-safe. All methods throw {@link WorkerException} ADG-434 if the file cannot be read.
+ */
+public final class AuditLog {
+
+    private static final String PREFIX = "site-";
+    private static final String SUFFIX = ".audit.jsonl";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path file;
+    private final List<AuditEntry> entries = new ArrayList<>();
+
+    /** The offset after the last complete line that was read. */
+    private long position;
+
+    private boolean endsInPartialLine;
+
+    /** @param state the folder of all runs; the file is created there by the first entry */
+    public AuditLog(Path state, String site) {
+        this.file = state.resolve(PREFIX + site + SUFFIX).toAbsolutePath();
+    }
+
+    /**
+     * The log that a site's worker has created in a state folder.
+     *
+     * @param site may be empty if the folder has the log of only one
+     * @throws WorkerException ADG-435 unless exactly one log matches
+     */
+    public static AuditLog existing(Path state, Optional<String> site) {
+        List<String> sites = sitesIn(state);
+        List<String> matching = sites.stream()
+                .filter(name -> site.map(name::equals).orElse(true))
+                .toList();
+        if (matching.size() != 1) {
+            throw new WorkerException(
+                    "ADG-435",
+                    "The folder " + state.toAbsolutePath()
+                            + (sites.isEmpty()
+                                    ? " has no audit log of a site. Give --state as the site's worker has it, and start the"
+                                            + " worker first."
+                                    : " has the audit logs of the sites " + sites + ". Choose one with --name."),
+                    null);
+        }
+        return new AuditLog(state, matching.get(0));
+    }
+
+    private static List<String> sitesIn(Path state) {
+        try (Stream<Path> files = Files.list(state)) {
+            return files.map(path -> path.getFileName().toString())
+                    .filter(name -> name.startsWith(PREFIX) && name.endsWith(SUFFIX))
+                    .map(name -> name.substring(PREFIX.length(), name.length() - SUFFIX.length()))
+                    .sorted()
+                    .toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw unusable(state, "read", e);
+        }
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    /**
+     * Returns when the entry is on disk.
+     *
+     * @throws WorkerException ADG-434 if it cannot be written; it then has no effect
+     */
+    public synchronized void append(AuditEntry entry) {
+        refresh();
+        try {
+            String line = (endsInPartialLine ? "\n" : "") + JSON.writeValueAsString(entry) + "\n";
+            Files.createDirectories(file.getParent());
+            // Files.write would split a long line into several writes.
+            try (var out = Files.newOutputStream(file, CREATE, APPEND, DSYNC)) {
+                out.write(line.getBytes(UTF_8));
+            }
+        } catch (IOException e) {
+            throw unusable(file, "written", e);
+        }
+    }
+
+    /**
+     * Appends an entry that must take effect even on a full disk, such as a pause.
+     *
+     * @return false if it could not be written; it is then logged, and this object alone remembers it
+     */
+    public synchronized boolean appendOrRemember(AuditEntry entry) {
+        try {
+            append(entry);
+            return true;
+        } catch (WorkerException e) {
+            LoggerFactory.getLogger(AuditLog.class)
+                    .warn("A restart will forget entry={} because={}", entry, e.getMessage());
+            entries.add(entry);
+            return false;
+        }
+    }
+
+    /** All entries, oldest first. */
+    public synchronized List<AuditEntry> entries() {
+        refresh();
+        return List.copyOf(entries);
+    }
+
+    /** The number of entries, which never decreases. Cheap enough to poll. */
+    public synchronized int size() {
+        refresh();
+        return entries.size();
+    }
+
+    /** The latest entry that matches. */
+    public synchronized Optional<AuditEntry> latest(Predicate<AuditEntry> matches) {
+        refresh();
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            if (matches.test(entries.get(i))) {
+                return Optional.of(entries.get(i));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void refresh() {
+        try {
+            long length = Files.exists(file) ? Files.size(file) : 0;
+            // After someone has moved the file away, the new one is read from its start.
+            position = length < position ? 0 : position;
+            endsInPartialLine = false;
+            if (length > position) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    in.skipNBytes(position);
+                    readLines(in.readAllBytes());
+                }
+            }
+        } catch (IOException e) {
+            throw unusable(file, "read", e);
+        }
+    }
+
+    private void readLines(byte[] bytes) {
+        int start = 0;
+        for (int end = 0; end < bytes.length; end++) {
+            if (bytes[end] == '\n') {
+                if (end > start) {
+                    entries.add(parse(new String(bytes, start, end - start, UTF_8)));
+                }
+                start = end + 1;
+            }
+        }
+        position += start;
+        endsInPartialLine = start < bytes.length;
+    }
+
+    private static AuditEntry parse(String line) {
+        AuditEntry unreadable = new AuditEntry("", AuditEntry.Type.UNREADABLE, "", "", "", line, Map.of(), "");
+        try {
+            return Optional.ofNullable(JSON.readValue(line, AuditEntry.class)).orElse(unreadable);
+        } catch (JsonProcessingException e) {
+            return unreadable;
+        }
+    }
+
+    private static WorkerException unusable(Path path, String verb, IOException cause) {
+        return new WorkerException(
+                "ADG-434",
+                "The audit log at " + path + " cannot be " + verb + ": " + FileTrouble.reason(cause)
+                        + ". Act as the user that runs the site's worker, and check the free space.",
+                cause);
+    }
+}

@@ -1,0 +1,26 @@
+package org.asyndgan.discriminator.audit;
+
+import java.util.List;
+
+/**
+ * What a person at the site reads before deciding on a run. The page and {@code asyndgan runs} show the same.
+ *
+ * @param state the site's latest state in the run with its reason, or {@code closed}
+ * @param decision the latest one, with its author and time; empty if there is none
+ * @param isApprovable whether the run is open, within the policy, fits the site and is not approved under the current terms
+ * @param isDeclinable whether the run is open and no person has declined it
+ * @param summary what would leave the site, or why the site cannot join
+ * @param comparedWith name of the last approved run; empty if there is none
+ * @param differences from that run and the site's settings at that time, such as {@code steps: 10000 -> 20000}
+ */
+public record RunReview(
+        String run,
+        String sha256,
+        String state,
+        String decision,
+        boolean isApprovable,
+        boolean isDeclinable,
+        String summary,
+        String comparedWith,
+        List<String> differences,
+        String runFile) {}

@@ -1,0 +1,169 @@
+package org.asyndgan.discriminator.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.discriminator.audit.AuditEntry.Type;
+import org.asyndgan.worker.WorkerException;
+
+/**
+ * Approvals and pauses of a site, read from its audit log and written to it. Thread-safe.
+ *
+ * <p>An approval is bound to the SHA-256 of the run file and to its <i>terms</i>: the site's own settings and a fingerprint of
+ * its data at the time of the review. If any of them changes, the run needs a new approval.
+ */
+public record SiteDecisions(AuditLog log) {
+
+    /** The hash that identifies a run, as {@code sha256sum run.json} prints it. */
+    public static String sha256(RunSettings run) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256")
+                            .digest(run.toJson().getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JVM has SHA-256", e);
+        }
+    }
+
+    /**
+     * Approves a run under the terms of its latest review.
+     *
+     * @param sha256 of the run file that the person has read
+     * @throws WorkerException ADG-436 if the site's latest run of this name has another hash or there is none, ADG-437 if the
+     *     site cannot join it, ADG-434 if the log cannot be written
+     */
+    public void approve(String run, String sha256, String by) {
+        AuditEntry seen = seen(run);
+        if (!seen.sha256().equalsIgnoreCase(sha256)) {
+            throw new WorkerException(
+                    "ADG-436",
+                    "The run file of " + run + " does not have the SHA-256 " + sha256
+                            + ". Read it again with `asyndgan runs" + " show " + run + "`, and give the whole hash.",
+                    null);
+        }
+        if (seen.details().isEmpty()) {
+            throw new WorkerException(
+                    "ADG-437", "An approval cannot make the site join run " + run + ": " + seen.text(), null);
+        }
+        log.append(
+                AuditEntry.of(Type.APPROVED, by, "").about(run, seen.sha256()).withDetails(seen.details()));
+    }
+
+    /**
+     * Declines a run, or withdraws its approval.
+     *
+     * @param note stays at the site
+     * @throws WorkerException ADG-436 if the site has seen no such run, ADG-434 if the log cannot be written
+     */
+    public void decline(String run, String by, String note) {
+        log.append(AuditEntry.of(Type.DECLINED, by, note).about(run, seen(run).sha256()));
+    }
+
+    private AuditEntry seen(String run) {
+        return log.latest(entry -> entry.type() == Type.SEEN && entry.run().equals(run))
+                .orElseThrow(() -> new WorkerException(
+                        "ADG-436",
+                        "The site has seen no run " + run + "; it has seen "
+                                + reviews().stream().map(RunReview::run).toList()
+                                + ". A run appears once the centre has opened it and the site's worker runs.",
+                        null));
+    }
+
+    /** Whether a person's latest decision on this run file is to decline it. */
+    public boolean isDeclined(String sha256) {
+        return latest(sha256, Type.APPROVED, Type.DECLINED)
+                .filter(entry -> entry.type() == Type.DECLINED)
+                .isPresent();
+    }
+
+    /** Whether a person's latest decision on this run file is an approval under these terms. */
+    public boolean isApproved(String sha256, Map<String, String> terms) {
+        return latest(sha256, Type.APPROVED, Type.DECLINED)
+                .filter(entry ->
+                        entry.type() == Type.APPROVED && entry.details().equals(terms))
+                .isPresent();
+    }
+
+    /** The entry that has paused or shut down the site, unless it was resumed since. */
+    public Optional<AuditEntry> pause() {
+        return latest("", Type.PAUSED, Type.SHUT_DOWN, Type.RESUMED).filter(entry -> entry.type() != Type.RESUMED);
+    }
+
+    /** The latest entry of one of these types about a run file; about no run if the hash is empty. */
+    public Optional<AuditEntry> latest(String sha256, Type... types) {
+        Set<Type> wanted = Set.of(types);
+        return log.latest(
+                entry -> wanted.contains(entry.type()) && entry.sha256().equals(sha256));
+    }
+
+    /** The latest review of each run name, the latest first. */
+    public List<RunReview> reviews() {
+        Map<String, AuditEntry> seen = new LinkedHashMap<>();
+        List<AuditEntry> entries = new ArrayList<>(log.entries());
+        Collections.reverse(entries);
+        entries.stream()
+                .filter(entry -> entry.type() == Type.SEEN)
+                .forEach(entry -> seen.putIfAbsent(entry.run(), entry));
+        return seen.values().stream().map(this::review).toList();
+    }
+
+    /** @throws WorkerException ADG-436 if the site has seen no such run */
+    public RunReview review(String run) {
+        return review(seen(run));
+    }
+
+    private RunReview review(AuditEntry seen) {
+        String sha256 = seen.sha256();
+        Optional<AuditEntry> state = latest(sha256, Type.STATE, Type.CLOSED);
+        boolean isOpen = state.filter(entry -> entry.type() == Type.CLOSED).isEmpty();
+        Optional<AuditEntry> earlier =
+                log.latest(entry -> (entry.type() == Type.APPROVED || entry.type() == Type.AUTO_APPROVED)
+                        && !(entry.sha256().equals(sha256) && entry.details().equals(seen.details())));
+        return new RunReview(
+                seen.run(),
+                sha256,
+                isOpen ? state.map(AuditEntry::text).orElse("seen") : "closed",
+                latest(sha256, Type.APPROVED, Type.AUTO_APPROVED, Type.DECLINED)
+                        .map(entry ->
+                                entry.type().name().toLowerCase(Locale.ROOT).replace('_', '-') + " by " + entry.by()
+                                        + " at " + entry.at())
+                        .orElse(""),
+                isOpen && !seen.details().isEmpty() && !isApproved(sha256, seen.details()),
+                isOpen && !isDeclined(sha256),
+                seen.text(),
+                earlier.map(AuditEntry::run).orElse(""),
+                earlier.map(approval -> differences(approval, seen)).orElse(List.of()),
+                seen.runFile());
+    }
+
+    private List<String> differences(AuditEntry approval, AuditEntry seen) {
+        Map<String, Object> before = new TreeMap<>(RunSettings.valuesIn(
+                latest(approval.sha256(), Type.SEEN).map(AuditEntry::runFile).orElse("{}")));
+        Map<String, Object> now = new TreeMap<>(RunSettings.valuesIn(seen.runFile()));
+        if (!seen.details().isEmpty()) {
+            before.putAll(approval.details());
+            now.putAll(seen.details());
+        }
+        Set<String> names = new TreeSet<>(before.keySet());
+        names.addAll(now.keySet());
+        names.remove("name");
+        return names.stream()
+                .filter(name -> !before.getOrDefault(name, "").equals(now.getOrDefault(name, "")))
+                .map(name ->
+                        name + ": " + before.getOrDefault(name, "not set") + " -> " + now.getOrDefault(name, "not set"))
+                .toList();
+    }
+}

@@ -1,0 +1,43 @@
+package org.asyndgan.discriminator.worker;
+
+import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Nullable;
+import io.micronaut.core.bind.annotation.Bindable;
+import java.util.List;
+import org.asyndgan.worker.setting.Flag;
+
+/** Which runs a site may join, and who approves them. Neither a run file nor a kit can set any of this. */
+@ConfigurationProperties(PolicyProperties.PREFIX)
+public record PolicyProperties(
+        @Flag(
+                        "Who approves a run within the policy: a person, with `asyndgan runs` or on the site's page, or the worker."
+                                + " DANGEROUSLY_UNCHECKED also turns the policy off; it is for data that the centre may see.")
+                @Bindable(defaultValue = "MANUAL")
+                Approval approval,
+        @Flag(
+                        "Declines all runs if the training images are of fewer patients. Unless all are named, images are counted.")
+                @Bindable(defaultValue = "10")
+                int minPatients,
+        @Flag(
+                        label = "RULE",
+                        value = "Replaces the policy's rule for a run setting, such as steps=1..100000,"
+                                + " loss=LEAST_SQUARES/HINGE or image.size=any. docs/hospital.md lists the defaults.")
+                @Nullable
+                List<String> allow) {
+
+    static final String PREFIX = "asyndgan.site-policy";
+
+    public PolicyProperties {
+        allow = allow == null ? List.of() : List.copyOf(allow);
+        if (minPatients < 1) {
+            throw new IllegalArgumentException("min-patients " + minPatients + " must be at least 1");
+        }
+    }
+
+    /** Who approves a run. */
+    public enum Approval {
+        MANUAL,
+        AUTOMATIC,
+        DANGEROUSLY_UNCHECKED
+    }
+}

@@ -1,0 +1,153 @@
+package org.asyndgan.discriminator.worker;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
+import org.asyndgan.worker.WorkerException;
+import org.asyndgan.worker.setting.Settings;
+
+/**
+ * The runs that a site may join: allowed values for run settings, and a minimum number of patients.
+ *
+ * <p>The centre chooses a run's settings, and some of them decide how much an answer tells about single images.
+ */
+final class SitePolicy {
+
+    /** In the syntax of {@code --allow}. docs/hospital.md lists them with their reasons. */
+    static final List<String> DEFAULT_RULES = List.of(
+            // Each step is a query, and more steps let the networks memorise.
+            "steps=1..50000",
+            "batchSize=1..16",
+            // With a low rate the discriminator stands still while it is queried; with a high one it follows the last
+            // image.
+            "discriminator.learningRate=0.0001..0.002",
+            "discriminator.width=1..64",
+            // Not PATCH: it takes the mask as input, and so can memorise the image of a mask.
+            "discriminator.kind=SEGMENTING/SEGMENTING_PATCH/CLASSWISE/CLASSWISE_PATCH",
+            // Not HINGE: its gradient is zero beyond the margin, which lets a centre freeze the discriminator.
+            "loss=CROSS_ENTROPY/LEAST_SQUARES",
+            "image.size=32..256",
+            "image.views=1..32");
+
+    /** Replace defaults at a site with differential privacy, whose guarantee does not depend on the network. */
+    static final List<String> DIFFERENTIAL_PRIVACY_RULES = List.of("discriminator.kind=any");
+
+    private final Map<String, Rule> rules = new LinkedHashMap<>();
+    private final PolicyProperties properties;
+    private final UnaryOperator<RunSettings> runFlags;
+
+    /**
+     * @param runFlags the site's run flags; each is a further rule that allows one value
+     * @throws org.asyndgan.worker.setting.SettingsException ADG-503 if a rule cannot be parsed or names no run setting
+     */
+    SitePolicy(PolicyProperties properties, boolean hasDifferentialPrivacy, UnaryOperator<RunSettings> runFlags) {
+        this.properties = properties;
+        this.runFlags = runFlags;
+        List<String> texts = new ArrayList<>();
+        if (approval() != Approval.DANGEROUSLY_UNCHECKED) {
+            texts.addAll(DEFAULT_RULES);
+            texts.addAll(hasDifferentialPrivacy ? DIFFERENTIAL_PRIVACY_RULES : List.of());
+        }
+        texts.addAll(properties.allow());
+        for (String text : texts) {
+            Rule rule = Settings.mapped(PolicyProperties.PREFIX + ".allow", () -> Rule.parse(text));
+            rules.put(rule.path(), rule);
+        }
+    }
+
+    Approval approval() {
+        return properties.approval();
+    }
+
+    /** The rules in force, by run setting. */
+    Map<String, String> rules() {
+        Map<String, String> texts = new LinkedHashMap<>();
+        rules.forEach((path, rule) -> texts.put(path, rule.allowed()));
+        return texts;
+    }
+
+    /** @throws WorkerException ADG-430 if settings of the run are not allowed. The message may leave the site */
+    void check(RunSettings run) {
+        List<String> violations = new ArrayList<>();
+        Optional<Map<String, Object>> flagged = flagged(run);
+        run.values().forEach((path, value) -> {
+            Object wanted = flagged.map(values -> values.get(path)).orElse(value);
+            if (rules.containsKey(path) && !rules.get(path).allows().test(value)) {
+                violations.add(path + " is " + value + ", allowed is "
+                        + rules.get(path).allowed());
+            } else if (!wanted.equals(value)) {
+                violations.add(path + " is " + value + ", allowed is " + wanted);
+            }
+        });
+        if (flagged.isEmpty()) {
+            violations.add("the site's run flags contradict its other settings");
+        }
+        if (!violations.isEmpty()) {
+            throw new WorkerException(
+                    "ADG-430", "The run is outside the site's policy: " + String.join("; ", violations) + ".", null);
+        }
+    }
+
+    private Optional<Map<String, Object>> flagged(RunSettings run) {
+        try {
+            return Optional.of(runFlags.apply(run).values());
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** @throws WorkerException ADG-431 if the site has too few patients. The message may leave the site, so it has no count */
+    void checkPatients(long patients) {
+        if (approval() != Approval.DANGEROUSLY_UNCHECKED && patients < properties.minPatients()) {
+            throw new WorkerException(
+                    "ADG-431", "The site has fewer patients than its policy requires (--min-patients).", null);
+        }
+    }
+
+    /** @param allowed {@code any}, {@code MIN..MAX} with both ends included, or values separated by slashes */
+    private record Rule(String path, String allowed, Predicate<Object> allows) {
+
+        static Rule parse(String text) {
+            String[] sides = text.strip().split("=", 2);
+            Map<String, Object> defaults = RunSettings.DEFAULT.values();
+            if (sides.length != 2 || !defaults.containsKey(sides[0])) {
+                throw new IllegalArgumentException(
+                        "'" + text + "' is not a rule such as steps=1..50000 for one of the run" + " settings "
+                                + String.join(", ", defaults.keySet()));
+            }
+            String path = sides[0];
+            String allowed = sides[1];
+            if (allowed.equals("any")) {
+                return new Rule(path, allowed, value -> true);
+            }
+            if (allowed.contains("..") && defaults.get(path) instanceof Number) {
+                return new Rule(path, allowed, range(text, allowed));
+            }
+            List<Object> values = Arrays.stream(allowed.split("/", -1))
+                    .map(value -> RunSettings.DEFAULT.with(path, value).values().get(path))
+                    .toList();
+            return new Rule(path, allowed, values::contains);
+        }
+
+        private static Predicate<Object> range(String text, String allowed) {
+            String[] ends = allowed.split("\\.\\.", 2);
+            String number = "-?\\d+(\\.\\d+)?([eE]-?\\d{1,3})?";
+            if (!ends[0].matches(number) || !ends[1].matches(number) || compare(ends[0], ends[1]) > 0) {
+                throw new IllegalArgumentException("'" + text + "' has no range; give two numbers, the lower first");
+            }
+            return value -> compare(ends[0], value) <= 0 && compare(value, ends[1]) <= 0;
+        }
+
+        private static int compare(Object left, Object right) {
+            return new BigDecimal(left.toString()).compareTo(new BigDecimal(right.toString()));
+        }
+    }
+}

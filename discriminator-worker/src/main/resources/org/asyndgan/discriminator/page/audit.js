@@ -1,0 +1,82 @@
+// The runs that the site has seen, with what a person needs to decide on them, and the audit log.
+import { element } from './format.js';
+
+const find = (id) => document.getElementById(id);
+const cards = new Map();
+let shownEntries;
+
+const events = {
+  STARTED: 'worker started', SEEN: 'run seen', APPROVED: 'approved', AUTO_APPROVED: 'approved automatically', DECLINED: 'declined',
+  PAUSED: 'paused', SHUT_DOWN: 'shut down', RESUMED: 'resumed', STATE: 'state changed', SENT: 'sent so far', CLOSED: 'run closed',
+  UNREADABLE: 'unreadable line',
+};
+
+function folded(title, ...children) {
+  const details = element('details');
+  details.append(element('summary', title), ...children);
+  return details;
+}
+
+function button(text, action) {
+  const made = element('button', text);
+  made.type = 'button';
+  made.addEventListener('click', action);
+  return made;
+}
+
+function list(lines) {
+  const made = element('ul');
+  made.append(...lines.map((line) => element('li', line)));
+  return made;
+}
+
+function card(review, refusal, decide) {
+  const buttons = element('div', undefined, 'tools');
+  if (review.isApprovable) buttons.append(button('Approve', () => decide('approve', review)));
+  if (review.isDeclinable) buttons.append(button('Decline', () => decide('decline', review)));
+  const comparison = review.comparedWith
+    ? `Differences from the last approved run, ${review.comparedWith}:${review.differences.length ? '' : ' none.'}`
+    : 'The site has approved no other run.';
+  const made = folded(
+    `${review.run} – ${review.state}`,
+    list(review.summary.split('\n')),
+    ...(refusal && refusal !== review.summary ? [element('p', refusal, 'alert')] : []),
+    element('p', comparison),
+    list(review.differences),
+    folded(`Run file, SHA-256 ${review.sha256}`, element('pre', review.runFile)),
+    element('p', review.decision ? `Last decision: ${review.decision}.` : 'Nobody has decided yet.', 'note'),
+    buttons);
+  made.className = 'run';
+  made.open = review.state === 'awaiting approval';
+  return made;
+}
+
+function row(entry) {
+  const details = Object.entries(entry.details ?? {}).map(([name, value]) => `${name}: ${value}`);
+  const lines = [...(entry.text?.split('\n') ?? []), ...details, ...(entry.type === 'SENT' || entry.type === 'STATE' || !entry.sha256 ? [] : [`SHA-256: ${entry.sha256}`])];
+  const what = element('td', undefined, 'text wraps');
+  what.append(lines.length > 3 ? folded(`${lines.length} details`, list(lines)) : lines.join(', '));
+  const made = element('tr');
+  made.append(...[entry.at?.slice(0, 19).replace('T', ' '), events[entry.type], entry.run, entry.by].map((text) => element('td', text ?? '', 'text')), what);
+  return made;
+}
+
+/** Renders only what has changed, so that what a reader has unfolded stays open. */
+export function showAudit(audit, decide) {
+  find('no-run').hidden = audit.runs.length > 0;
+  for (const review of audit.runs.toReversed()) {
+    const key = JSON.stringify([review, audit.refusals[review.run]]);
+    const shown = cards.get(review.run);
+    if (shown?.key === key) continue;
+    const node = card(review, audit.refusals[review.run], decide);
+    if (shown) shown.node.replaceWith(node); else find('runs').prepend(node);
+    cards.set(review.run, { key, node });
+  }
+  find('audit-file').textContent = audit.file;
+  const rows = new Map(audit.entries.map((entry, i) => {
+    const key = entry.at ? JSON.stringify(entry) : String(audit.entries.length - i);
+    return [key, shownEntries?.get(key) ?? row(entry)];
+  }));
+  if ([...rows.keys()].join() !== [...shownEntries?.keys() ?? []].join()) find('audit').tBodies[0].replaceChildren(...rows.values());
+  shownEntries = rows;
+}

@@ -1,0 +1,104 @@
+package org.asyndgan.discriminator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SitePolicyTest {
+
+    private static final RunSettings RUN = RunSettings.DEFAULT;
+
+    @ParameterizedTest
+    @CsvSource({
+        "steps, 50000, 50001",
+        "batchSize, 16, 17",
+        "discriminator.learningRate, 1e-4, 9.9e-5",
+        "discriminator.learningRate, 0.002, 0.0021",
+        "discriminator.width, 64, 65",
+        "discriminator.kind, SEGMENTING, PATCH",
+        "loss, CROSS_ENTROPY, HINGE",
+        "image.size, 32, 24",
+        "image.size, 256, 264",
+        "image.views, 32, 33"
+    })
+    void declinesASettingBeyondItsDefaultRuleUnlessItIsAllowed(String path, String inside, String outside) {
+        policy().check(RUN.with(path, inside));
+        policy(path + "=" + outside).check(RUN.with(path, outside));
+        policy(path + "=any").check(RUN.with(path, outside));
+
+        assertThatThrownBy(() -> policy().check(RUN.with(path, outside)))
+                .hasMessageContainingAll(path + " is ", "ADG-430");
+    }
+
+    @Test
+    void namesAllViolationsAndTreatsRunFlagsAsRules() {
+        var policy = new SitePolicy(properties(Approval.AUTOMATIC), false, run -> run.with("image.size", 128));
+
+        assertThatThrownBy(() -> policy.check(RUN.with(Map.of("steps", 60_000, "loss", "HINGE"))))
+                .hasMessageContainingAll(
+                        "steps is 60000", "1..50000", "loss is HINGE", "image.size is 64, allowed is 128");
+    }
+
+    @Test
+    void allowsThePatchDiscriminatorWithDifferentialPrivacy() {
+        var policy = new SitePolicy(properties(Approval.MANUAL), true, UnaryOperator.identity());
+
+        policy.check(RUN.with("discriminator.kind", "PATCH"));
+        assertThatThrownBy(() -> policy.check(RUN.with("loss", "HINGE"))).hasMessageContaining("ADG-430");
+    }
+
+    @Test
+    void requiresTenPatientsAndDoesNotSayHowManyThereAre() {
+        policy().checkPatients(10);
+
+        assertThatThrownBy(() -> policy().checkPatients(9))
+                .hasMessageContaining("ADG-431")
+                .hasMessageNotContaining("9");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "step=1..5",
+                "steps",
+                "steps=",
+                "steps=5..1",
+                "steps=1..",
+                "steps=1...5",
+                "steps=1-5",
+                "steps=1..NaN",
+                "loss=HINGES",
+                "loss=1..2",
+                "loss=HINGE/",
+                "image-size=64",
+                "steps=all"
+            })
+    void refusesAMistypedRule(String rule) {
+        assertThatThrownBy(() -> policy(rule)).hasMessageContaining("ADG-503");
+    }
+
+    @Test
+    void theHospitalPageListsTheDefaults() throws IOException {
+        assertThat(Files.readString(Path.of("../docs/hospital.md"))).contains(SitePolicy.DEFAULT_RULES);
+    }
+
+    private static SitePolicy policy(String... allow) {
+        return new SitePolicy(properties(Approval.MANUAL, allow), false, UnaryOperator.identity());
+    }
+
+    private static PolicyProperties properties(Approval approval, String... allow) {
+        return new PolicyProperties(approval, 10, List.of(allow));
+    }
+}
