@@ -2,12 +2,14 @@ package org.asyndgan.command;
 
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.asyndgan.federation.Kit;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.setting.LinkProperties;
 import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.SettingsFile;
+import org.asyndgan.worker.setting.WorkerArguments;
 import picocli.CommandLine.Option;
 
 /** Options that locate a federation's brokers and registry, for commands other than workers. */
@@ -31,8 +33,10 @@ public final class ClusterOptions {
         put(settings, "federation", federation);
         put(settings, "brokers", brokers);
         put(settings, "registry", registry);
-        Optional.ofNullable(config).ifPresent(WorkerFlags::useConfig);
-        return Settings.bind(settings, LinkProperties.class).settings();
+        Map<String, Object> file = config == null ? Map.of() : SettingsFile.read(config);
+        try (Settings all = Settings.open("command", new WorkerArguments(settings, file, UnaryOperator.identity()))) {
+            return all.bind(LinkProperties.class).settings();
+        }
     }
 
     private static void put(Map<String, Object> settings, String name, String value) {

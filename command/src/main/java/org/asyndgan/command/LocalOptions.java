@@ -17,6 +17,7 @@ import org.asyndgan.command.run.LivePage;
 import org.asyndgan.command.run.LocalRun;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.worker.setting.Settings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -113,6 +114,7 @@ final class LocalOptions {
         if (privacyEpsilon != null) {
             properties.put(LocalSettings.EPSILON, privacyEpsilon.toString());
         }
+        Settings.requireKnown(properties);
         for (String name : properties.keySet()) {
             if (!noBaselines && name.startsWith("asyndgan.segmenter.")) {
                 throw new IllegalArgumentException("--set " + name + " would hold for the U-Net on synthetic images"

@@ -3,7 +3,6 @@ package org.asyndgan.command;
 import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.core.naming.NameUtils;
 import java.lang.reflect.RecordComponent;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +18,7 @@ import org.asyndgan.worker.setting.Flag;
 import org.asyndgan.worker.setting.HttpProperties;
 import org.asyndgan.worker.setting.LinkProperties;
 import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.SettingsFile;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
 import picocli.CommandLine.IModelTransformer;
@@ -71,7 +71,7 @@ abstract class WorkerFlags implements IModelTransformer {
         return arguments;
     }
 
-    /** @throws IllegalArgumentException if the file of {@code --config} or {@code --run-file} cannot be read */
+    /** @throws IllegalArgumentException if the file of {@code --run-file} cannot be read */
     static WorkerArguments arguments(CommandSpec command) {
         SettingSources sources = (SettingSources) command.mixins().get(SOURCES).userObject();
         CommandSpec runFlags = command.mixins().get(RUN);
@@ -86,17 +86,11 @@ abstract class WorkerFlags implements IModelTransformer {
             }
         }
         flags.putAll(sources.more);
-        Optional.ofNullable(sources.config).ifPresent(WorkerFlags::useConfig);
-        return new WorkerArguments(
-                flags, sources.kit == null ? Map.of() : Kit.settings(sources.kit), base -> base.with(run));
-    }
-
-    static void useConfig(Path file) {
-        if (!Files.isReadable(file)) {
-            throw new IllegalArgumentException("There is no file " + file
-                    + " that can be read. Name a file of settings such as application.yml with --config.");
+        Map<String, Object> files = new HashMap<>(sources.kit == null ? Map.of() : Kit.settings(sources.kit));
+        if (sources.config != null) {
+            files.putAll(SettingsFile.read(sources.config));
         }
-        System.setProperty("micronaut.config.files", file.toAbsolutePath().toString());
+        return new WorkerArguments(flags, files, base -> base.with(run));
     }
 
     private static OptionSpec optionOf(RecordComponent setting) {

@@ -102,7 +102,9 @@ public final class Kit {
         kit.broker().client().forEach((name, value) -> settings.put("asyndgan.link.kafka." + name, value));
         kit.registry().client().forEach((name, value) -> settings.put("asyndgan.link.registry-client." + name, value));
         if (kit.name().equals(GENERATOR)) {
-            settings.put("asyndgan.generator.sites", kit.values.getOrDefault(SITES, ""));
+            if (!kit.values.getOrDefault(SITES, "").isBlank()) {
+                settings.put("asyndgan.generator.sites", kit.values.get(SITES));
+            }
         } else if (!CENTRE.contains(kit.name())) {
             settings.put("asyndgan.site.name", kit.name());
         }

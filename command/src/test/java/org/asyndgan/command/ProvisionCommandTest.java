@@ -2,11 +2,16 @@ package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.asyndgan.federation.Kit;
+import org.asyndgan.worker.setting.LinkProperties;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +35,24 @@ class ProvisionCommandTest {
                 .isEqualTo("127.0.0.1:1");
         assertThat(Kit.read(folder.resolve("operator")).broker().bootstrapServers())
                 .isEqualTo("127.0.0.1:2");
+    }
+
+    @Test
+    void flagsWinOverAFileAndThatOverTheKit() throws IOException {
+        assertThat(provision(FIRST + "https://127.0.0.1:3")).isZero();
+        Path file = Files.writeString(
+                folder.resolve("own.properties"), "asyndgan.link.brokers=file\nasyndgan.link.federation=file");
+        WorkerArguments arguments = WorkerFlags.arguments(Asyndgan.commandLine()
+                .parseArgs(
+                        "generator", "--kit=" + folder.resolve("kits/generator"), "--config=" + file, "--brokers=flag")
+                .subcommand()
+                .commandSpec());
+
+        try (Settings settings = Settings.open("generator", arguments)) {
+            assertThat(settings.bind(LinkProperties.class))
+                    .extracting(LinkProperties::brokers, LinkProperties::federation, LinkProperties::registry)
+                    .containsExactly("flag", "file", "https://127.0.0.1:3");
+        }
     }
 
     @Test

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  * Debian's Chromium, driven by playwright-core in Node.
  *
  * <p>What is checked in the browser stands in src/test/node; where a test has something to do in between, the script prints a
- * line and waits for one. Screenshots lie in target/screenshots; with {@code -Dasyndgan.screenshots=docs} those that the
+ * line and waits for one. Screenshots lie in target/screenshots; with {@code -Dorg.asyndgan.screenshots=docs} those that the
  * documentation shows are written there.
  */
 final class Browser {
@@ -110,7 +110,7 @@ final class Browser {
         }
 
         private static String screenshots() {
-            boolean areForDocs = "docs".equals(System.getProperty("asyndgan.screenshots"));
+            boolean areForDocs = "docs".equals(System.getProperty("org.asyndgan.screenshots"));
             return Path.of(areForDocs ? "../docs" : "target/screenshots")
                     .toAbsolutePath()
                     .normalize()

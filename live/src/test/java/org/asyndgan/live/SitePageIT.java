@@ -292,8 +292,6 @@ class SitePageIT {
                         "--asyndgan.http.port=" + port)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("site.log").toFile());
-        // What a test is told so (asyndgan.screenshots) is no setting of a worker.
-        worker.environment().remove("JAVA_TOOL_OPTIONS");
         return worker.start();
     }
 }

@@ -27,9 +27,9 @@ class LargeSnapshotTest {
         assertThat(bytesWrittenAndRead(100_003, 7)).isGreaterThan(2 << 20);
     }
 
-    /** Needs more than 2 GiB in the temporary folder, so it runs with {@code -Dasyndgan.large-snapshots=true}. */
+    /** Needs more than 2 GiB in the temporary folder, so it runs with {@code -Dorg.asyndgan.large-snapshots=true}. */
     @Test
-    @EnabledIfSystemProperty(named = "asyndgan.large-snapshots", matches = "true")
+    @EnabledIfSystemProperty(named = "org.asyndgan.large-snapshots", matches = "true")
     void comesBackWholeWhereItIsLargerThanAnyArray() throws IOException {
         assertThat(bytesWrittenAndRead(8 << 20, 66)).isGreaterThan(2L << 30);
     }

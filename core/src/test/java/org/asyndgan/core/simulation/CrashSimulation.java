@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole runs under seeded schedules in which workers die in the middle of writes and start again. */
 class CrashSimulation {
 
-    private static final int SCHEDULES = Integer.getInteger("asyndgan.schedules", 150);
+    private static final int SCHEDULES = Integer.getInteger("org.asyndgan.schedules", 150);
     private static final long STEPS = 25;
 
     @TempDir

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Releases of runs whose workers die, the generator in the middle of its release too. */
 class ReleaseSimulation {
 
-    private static final int SCHEDULES = Integer.getInteger("asyndgan.schedules", 60);
+    private static final int SCHEDULES = Integer.getInteger("org.asyndgan.schedules", 60);
     private static final long STEPS = 25;
 
     @TempDir

@@ -4,6 +4,7 @@ import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.env.EnvironmentPropertySource;
 import io.micronaut.context.env.PropertySource;
+import io.micronaut.context.env.SystemPropertiesPropertySource;
 import io.micronaut.context.exceptions.BeanInstantiationException;
 import io.micronaut.core.convert.ArgumentConversionContext;
 import io.micronaut.core.convert.ConversionContext;
@@ -12,12 +13,12 @@ import io.micronaut.core.type.Argument;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.asyndgan.nn.backend.Engine;
@@ -32,6 +33,8 @@ public final class Settings implements AutoCloseable {
     private final Set<Record> bound = new LinkedHashSet<>();
 
     Settings(ApplicationContext context) {
+        // Micronaut also finds files by itself, such as config/application.yml.
+        context.getEnvironment().getPropertySources().forEach(KnownSettings::require);
         this.context = context;
     }
 
@@ -39,19 +42,36 @@ public final class Settings implements AutoCloseable {
      * Starts the application, without its HTTP server.
      *
      * @param kind of worker, such as {@code site}: the Micronaut environment, which selects the beans of its page
-     * @throws SettingsException if a flag or the kit sets something outside {@code asyndgan.}, which could make the
-     *     HTTP server hand out files
+     * @throws SettingsException if any source has an unknown name or an empty value. Flags, kit and {@code --config}
+     *     cannot configure Micronaut either, which could make the HTTP server hand out files
      */
     public static Settings open(String kind, WorkerArguments arguments) {
-        arguments.kit().keySet().forEach(Settings::requireOurs);
-        arguments.flags().keySet().forEach(Settings::requireOurs);
-        return new Settings(ApplicationContext.builder(kind)
+        KnownSettings.require(arguments.kit());
+        requireKnown(arguments.flags());
+        ApplicationContext context = ApplicationContext.builder(kind)
                 .deduceEnvironment(false)
                 .banner(false)
                 .propertySources(
                         PropertySource.of("flags", arguments.flags(), FLAGS_ORDER),
                         PropertySource.of("kit", arguments.kit(), KIT_ORDER))
-                .start());
+                .start();
+        try {
+            return new Settings(context);
+        } catch (SettingsException e) {
+            context.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Checks the names in these flags, the environment and the system properties, without starting an application.
+     *
+     * @throws SettingsException ADG-504 if one is unknown, ADG-461 if its value is empty
+     */
+    public static void requireKnown(Map<String, ?> flags) {
+        KnownSettings.require(flags);
+        KnownSettings.require(new EnvironmentPropertySource());
+        KnownSettings.require(new SystemPropertiesPropertySource());
     }
 
     /** Binds one record for a command that is no worker. */
@@ -64,11 +84,10 @@ public final class Settings implements AutoCloseable {
     /**
      * Binds a {@code @ConfigurationProperties} record.
      *
-     * @throws SettingsException if a setting under its prefix is unknown, unreadable or out of range
+     * @throws SettingsException if a setting under its prefix is empty, unreadable or out of range
      */
     public <T extends Record> T bind(Class<T> type) {
         String prefix = prefixOf(type);
-        requireKnown(prefix, type);
         requireReadable(type);
         try {
             T properties = context.getBean(type);
@@ -117,13 +136,6 @@ public final class Settings implements AutoCloseable {
         return prefixOf(setting.getDeclaringRecord()) + "." + NameUtils.hyphenate(setting.getName());
     }
 
-    private static void requireOurs(String name) {
-        if (!name.startsWith(WorkerProperties.PREFIX + ".")) {
-            throw SettingsException.refused("A flag or the kit sets " + name
-                    + ", but only names that begin with \"asyndgan.\" are allowed; remove it");
-        }
-    }
-
     private static RuntimeException refusal(String prefix, RuntimeException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SettingsException known) {
@@ -158,28 +170,18 @@ public final class Settings implements AutoCloseable {
         return type.getAnnotation(ConfigurationProperties.class).value();
     }
 
-    /** A misspelt setting would otherwise be one that silently does nothing. */
-    private void requireKnown(String prefix, Class<?> type) {
-        Set<String> known = new TreeSet<>();
-        for (RecordComponent component : type.getRecordComponents()) {
-            known.add(NameUtils.hyphenate(component.getName()));
+    /** Micronaut converts an empty placeholder to no value, any unknown word to false, and a list to its first element. */
+    private static void requireExact(RecordComponent setting, Object value) {
+        Class<?> type = setting.getType();
+        if (value.toString().isBlank()) {
+            throw SettingsException.empty(nameOf(setting));
         }
-        for (PropertySource source : context.getEnvironment().getPropertySources()) {
-            // One environment variable stands for every spelling it may mean, so most of them are unknown.
-            if (source instanceof EnvironmentPropertySource) {
-                continue;
-            }
-            for (String key : source) {
-                String name = key.startsWith(prefix + ".")
-                        ? key.substring(prefix.length() + 1).split("[.\\[]", 2)[0]
-                        : "";
-                boolean isGroup = key.length() > prefix.length() + 1 + name.length();
-                if (!name.isEmpty()
-                        && !known.contains(NameUtils.hyphenate(name))
-                        && !(isGroup && prefix.equals(WorkerProperties.PREFIX))) {
-                    throw SettingsException.unknown(prefix + "." + name, String.join(", ", known));
-                }
-            }
+        if (value instanceof Collection && !Collection.class.isAssignableFrom(type)) {
+            throw SettingsException.unreadable(nameOf(setting), value, "a single value", null);
+        }
+        if ((type == boolean.class || type == Boolean.class)
+                && !value.toString().matches("(?i)true|false")) {
+            throw SettingsException.unreadable(nameOf(setting), value, wanted(type), null);
         }
     }
 
@@ -188,6 +190,9 @@ public final class Settings implements AutoCloseable {
         for (RecordComponent component : type.getRecordComponents()) {
             String name = nameOf(component);
             if (!Map.class.isAssignableFrom(component.getType())) {
+                context.getEnvironment()
+                        .getProperty(name, Object.class)
+                        .ifPresent(value -> requireExact(component, value));
                 ArgumentConversionContext<?> reading = ConversionContext.of(Argument.of(component.getGenericType()));
                 context.getEnvironment().getProperty(name, reading);
                 reading.getLastError().ifPresent(error -> {

@@ -1,6 +1,7 @@
 package org.asyndgan.worker.setting;
 
 import java.io.Serial;
+import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
 
 /** A setting is missing, unreadable or contradicts another; the message names it. */
@@ -38,8 +39,23 @@ public final class SettingsException extends CodedException {
         return new SettingsException("ADG-660", sentences, null);
     }
 
-    static SettingsException unknown(String setting, String known) {
+    static SettingsException unknown(String setting, String nearest) {
         return new SettingsException(
-                "ADG-504", "There is no setting " + setting + ". Those under its prefix are " + known + ".", null);
+                "ADG-504",
+                "There is no setting " + setting + "; the nearest is " + nearest + ". Correct or remove it.",
+                null);
+    }
+
+    static SettingsException empty(String setting) {
+        return new SettingsException(
+                "ADG-461", "Setting " + setting + " is empty. Give it a value, or remove it to use the default.", null);
+    }
+
+    static SettingsException unusableFile(Path file, String why) {
+        return new SettingsException(
+                "ADG-462",
+                "The settings file " + file + " cannot be used: " + why
+                        + ". Correct it, or name another with --config.",
+                null);
     }
 }

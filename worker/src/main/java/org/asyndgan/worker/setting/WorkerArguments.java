@@ -10,7 +10,7 @@ import org.asyndgan.core.protocol.RunSettings;
  * What a worker is started with. Settings go by their full names, such as {@code asyndgan.link.brokers}.
  *
  * @param flags settings that win over the environment and files
- * @param kit settings that the environment and files win over
+ * @param kit settings of the kit and, over those, of {@code --config}; the environment wins over them
  * @param runFlags puts the run settings that were given over others. The generator makes a new run with them; for an
  *     existing run they are conditions, which it meets if they change nothing
  */

@@ -129,14 +129,17 @@ class LinkPropertiesTest {
 
         @Test
         void noBrokers() {
-            assertThatThrownBy(() -> bound(Map.of("asyndgan.link.brokers", " ")).settings())
+            assertThatThrownBy(
+                            () -> Settings.bind(Map.of(), LinkProperties.class).settings())
                     .hasMessage("Setting asyndgan.link.brokers is missing; set it to the Kafka brokers' addresses, such"
                             + " as broker-1:9092,broker-2:9092. (ADG-501)");
         }
 
         @Test
         void noRegistry() {
-            assertThatThrownBy(() -> bound(Map.of("asyndgan.link.registry", "")).settings())
+            assertThatThrownBy(
+                            () -> Settings.bind(Map.of("asyndgan.link.brokers", "localhost:9092"), LinkProperties.class)
+                                    .settings())
                     .hasMessage(
                             "Setting asyndgan.link.registry is missing; set it to the schema registry's URL, such as"
                                     + " http://registry:8081. (ADG-501)");
@@ -186,9 +189,7 @@ class LinkPropertiesTest {
         @Test
         void aSettingThatThereIsNot() {
             assertThatThrownBy(() -> bound(Map.of("asyndgan.link.broker", "localhost:9092")))
-                    .hasMessage("There is no setting asyndgan.link.broker. Those under its prefix are"
-                            + " brokers, dangerously-allow-plain-text, federation, kafka,"
-                            + " registry, registry-client. (ADG-504)");
+                    .hasMessageContainingAll("ADG-504", "asyndgan.link.broker;", "asyndgan.link.brokers");
         }
 
         @Test

@@ -1,8 +1,10 @@
 package org.asyndgan.worker.setting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.micronaut.context.env.PropertySource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,32 +13,70 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsTest {
 
     @Test
-    void flagsWinOverAFileAndThatOverTheKit(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("own.properties"), "asyndgan.link.brokers=file\nasyndgan.link.registry=file");
-        var arguments = new WorkerArguments(
-                Map.of("asyndgan.link.brokers", "flag"),
-                Map.of(
-                        "asyndgan.link.brokers",
-                        "kit",
-                        "asyndgan.link.registry",
-                        "kit",
-                        "asyndgan.link.federation",
-                        "kit"),
-                run -> run);
+    void checksAFileThatMicronautLoadsItself(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("own.properties"), "link.brokers=file");
 
         System.setProperty("micronaut.config.files", file.toString());
-        try (Settings settings = Settings.open("site", arguments)) {
-            assertThat(settings.bind(LinkProperties.class))
-                    .extracting(LinkProperties::brokers, LinkProperties::registry, LinkProperties::federation)
-                    .containsExactly("flag", "file", "kit");
+        try {
+            assertThatThrownBy(() -> Settings.bind(Map.of(), LinkProperties.class))
+                    .hasMessageContainingAll("ADG-504", "asyndgan.link.brokers");
         } finally {
             System.clearProperty("micronaut.config.files");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ASYNDGAN_LINK_BROKER, x, ADG-504, ASYNDGAN_LINK_BROKERS",
+        "ASYNGAN_LINK_BROKERS, x, ADG-504, ASYNDGAN_LINK_BROKERS",
+        "ASYNDGANLINK_BROKERS, x, ADG-504, ASYNDGAN_LINK_BROKERS",
+        "asyndgan_link_brokers, x, ADG-504, ASYNDGAN_LINK_BROKERS",
+        "HTTP_ALLOWED_HOSTS, x, ADG-504, ASYNDGAN_HTTP_ALLOWED_HOSTS",
+        "ASYNDGAN_LINK_KAFAK_SECURITY_PROTOCOL, x, ADG-504, ASYNDGAN_LINK_KAFKA_*",
+        "ASYNDGAN_LOG_FROMAT, x, ADG-504, ASYNDGAN_LOG_FORMAT",
+        "ASYNDGAN_THREADS, '', ADG-461, ASYNDGAN_THREADS"
+    })
+    void refusesAVariable(String name, String value, String code, String named) {
+        assertThatThrownBy(() -> KnownSettings.require(environment(name, value)))
+                .hasMessageContainingAll(code, name, named);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ASYNDGAN_LOG, DEBUG",
+        "ASYNDGAN_LOG_FORMAT, json",
+        "ASYNDGAN_EXIT_WITH_PARENT, true",
+        "ASYNDGAN_LINK_REGISTRY_CLIENT_BASIC_AUTH_USER_INFO, u:p",
+        "ASYNDGAN_LINK_KAFKA_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM, ''",
+        "HTTP_PORT, ''"
+    })
+    void acceptsAVariable(String name, String value) {
+        assertThatCode(() -> KnownSettings.require(environment(name, value))).doesNotThrowAnyException();
+    }
+
+    private static PropertySource environment(String name, String value) {
+        return PropertySource.of(
+                "env",
+                Map.of(name, value),
+                PropertySource.PropertyConvention.ENVIRONMENT_VARIABLE,
+                PropertySource.Origin.of("test"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"asyndgan.thread", "asyndagn.threads"})
+    void refusesASystemProperty(String name) {
+        System.setProperty(name, "1");
+        try {
+            assertThatThrownBy(() -> Settings.requireKnown(Map.of()))
+                    .hasMessageContainingAll("ADG-504", name, "asyndgan.threads");
+        } finally {
+            System.clearProperty(name);
         }
     }
 
@@ -45,21 +85,12 @@ class SettingsTest {
     void aKitCannotConfigureTheFramework(String name) {
         var arguments = new WorkerArguments(Map.of(), Map.of(name, "file:/data"), run -> run);
 
-        assertThatThrownBy(() -> Settings.open("site", arguments))
-                .hasMessage("A flag or the kit sets " + name
-                        + ", but only names that begin with \"asyndgan.\" are allowed; remove it. (ADG-503)");
-    }
-
-    @Test
-    void refusesAnUnknownName() {
-        assertThatThrownBy(() -> Settings.bind(Map.of("asyndgan.home", "x"), WorkerProperties.class))
-                .hasMessage(
-                        "There is no setting asyndgan.home. Those under its prefix are exit-with-parent, run, state, threads. (ADG-504)");
+        assertThatThrownBy(() -> Settings.open("site", arguments)).hasMessageContainingAll("ADG-504", name);
     }
 
     @Test
     void keepsStateByRunAndWorker() {
-        WorkerProperties worker = Settings.bind(Map.of("asyndgan.site.name", "a"), WorkerProperties.class);
+        WorkerProperties worker = Settings.bind(Map.of(), WorkerProperties.class);
 
         assertThat(worker.stateOf(RunSettings.DEFAULT.with("name", "nuclei"), "site-a"))
                 .isEqualTo(Path.of("state/nuclei/site-a").toAbsolutePath());

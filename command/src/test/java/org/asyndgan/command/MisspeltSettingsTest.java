@@ -1,0 +1,163 @@
+package org.asyndgan.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.discriminator.worker.SiteProperties;
+import org.asyndgan.worker.setting.LinkProperties;
+import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.SettingsFile;
+import org.asyndgan.worker.setting.WorkerArguments;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A privacy setting that would have no effect stops the command before it publishes or writes anything. */
+class MisspeltSettingsTest {
+
+    private static final String DATA = "--data=../samples/nuclei/fluorescence-a";
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "ASYNDGAN_MASK_SOURCE, morphed, ASYNDGAN_SITE_MASK_SOURCE",
+        "ASYNDGAN_PRIVACY_EPSILON, 8, ASYNDGAN_SITE_PRIVACY_EPSILON",
+        "ASYNDGAN_SITE_PRIVACY_EPSILLON, 8, ASYNDGAN_SITE_PRIVACY_EPSILON"
+    })
+    void inTheEnvironment(String name, String value, String nearest) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                Asyndgan.class.getName()));
+        command.addAll(dryRun("--threads=1"));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put(name, value);
+
+        Process process = builder.start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("ADG-504", name, nearest);
+        assertThat(process.waitFor()).isEqualTo(1);
+        assertThat(folder.resolve("out")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "asyndgan.sites.mask-source=morphed, ADG-504, asyndgan.site.mask-source",
+        "asyndgan.site.privacyEpsilon=8, ADG-504, asyndgan.site.privacy-epsilon",
+        "site.mask-source=morphed, ADG-504, asyndgan.site.mask-source",
+        "asyndgan.site.mask-source.x=morphed, ADG-504, asyndgan.site.mask-source",
+        "asyndgan.site.privacy-epsilon=, ADG-461, asyndgan.site.privacy-epsilon"
+    })
+    void inAFlag(String setting, String code, String named) {
+        String set = "--set=" + setting;
+        String runs = "--runs=" + folder.resolve("out");
+
+        assertThat(refused(dryRun(set))).contains(code, named);
+        assertThat(refused(List.of("demo", runs, set))).contains(code, named);
+        assertThat(refused(List.of("train", "--run=first", DATA, runs, set))).contains(code, named);
+    }
+
+    /** A semicolon stands for a line break. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            a.yml        | asyndgan:;  privacy:;    epsilon: 8;    ledger: l       | ADG-504 | asyndgan.site.privacy-epsilon
+            a.yml        | asyndgan:;  threads: 1;site:;  mask-source: morphed     | ADG-504 | asyndgan.site.mask-source
+            a.yml        | asyngan:;  site:;    mask-source: morphed               | ADG-504 | asyndgan.site.mask-source
+            a.yml        | asyndgan:;  site:;    privacy-epsilon:                  | ADG-461 | asyndgan.site.privacy-epsilon
+            a.yml        | asyndgan.site.privacy-epsilon: ~                        | ADG-461 | asyndgan.site.privacy-epsilon
+            a.yml        | asyndgan.site.privacy-epsilon: ${NO_SUCH_VARIABLE:}     | ADG-461 | asyndgan.site.privacy-epsilon
+            a.yml        | asyndgan.site.mask-source: [own, morphed]               | ADG-502 | asyndgan.site.mask-source
+            a.yml        | asyndgan.site.mask-source: morfed                       | ADG-502 | asyndgan.site.mask-source
+            a.yml        | asyndgan.site.accept-doubts: ture                       | ADG-502 | asyndgan.site.accept-doubts
+            a.yml        | asyndgan.site:;  mask-source: morphed;  mask-source: own | ADG-462 | asyndgan.site.mask-source twice
+            a.yml        | asyndgan.site.mask-source=morphed                       | ADG-462 | line 1
+            a.yml        | asyndgan:;  site:;    name: a;   data: b                | ADG-462 | line 4
+            a.yml        | ;                                                       | ADG-462 | no setting
+            a.properties | asyndgan.threads=1;asyndgan.threads=2                   | ADG-462 | asyndgan.threads twice
+            a.properties | site.privacy-epsilon=8                                  | ADG-504 | asyndgan.site.privacy-epsilon
+            a.conf       | asyndgan.site.mask-source: morphed                      | ADG-462 | .yml
+            """)
+    void inAFile(String name, String lines, String code, String named) throws IOException {
+        Path file = Files.writeString(folder.resolve(name), lines.replace(';', '\n'));
+
+        assertThat(refused(dryRun("--config=" + file))).contains(code, named);
+    }
+
+    @Test
+    void aSharedFileWithARepeatedGroupLosesNothing() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("all.yml"),
+                """
+                asyndgan:
+                  site:
+                    mask-source: morphed
+                    name: file
+                  generator:
+                    sites: [a, b]
+                  site-page:
+                    dangerously-open-to-other-machines: false
+                  link:
+                    kafka:
+                      sasl.mechanism: ${NO_SUCH_VARIABLE:PLAIN}
+                  site:
+                    label-map: [255=1, 128=1]
+                """);
+        WorkerArguments arguments = WorkerFlags.arguments(Asyndgan.commandLine()
+                .parseArgs("site", "--name=flag", DATA, "--config=" + file)
+                .subcommand()
+                .commandSpec());
+
+        try (Settings settings = Settings.open("live", arguments)) {
+            assertThat(settings.bind(SiteProperties.class))
+                    .extracting(SiteProperties::name, SiteProperties::maskSource, SiteProperties::labelMap)
+                    .containsExactly("flag", MaskSource.MORPHED, List.of("255=1", "128=1"));
+            assertThat(settings.bind(LinkProperties.class).kafka()).isEqualTo(Map.of("sasl.mechanism", "PLAIN"));
+        }
+    }
+
+    @Test
+    void theExampleFileHasKnownSettingsOnly() {
+        Map<String, Object> example = SettingsFile.read(Path.of("../infra/managed/application.yml"));
+
+        Settings.requireKnown(example);
+
+        assertThat(example).containsEntry("asyndgan.link.kafka.security.protocol", "SASL_SSL");
+    }
+
+    private List<String> dryRun(String flag) {
+        return List.of(
+                "site",
+                "--name=a",
+                DATA,
+                "--state=" + folder.resolve("state"),
+                "--dry-run=" + folder.resolve("out"),
+                flag);
+    }
+
+    private String refused(List<String> arguments) {
+        StringWriter error = new StringWriter();
+        int code =
+                Asyndgan.commandLine().setErr(new PrintWriter(error, true)).execute(arguments.toArray(String[]::new));
+        assertThat(code).as(error.toString()).isEqualTo(1);
+        assertThat(folder.resolve("out")).doesNotExist();
+        return error.toString();
+    }
+}

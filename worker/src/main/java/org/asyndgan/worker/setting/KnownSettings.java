@@ -1,0 +1,163 @@
+package org.asyndgan.worker.setting;
+
+import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.context.env.PropertySource;
+import io.micronaut.context.env.PropertySource.PropertyConvention;
+import io.micronaut.context.env.SystemPropertiesPropertySource;
+import io.micronaut.core.io.service.SoftServiceLoader;
+import io.micronaut.inject.BeanDefinitionReference;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The names of all settings. Any other name is an error, because a misspelt privacy setting would silently do nothing.
+ *
+ * <p>They are the components of all {@code @ConfigurationProperties} records on the class path, so workers of different
+ * kinds can share a file or an environment. Each setting has one spelling as a key and one as a variable.
+ */
+final class KnownSettings {
+
+    private static final String ROOT = WorkerProperties.PREFIX;
+
+    /** The built-in application.yml configures Micronaut under these prefixes. */
+    private static final List<String> FRAMEWORK = List.of("micronaut.", "endpoints.");
+
+    private static final SortedMap<String, Class<?>> SETTINGS = discover();
+    private static final KnownSettings KEYS = new KnownSettings(name -> name);
+
+    // The additional names are read directly, not through a record.
+    private static final KnownSettings SYSTEM_PROPERTIES =
+            new KnownSettings(name -> name, "asyndgan.engine.libtorch-cuda", "asyndgan.registry.home");
+    private static final KnownSettings VARIABLES =
+            new KnownSettings(KnownSettings::asVariable, "ASYNDGAN_LOG", "ASYNDGAN_LOG_FORMAT");
+
+    private final SortedMap<String, Class<?>> types = new TreeMap<>();
+    private final List<String> mapPrefixes = new ArrayList<>();
+
+    private KnownSettings(UnaryOperator<String> spelling, String... additional) {
+        SETTINGS.forEach((name, type) -> {
+            if (Map.class.isAssignableFrom(type)) {
+                mapPrefixes.add(spelling.apply(name + "."));
+            } else {
+                types.put(spelling.apply(name), type);
+            }
+        });
+        Stream.of(additional).forEach(name -> types.put(name, String.class));
+    }
+
+    /** Checks names that can only be meant as settings: those of flags, a kit or {@code --config}. */
+    static void require(Map<String, ?> given) {
+        new TreeMap<>(given).forEach(KEYS::require);
+    }
+
+    /**
+     * Checks a source that may also hold names of other programs.
+     *
+     * @throws SettingsException ADG-504 if a name is unknown, ADG-461 if a value is empty
+     */
+    static void require(PropertySource source) {
+        boolean isEnvironment = source.getConvention() == PropertyConvention.ENVIRONMENT_VARIABLE;
+        boolean isSystem = source instanceof SystemPropertiesPropertySource;
+        KnownSettings known = isEnvironment ? VARIABLES : isSystem ? SYSTEM_PROPERTIES : KEYS;
+        for (String name : source) {
+            if (isEnvironment || isSystem
+                    ? isMeantAsSetting(name)
+                    : FRAMEWORK.stream().noneMatch(name::startsWith)) {
+                known.require(name, source.get(name));
+            }
+        }
+    }
+
+    private void require(String name, Object value) {
+        // Entries of a map go to Kafka's clients, for which an empty value has a meaning.
+        if (mapPrefixes.stream().anyMatch(name::startsWith)) {
+            return;
+        }
+        String withoutIndex = name.replaceFirst("\\[\\d+]$", "");
+        boolean isElement = Collection.class.isAssignableFrom(types.getOrDefault(withoutIndex, Object.class));
+        if (!types.containsKey(name) && !isElement) {
+            throw SettingsException.unknown(name, nearest(name));
+        }
+        if (value == null || value.toString().isBlank()) {
+            throw SettingsException.empty(name);
+        }
+    }
+
+    /** True if the root is ours or nearly so, or if only the root is missing from a name too long to be a coincidence. */
+    private static boolean isMeantAsSetting(String name) {
+        String variable = asVariable(name);
+        boolean lacksRoot =
+                variable.split("_", -1).length >= 3 && VARIABLES.types.containsKey(asVariable(ROOT + "." + name));
+        return hasRoot(variable) || lacksRoot;
+    }
+
+    private static boolean hasRoot(String variable) {
+        String root = asVariable(ROOT);
+        return variable.startsWith(root) || distance(variable.split("_", 2)[0], root) <= 2;
+    }
+
+    /** The known name with the smallest edit distance, ignoring the root, case and the kind of separator. */
+    private String nearest(String name) {
+        String given = withoutRoot(name);
+        return Stream.concat(types.keySet().stream(), mapPrefixes.stream().map(prefix -> prefix + "*"))
+                .min(Comparator.comparingInt(known -> {
+                    String candidate = withoutRoot(known);
+                    // A map's name is compared without the entry's key, and only wins if it is nearly right.
+                    int length = candidate.length() - 1;
+                    return known.endsWith("*") && given.length() > length
+                            ? 3 * distance(given.substring(0, length), candidate.substring(0, length))
+                            : distance(given, candidate);
+                }))
+                .orElseThrow();
+    }
+
+    private static String withoutRoot(String name) {
+        String variable = asVariable(name);
+        return hasRoot(variable) ? variable.substring(variable.indexOf('_') + 1) : variable;
+    }
+
+    private static String asVariable(String name) {
+        return name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
+    }
+
+    /** Levenshtein distance. */
+    private static int distance(String a, String b) {
+        int[] previous = IntStream.rangeClosed(0, b.length()).toArray();
+        for (int i = 0; i < a.length(); i++) {
+            int[] row = new int[previous.length];
+            row[0] = i + 1;
+            for (int j = 0; j < b.length(); j++) {
+                int substitution = previous[j] + (a.charAt(i) == b.charAt(j) ? 0 : 1);
+                row[j + 1] = Math.min(substitution, Math.min(previous[j + 1], row[j]) + 1);
+            }
+            previous = row;
+        }
+        return previous[b.length()];
+    }
+
+    /** Reads Micronaut's index of beans, which also lists those that are disabled for this kind of worker. */
+    private static SortedMap<String, Class<?>> discover() {
+        SortedMap<String, Class<?>> settings = new TreeMap<>();
+        ClassLoader loader = KnownSettings.class.getClassLoader();
+        for (BeanDefinitionReference<?> bean : SoftServiceLoader.load(
+                        BeanDefinitionReference.class, loader, name -> name.startsWith("org.asyndgan."))
+                .collectAll()) {
+            Class<?> type = bean.getBeanType();
+            if (type.isRecord() && type.isAnnotationPresent(ConfigurationProperties.class)) {
+                Stream.of(type.getRecordComponents())
+                        .forEach(component -> settings.put(Settings.nameOf(component), component.getType()));
+            }
+        }
+        return Collections.unmodifiableSortedMap(settings);
+    }
+}
