@@ -93,6 +93,10 @@ class ApprovalIT {
             runs(0, APPROVES, "approve", "pilot", "--sha256=" + sha256.group(1), "--by=Ada");
             until(() -> centreKnows("mercy paused"));
             assertThat(read(topics.masks(APPROVES))).isEmpty();
+            runs(0, DECLINES, "pause");
+            until(() -> read(topics.events()).toString().contains("ADG-438"));
+            runs(0, DECLINES, "resume");
+            until(() -> read(topics.events()).toString().contains("type=unstalled"));
             runs(0, APPROVES, "resume");
             until(() -> centreKnows("mercy joined"));
             assertThat(read(topics.journal()))

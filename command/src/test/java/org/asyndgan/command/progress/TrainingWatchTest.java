@@ -36,6 +36,23 @@ class TrainingWatchTest {
         assertThat(watch.folds("mercy")).isZero();
     }
 
+    @Test
+    void notesASiteThatDoesNotTakePart() {
+        assertThat(TrainingWatch.noteOf(participation("budget spent", "ADG-425")))
+                .hasValueSatisfying(note -> assertThat(note).contains("mercy", "budget spent", "ADG-425"));
+        assertThat(TrainingWatch.noteOf(participation("joined", ""))).isEmpty();
+    }
+
+    private static RunEvent participation(String state, String reason) {
+        return new RunEvent(
+                "generator",
+                Instant.EPOCH,
+                "participation",
+                0,
+                Map.of(),
+                Map.of("site", "mercy", "state", state, "reason", reason));
+    }
+
     private void stepped(long step, int folds, double loss) {
         watch.see(event(
                 step,

@@ -144,6 +144,29 @@ class RunViewTest {
         }
 
         @Test
+        void beforeTheFirstStepByWhatItHasToldTheGenerator() {
+            ofGenerator("participation", Map.of("site", "mercy", "state", "awaiting approval", "reason", ""));
+            assertThat(state(START)).isEqualTo("awaiting approval");
+            assertThat(view.summary(START).alerts()).singleElement().asString().contains("--without mercy");
+
+            ofGenerator("participation", Map.of("site", "mercy", "state", "declined", "reason", "ADG-430"));
+            ofGenerator("stalled", Map.of("reason", "ADG-438"));
+            assertThat(state(START)).isEqualTo("declined");
+            assertThat(view.summary(START).sites().get(0).reason()).isEqualTo("ADG-430");
+            assertThat(view.summary(START).alerts()).containsExactly("ADG-438");
+
+            ofGenerator("participation", Map.of("site", "mercy", "state", "joined", "reason", ""));
+            ofGenerator("unstalled", Map.of());
+            tell(0, FoldRecord.Status.JOINED, START);
+            assertThat(state(START)).isEqualTo("active");
+            assertThat(view.summary(START).alerts()).isEmpty();
+        }
+
+        private void ofGenerator(String type, Map<String, String> texts) {
+            view.event(new RunEvent("generator", START, type, 0, Map.of(), texts));
+        }
+
+        @Test
         void asSuspendedWithWhatToDo() {
             tell(0, FoldRecord.Status.JOINED, START);
             tell(1, FoldRecord.Status.SUSPENDED, START);
