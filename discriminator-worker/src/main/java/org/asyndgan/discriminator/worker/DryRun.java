@@ -201,7 +201,7 @@ final class DryRun {
                         + counted(statement.units(), statement.unit()) + ". The masks are not.")
                 .orElse(
                         "Neither its images nor its masks are protected by differential privacy (no privacy-epsilon): answers"
-                                + " carry something of its images, mixed over all.");
+                                + " carry information about its images (docs/privacy.md).");
     }
 
     private static String counted(long count, String noun) {
