@@ -159,6 +159,15 @@ public final class FloatTensor {
         return new FloatTensor(part, partShape);
     }
 
+    /** Returns this + factor · other, for a tensor of the same size. */
+    public FloatTensor plus(double factor, FloatTensor other) {
+        float[] sums = other.reshape(shape()).toArray();
+        for (int i = 0; i < sums.length; i++) {
+            sums[i] = (float) (at(i) + factor * sums[i]);
+        }
+        return adopt(sums, shape());
+    }
+
     public FloatTensor times(double factor) {
         float[] scaled = new float[values.length];
         for (int i = 0; i < scaled.length; i++) {

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
@@ -17,8 +16,8 @@ import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.experiment.ResultFolder;
 import org.asyndgan.experiment.audit.AuditedSite;
@@ -38,7 +37,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Runs membership inference attacks on a run of demo or train. They use the released images, the masks,"
+            "Runs membership inference and reconstruction attacks on a run of demo or train. They use the synthetic images, the masks,"
                     + " the sites' answers and the discriminators.",
             "Writes audit.html and audit.json into the run's folder. A failed attack proves nothing."
         },
@@ -58,8 +57,18 @@ public final class AuditCommand implements Runnable {
     @Option(names = "--runs", paramLabel = "DIR", description = "Folder of the runs (${DEFAULT-VALUE}).")
     private Path runs = Path.of("runs");
 
+    @Option(
+            names = "--images",
+            paramLabel = "N",
+            description =
+                    "Images per site to reconstruct; 0 for none. Each takes about a minute at 64 pixels (${DEFAULT-VALUE}).")
+    private int reconstructed = 2;
+
     @Override
     public void run() {
+        if (reconstructed < 0) {
+            throw new IllegalArgumentException("--images " + reconstructed + " is negative; choose 0 or more");
+        }
         LogFile.anywhere();
         RunFolder folder = RunFolder.existing(runs, name);
         LocalData data = LocalData.of(folder.local(), folder);
@@ -72,6 +81,9 @@ public final class AuditCommand implements Runnable {
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
                 out.println(audit.otherTable().markdown());
+                if (reconstructed > 0) {
+                    out.println(audit.reconstructionTable().markdown());
+                }
                 audits.add(audit);
             }
         }
@@ -89,20 +101,31 @@ public final class AuditCommand implements Runnable {
 
     private PrivacyAudit attack(RunFolder folder, SiteDataset images, List<String> patients) {
         LocalSettings local = folder.local();
-        // The audit adds no noise, so a D with differential privacy must learn nothing more from real images.
-        RunSettings run = local.hasDifferentialPrivacy()
-                ? folder.run().with("discriminator.learningRate", Double.MIN_NORMAL)
-                : folder.run();
+        RunSettings run = folder.run();
         String source = local.properties().getOrDefault("asyndgan.site.mask-source", MaskSource.OWN.name());
         MaskSource masks = MaskSource.valueOf(source.toUpperCase(Locale.ROOT));
         byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
         try (Network generator = CentralGenerator.network(run);
-                LocalSite site = LocalSite.of(run, images, masks, secret, Optional.empty())) {
+                Network discriminator = run.discriminatorNetwork().open(0)) {
             generator.parameters().assign(snapshot(folder.stateOf("generator")).tensor(Snapshot.AVERAGE));
-            site.network()
+            discriminator
                     .parameters()
                     .assign(snapshot(folder.stateOf("site-" + images.site())).tensor(Snapshot.WEIGHTS));
-            return PrivacyAudit.of(new AuditedSite(run, images, images.testPairs(), patients, masks, site), generator);
+            var site = new AuditedSite(
+                    run,
+                    images,
+                    images.testPairs(),
+                    patients,
+                    masks,
+                    local.hasDifferentialPrivacy(),
+                    SharedMasks.of(run, images, masks, secret),
+                    discriminator);
+            PrintWriter progress = spec.commandLine().getErr();
+            return PrivacyAudit.of(
+                    site,
+                    generator,
+                    reconstructed,
+                    attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack));
         }
     }
 

@@ -99,7 +99,7 @@ class ExportCommandTest {
     private float[] saveSite() {
         try (Network network = RUN.discriminatorNetwork().open(5)) {
             float[] weights = network.parameters().values();
-            var state = new SiteState(8, 7, GeneratorVersion.INITIAL, 0, TrainingHistory.NONE);
+            var state = new SiteState(8, 7, 7, GeneratorVersion.INITIAL, TrainingHistory.NONE);
             new SnapshotFolder(folder, TrainingIdentity.of(RUN, "site mercy"), said::append)
                     .save(8, Snapshot.of(state).with(Snapshot.WEIGHTS, () -> weights));
             return weights;

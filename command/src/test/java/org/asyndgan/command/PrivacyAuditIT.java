@@ -39,7 +39,11 @@ class PrivacyAuditIT {
                     List.of("release", "discriminator", "curious generator, loss", "image matched with its mask")) {
                 assertThat(number(numbers, site, attack)).as(attack).isBetween(0.0, 1.0);
             }
+            assertThat(numbers.path(site).path("reconstructions"))
+                    .hasSize(5)
+                    .allSatisfy(attack -> assertThat(attack.required("members")).hasSize(1));
         }
+        assertThat(path.resolve("audit.html")).content().contains("alt=\"reconstruction\"");
         assertThat(inside(path)).isEqualTo(with(before, "audit.html", "audit.json"));
 
         Files.delete(path.resolve("audit.json"));
@@ -50,7 +54,7 @@ class PrivacyAuditIT {
     }
 
     private String[] audit(TinyTraining run) {
-        return new String[] {"privacy", "audit", "--run=audited", "--runs=" + run.runs()};
+        return new String[] {"privacy", "audit", "--run=audited", "--images=1", "--runs=" + run.runs()};
     }
 
     private JsonNode numbers(Path run) throws IOException {

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.nn.network.Network;
 
 /**
  * A site with all that an auditor inside it can read.
@@ -16,7 +16,8 @@ import org.asyndgan.imaging.dataset.TrainingPair;
  * @param dataset whose training pairs D learnt from
  * @param heldOut pairs of other patients; the first 256 are kept, in 8 bits as the members are
  * @param patients of the training pairs, in their order; empty unless all are named
- * @param trained with the masks that the site shared and D's last weights
+ * @param masks that the site shared
+ * @param trained the discriminator with its last weights; no attack changes them
  */
 public record AuditedSite(
         RunSettings run,
@@ -24,7 +25,9 @@ public record AuditedSite(
         List<TrainingPair> heldOut,
         List<String> patients,
         MaskSource maskSource,
-        LocalSite trained) {
+        boolean hasDifferentialPrivacy,
+        SharedMasks masks,
+        Network trained) {
 
     private static final int MOST_PAIRS = 256;
 
@@ -33,10 +36,6 @@ public record AuditedSite(
                 .limit(MOST_PAIRS)
                 .map(TrainingPair::inEightBits)
                 .toList();
-    }
-
-    SharedMasks masks() {
-        return trained.masks();
     }
 
     /** The first training pairs as D saw them; morphed ones as they were before. */

@@ -4,27 +4,26 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.core.protocol.BatchId;
-import org.asyndgan.core.protocol.EightBitGradient;
-import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.SharedMask;
-import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteGradient;
-import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.site.SiteDiscriminator;
+import org.asyndgan.core.site.WarmUp;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
 
 /**
  * A generator that sends a site images of its choice, and reads only what the site sends back: the adversarial loss and the
  * gradient in 8 bits.
  *
- * <p>A site refuses batches of another size and steps outside the run. So each batch repeats one image, and claims the run's last
- * step, at which D's learning rate is lowest.
+ * <p>This is the worst case: the discriminator is frozen while it is asked, which a real site does not allow.
  */
 final class CuriousGenerator {
 
@@ -36,6 +35,7 @@ final class CuriousGenerator {
     private final List<SharedMask> shared;
     private final List<List<String>> masksOfPairs;
     private final List<TrainingPair> members;
+    private final SiteDiscriminator discriminator;
     private long batches;
 
     CuriousGenerator(AuditedSite site) {
@@ -43,6 +43,14 @@ final class CuriousGenerator {
         this.shared = site.masks().all();
         this.masksOfPairs = site.masks().idsOfPairs();
         this.members = site.members();
+        this.discriminator = new SiteDiscriminator(
+                site.run().with("steps", 1_000_000_000L),
+                site.trained(),
+                QueriedSite.frozenAfter(0, new Adam(site.trained().parameters(), AdamSettings.GAN)),
+                site.masks(),
+                step -> Collections.nCopies(site.run().batchSize(), members.get(0)),
+                WarmUp.NONE,
+                Optional.empty());
     }
 
     /**
@@ -52,15 +60,12 @@ final class CuriousGenerator {
     List<Attack> membership() {
         List<SiteGradient> own = new ArrayList<>();
         List<SiteGradient> apart = new ArrayList<>();
-        List<SiteGradient> others = new ArrayList<>();
-        // D learns from each batch. Both groups are spread over the same time, so that this drift does not tell them
-        // apart.
+        List<SiteGradient> others = site.heldOut().stream()
+                .map(pair -> askUnderNearestMask(pair, List.of()))
+                .toList();
         for (int i = 0; i < members.size(); i++) {
             own.add(askUnderNearestMask(members.get(i), List.of()));
             apart.add(askUnderNearestMask(members.get(i), masksOfPairs.get(i)));
-            while (others.size() < (i + 1) * site.heldOut().size() / members.size()) {
-                others.add(askUnderNearestMask(site.heldOut().get(others.size()), List.of()));
-            }
         }
         return List.of(
                 Attack.of("curious generator, loss", own, others, CuriousGenerator::realness),
@@ -79,7 +84,7 @@ final class CuriousGenerator {
         return new Hits("image matched with its mask", right, trials, 1.0 / (decoys + 1));
     }
 
-    /** The own mask is asked at a random place, because each question teaches D that the image is synthetic. */
+    /** The own mask is asked at a random place, so that ties do not favour it. */
     private boolean beatsDecoys(int member, int decoys) {
         Seed seed = new Seed(member);
         List<Integer> candidates = IntStream.of(seed.at("decoys").permutation(masksOfPairs.size()))
@@ -135,18 +140,8 @@ final class CuriousGenerator {
     }
 
     private SiteGradient ask(String mask, FloatTensor image) {
-        int size = site.run().batchSize();
-        FloatTensor row = image.reshape(1, image.dim(0), image.dim(1), image.dim(2));
-        SyntheticBatch batch = new SyntheticBatch(
-                new BatchId(site.masks().site(), batches++),
-                new GeneratorVersion(1, site.run().steps() - 1),
-                Collections.nCopies(size, new MaskUse(mask, 0)),
-                FloatTensor.concatRows(Collections.nCopies(size, row)));
-        SiteAnswer answer = site.trained().discriminator().answer(batch);
-        if (answer instanceof SiteGradient gradient) {
-            return EightBitGradient.rounded(gradient.withoutRealImages());
-        }
-        throw new IllegalStateException("The site refused a batch of the audit: " + answer);
+        return QueriedSite.ask(
+                discriminator, new MaskUse(mask, 0), image, site.run().batchSize(), batches++);
     }
 
     private static double realness(SiteGradient answer) {

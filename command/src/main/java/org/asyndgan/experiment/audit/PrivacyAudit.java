@@ -1,8 +1,10 @@
 package org.asyndgan.experiment.audit;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorInput;
@@ -17,17 +19,26 @@ import org.asyndgan.nn.network.Network;
  * The results of all attacks on one site of a finished run.
  *
  * @param membership attacks that tell training images from held-out ones
- * @param other attacks that rebuild or match
+ * @param other attacks that match images and masks
+ * @param reconstructions attacks that rebuild images
+ * @param pictures an HTML table of the real images and their reconstructions
  */
-public record PrivacyAudit(String site, List<Attack> membership, List<Hits> other) {
+public record PrivacyAudit(
+        String site,
+        List<Attack> membership,
+        List<Hits> other,
+        List<Reconstruction> reconstructions,
+        @JsonIgnore String pictures) {
 
     /**
-     * Attacks a site. The attack trains its discriminator a little further, as it would train a real site's.
+     * Attacks a site.
      *
      * @param site with at least 4 training pairs and 2 held-out ones
      * @param generator with the weights that drew the release
+     * @param images training images to reconstruct; 0 for none
+     * @param progress receives the name of each reconstruction attack before it starts
      */
-    public static PrivacyAudit of(AuditedSite site, Network generator) {
+    public static PrivacyAudit of(AuditedSite site, Network generator, int images, Consumer<String> progress) {
         ReleaseAttack release = new ReleaseAttack(site, generator);
         CuriousGenerator curious = new CuriousGenerator(site);
         MaskLinkage linkage = MaskLinkage.of(site);
@@ -38,7 +49,10 @@ public record PrivacyAudit(String site, List<Attack> membership, List<Hits> othe
         membership.add(linkage.membership());
         List<Hits> other = new ArrayList<>(List.of(curious.matching(), curious.pixels(), linkage.ofTheCase()));
         linkage.ofThePatient().ifPresent(other::add);
-        return new PrivacyAudit(site.dataset().site(), membership, other);
+        var attacks = new ReconstructionAttacks(site, release::generate, images);
+        List<Reconstruction> reconstructions = images > 0 ? attacks.run(progress) : List.of();
+        return new PrivacyAudit(
+                site.dataset().site(), membership, other, reconstructions, attacks.pictures(reconstructions));
     }
 
     /** The worst case: the attacker has D, which never leaves a site, and scores images by it (LOGAN, Hayes et al. 2019). */
@@ -48,7 +62,7 @@ public record PrivacyAudit(String site, List<Attack> membership, List<Hits> othe
                 run.discriminator().kind().loss(run.loss(), site.masks().pixels());
         return Attack.of("discriminator", site.members(), site.heldOut(), pair -> {
             FloatTensor input = DiscriminatorInput.real(run, List.of(pair)).tensor();
-            return loss.realness(site.trained().network().forward(input));
+            return loss.realness(site.trained().forward(input));
         });
     }
 
@@ -66,6 +80,13 @@ public record PrivacyAudit(String site, List<Attack> membership, List<Hits> othe
             String chart = LineChart.figure("True positive rate", "false positive rate", curves);
             elements.add(Html.heading(audit.site) + audit.membershipTable().html());
             elements.add(Html.grid(List.of(chart, audit.otherTable().html())));
+            if (!audit.reconstructions.isEmpty()) {
+                elements.add(Html.note(
+                        "Correlation of reconstruction and real image, beyond what the mask shows. An attack has"
+                                + " found something if it does better on training images than on held-out ones. The pictures show real"
+                                + " patients: keep this page at the site."));
+                elements.add(audit.reconstructionTable().html() + audit.pictures);
+            }
         }
         return Html.page("Privacy audit of run " + run, elements);
     }
@@ -91,6 +112,12 @@ public record PrivacyAudit(String site, List<Attack> membership, List<Hits> othe
 
     private static String text(Roc.Estimate estimate) {
         return String.format(Locale.ROOT, "%.3f (%.3f to %.3f)", estimate.value(), estimate.low(), estimate.high());
+    }
+
+    public TextTable reconstructionTable() {
+        return new TextTable(
+                Reconstruction.COLUMNS,
+                reconstructions.stream().map(Reconstruction::row).toList());
     }
 
     public TextTable otherTable() {

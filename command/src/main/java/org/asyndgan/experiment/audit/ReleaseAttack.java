@@ -83,9 +83,14 @@ final class ReleaseAttack {
     }
 
     private double[] drawn(LabelMap mask) {
+        return features.of(generate(mask), mask);
+    }
+
+    /** Returns the generator's image for a mask, [C, H, W]. */
+    FloatTensor generate(LabelMap mask) {
         FloatTensor image =
                 generator.forward(code.join(mask.oneHot(), site.masks().site()), noise.nextLong());
-        return features.of(image.reshape(image.dim(1), image.dim(2), image.dim(3)), mask);
+        return image.reshape(image.dim(1), image.dim(2), image.dim(3));
     }
 
     private static double[] sortedDistances(double[] from, Stream<double[]> to) {

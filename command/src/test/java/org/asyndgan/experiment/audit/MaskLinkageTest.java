@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
@@ -84,8 +84,8 @@ class MaskLinkageTest {
     private AuditedSite site(MaskSource source, List<String> patients) {
         RunSettings run = RunSettings.DEFAULT.with(Map.of("image.size", SIDE, "image.labels", List.of(0, 1, 2)));
         byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
-        LocalSite site = LocalSite.of(run, dataset(), source, secret, Optional.empty(), network);
-        return new AuditedSite(run, dataset(), pairs(2), patients, source, site);
+        SharedMasks masks = SharedMasks.of(run, dataset(), source, secret);
+        return new AuditedSite(run, dataset(), pairs(2), patients, source, false, masks, network);
     }
 
     private static SiteDataset dataset() {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.generator.CentralGenerator;
@@ -14,6 +13,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
@@ -104,16 +104,13 @@ class PrivacyAuditTest {
         assertThat(holdsHalf(curious().membership().get(0).auc())).isTrue();
     }
 
-    /** 48 questions at the last step's rate of 0.001 / 5000 move a weight by about 1e-5; at the full rate, by 0.05. */
     @Test
-    void questionsAtTheLastStepHardlyTrainTheDiscriminator() {
+    void questionsLeaveTheDiscriminatorUnchanged() {
         network.parameters().assign(byHeart);
 
         curious().membership();
 
-        assertThat(network.parameters().values())
-                .usingComparatorWithPrecision(5e-5f)
-                .containsExactly(byHeart);
+        assertThat(network.parameters().values()).containsExactly(byHeart);
     }
 
     /** Guessing gets one pixel in 256 right; even a discriminator that knows the images by heart gives hardly more away. */
@@ -151,7 +148,7 @@ class PrivacyAuditTest {
     @Test
     void reportsEveryAttackAndFindsNothingInAnUntrainedGenerator() {
         try (Network generator = CentralGenerator.network(RUN)) {
-            PrivacyAudit audit = PrivacyAudit.of(site(), generator);
+            PrivacyAudit audit = PrivacyAudit.of(site(), generator, 0, attack -> {});
 
             assertThat(audit.membership()).hasSize(7);
             assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();
@@ -200,8 +197,8 @@ class PrivacyAuditTest {
 
     private AuditedSite site() {
         byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
-        LocalSite site = LocalSite.of(RUN, dataset(), MaskSource.OWN, secret, Optional.empty(), network);
-        return new AuditedSite(RUN, dataset(), OTHER_PAIRS, List.of(), MaskSource.OWN, site);
+        SharedMasks masks = SharedMasks.of(RUN, dataset(), MaskSource.OWN, secret);
+        return new AuditedSite(RUN, dataset(), OTHER_PAIRS, List.of(), MaskSource.OWN, false, masks, network);
     }
 
     private SiteDataset dataset() {

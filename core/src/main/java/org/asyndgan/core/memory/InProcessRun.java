@@ -10,6 +10,7 @@ import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.site.AnswerCounter;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.core.site.SiteObserver;
@@ -35,6 +36,7 @@ public final class InProcessRun {
                             discriminator.privacy().isEmpty(),
                             link,
                             SnapshotCadence.none(),
+                            AnswerCounter.inMemory(),
                             () -> 0,
                             SiteObserver.NONE));
         }

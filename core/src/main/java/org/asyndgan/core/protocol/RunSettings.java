@@ -137,7 +137,7 @@ public record RunSettings(
         return new LearningRate(learningRate, DECAY_FROM);
     }
 
-    /** The discriminators' learning rate, by the generator's step. */
+    /** The discriminators' learning rate, by a site's own count of answers. */
     public LearningRate discriminatorRate() {
         return new LearningRate(discriminator.learningRate(), DECAY_FROM);
     }
@@ -275,7 +275,7 @@ public record RunSettings(
             @Help("What a discriminator predicts") DiscriminatorKind kind,
             @Help("Feature maps of a discriminator's first convolution") int width,
             @Help("Strided convolutions of a PATCH discriminator") int layers,
-            @Help("Learning rate of the discriminators") double learningRate,
+            @Help("Learning rate of the discriminators; sites use at least 0.0001") double learningRate,
             @Help("Augments all images that discriminators see, against overfitting") boolean augmented) {
 
         public DiscriminatorSettings {

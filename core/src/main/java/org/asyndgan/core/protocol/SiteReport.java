@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * @param adversarialLoss L_G at this site, mean over the patches, through the updated discriminator
  * @param realScore mean of sigmoid(logit) over the real patches, in [0, 1]; of real images
  * @param fakeScore mean of sigmoid(logit) over the fake patches, in [0, 1]
- * @param discriminatorSteps optimiser steps of D so far
+ * @param discriminatorSteps the number of gradients that the site has computed, including this one
  * @param computeMillis wall time of this answer's computation, which tells how many real images took part
  */
 public record SiteReport(

@@ -1,7 +1,10 @@
 package org.asyndgan.core.site;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.privacy.SecretCoins;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -19,19 +22,21 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
 
     /**
      * @param dataset read with the run's image settings, without augmentation
-     * @param secret at least 16 bytes; ids of masks, morphs and the choice of real pairs follow from it
+     * @param secret at least 16 bytes; ids of masks, morphs, initial weights and the choice of real pairs follow from it
      * @param account of the site's differential privacy, if it has any
      */
     public static LocalSite of(
             RunSettings run, SiteDataset dataset, MaskSource source, byte[] secret, Optional<PrivacyAccount> account) {
-        Seed weights = new Seed(run.seed()).at(dataset.site()).at("discriminator weights");
+        long weights = coinsOf(run, new SiteId(dataset.site()), secret)
+                .at("initial weights", 0)
+                .nextLong();
         return of(
                 run,
                 dataset,
                 source,
                 secret,
                 account,
-                run.discriminatorNetwork().open(weights.value()));
+                run.discriminatorNetwork().open(weights));
     }
 
     /** The same with a network other than the run's. Under differential privacy it must not have seen the site's images. */
@@ -44,8 +49,20 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
             Network network) {
         SharedMasks masks = SharedMasks.of(run, dataset, source, secret);
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        RealPairs pairs = RealPairs.of(run, masks, secret);
-        return new LocalSite(masks, network, new SiteDiscriminator(run, network, adam, masks, pairs, account));
+        SecretCoins coins = coinsOf(run, masks.site(), secret);
+        RealPairs pairs = RealPairs.of(run, masks, coins);
+        WarmUp warmUp = new WarmUp(WarmUp.STEPS, step -> coins.at("distortion", step));
+        return new LocalSite(masks, network, new SiteDiscriminator(run, network, adam, masks, pairs, warmUp, account));
+    }
+
+    /**
+     * Derives the secret random numbers of one run. A site never joins two runs of the same name, so no run repeats another.
+     *
+     * <p>A simulated site has no real secret. Its numbers follow from the seed alone, so that equal seeds give equal results.
+     */
+    private static SecretCoins coinsOf(RunSettings run, SiteId site, byte[] secret) {
+        String identity = Arrays.equals(secret, secretOf(run.seed(), site)) ? "" : run.name() + " " + run.seed();
+        return new SecretCoins(new SecretCoins(secret).mark("run", identity.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** 32 bytes for repeatable runs on one machine. They are no secret to anybody who knows the seed. */

@@ -21,13 +21,12 @@ public interface RealPairs {
     /**
      * Draws {@code batchSize} pairs a step, each as likely as another, and none twice while others are left.
      *
-     * @param secret of the site, so that nobody else can tell which pairs a step has
+     * @param coins the site's secret stream for this run, so that nobody else can tell which pairs a step has
      */
-    static RealPairs of(RunSettings run, SharedMasks masks, byte[] secret) {
-        SecretCoins coins = new SecretCoins(secret);
+    static RealPairs of(RunSettings run, SharedMasks masks, SecretCoins coins) {
         List<String> ids = masks.ids();
         return step -> {
-            RandomGenerator random = coins.at("real pairs of seed " + run.seed(), step);
+            RandomGenerator random = coins.at("real pairs", step);
             List<TrainingPair> pairs = new ArrayList<>();
             Set<Integer> drawn = new HashSet<>();
             while (pairs.size() < run.batchSize()) {

@@ -1,6 +1,7 @@
 package org.asyndgan.core.site;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.Snapshot;
@@ -13,6 +14,7 @@ import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
@@ -33,15 +35,25 @@ import org.asyndgan.nn.network.Optimizer;
  * positions. Under differential privacy the real half of L_D is clipped and noisy ({@link PrivateHalf}); nothing else reads a
  * real image.
  *
+ * <p>The generator is not trusted. D warms up before its first answer ({@link WarmUp}), its learning rate follows its own count of
+ * answers and has a floor, and that count has a limit. docs/privacy.md says what this does and does not prevent.
+ *
  * <p>Deterministic: the same batches in the same order give the same gradients, bit by bit. Not thread-safe.
  */
 public final class SiteDiscriminator {
+
+    /** The floor of the learning rate, whatever the run file says: D keeps changing while it is queried. */
+    public static final double MIN_LEARNING_RATE = 1e-4;
+
+    /** Allows for batches that are open at the end of a run, and for steps that a generator has lost. */
+    private static final int SPARE_ANSWERS = 64;
 
     private final RunSettings run;
     private final Network network;
     private final Optimizer optimizer;
     private final SharedMasks masks;
     private final RealPairs realPairs;
+    private final WarmUp warmUp;
     private final DiscriminatorLoss loss;
     private final Optional<PrivateHalf> privacy;
 
@@ -50,16 +62,16 @@ public final class SiteDiscriminator {
 
     private GeneratorVersion lastAnswered = GeneratorVersion.INITIAL;
 
-    /** Where the falling learning rate stands. It never goes back, so no generator can freeze D and then wake it. */
-    private long highestStep;
-
+    /** Optimiser steps, including those of the warm-up. */
     private long steps;
+
+    private long answers;
 
     /**
      * {@link LocalSite} makes all the parts.
      *
      * @param network with its initial weights; takes a {@link DiscriminatorInput}
-     * @param account pays for each step under differential privacy; {@code realPairs} is then not used
+     * @param account pays for each step under differential privacy; {@code realPairs} and {@code warmUp} are then not used
      */
     public SiteDiscriminator(
             RunSettings run,
@@ -67,12 +79,14 @@ public final class SiteDiscriminator {
             Optimizer optimizer,
             SharedMasks masks,
             RealPairs realPairs,
+            WarmUp warmUp,
             Optional<PrivacyAccount> account) {
         this.run = run;
         this.network = network;
         this.optimizer = optimizer;
         this.masks = masks;
         this.realPairs = realPairs;
+        this.warmUp = account.isPresent() ? WarmUp.NONE : warmUp;
         this.loss = run.discriminator().kind().loss(run.loss(), masks.pixels());
         this.privacy = account.map(own -> new PrivateHalf(run, network, loss, masks, own));
     }
@@ -81,6 +95,7 @@ public final class SiteDiscriminator {
      * Learns from a batch and gives its gradient, [B, C, H, W]; or refuses a batch that breaks the run's rules, and stays as it is.
      *
      * @throws NotFiniteException ADG-401 if the training has diverged
+     * @throws AnswerLimitException ADG-402 if the site has given {@link #maxAnswers} answers
      * @throws IllegalStateException if the privacy budget is spent
      */
     public SiteAnswer answer(SyntheticBatch batch) {
@@ -89,15 +104,19 @@ public final class SiteDiscriminator {
     }
 
     private SiteGradient step(SyntheticBatch batch) {
+        if (answers >= maxAnswers(run)) {
+            throw new AnswerLimitException(answers, run.steps());
+        }
+        if (steps == 0) {
+            warmUp();
+        }
         lastAnswered = batch.drawnBy();
-        highestStep = Math.max(highestStep, lastAnswered.step());
         DiscriminatorInput fake = DiscriminatorInput.synthetic(run, masks.pairsOf(batch), steps);
 
         HalfLoss onReal = privacy.isPresent() ? privacy.get().learn(batch) : ahead.orElseGet(this::learnReal);
         HalfLoss onFake = learn(fake, /* isReal= */ false);
-        optimizer.step(run.discriminatorRate().at(highestStep, run.steps()));
-        ahead = Optional.empty();
-        steps++;
+        descend();
+        answers++;
 
         DiscriminatorLoss.Result adversarial = loss.ofGenerator(network.forward(fake.tensor()), fake.masks());
         FloatTensor gradient = fake.toImages(network.inputGradient(adversarial.gradient()));
@@ -105,13 +124,40 @@ public final class SiteDiscriminator {
         double ownLoss = 0.5 * (onReal.value() + onFake.value());
         requireFinite(ownLoss + adversarial.value(), gradient);
         var report = new SiteReport(
-                ownLoss, adversarial.value(), onReal.realness(), onFake.realness(), steps, /* computeMillis= */ 0);
+                ownLoss, adversarial.value(), onReal.realness(), onFake.realness(), answers, /* computeMillis= */ 0);
         return new SiteGradient(batch.id(), batch.drawnBy(), gradient, report);
+    }
+
+    /** Returns the maximum number of answers in a run. An async step folds at most two gradients per site. */
+    public static long maxAnswers(RunSettings run) {
+        return 2 * run.steps() + SPARE_ANSWERS;
+    }
+
+    private void warmUp() {
+        for (int i = 0; i < warmUp.steps(); i++) {
+            List<TrainingPair> real = realPairs.at(steps);
+            network.parameters().zeroGradients();
+            learn(DiscriminatorInput.real(run, real), /* isReal= */ true);
+            learn(DiscriminatorInput.real(run, warmUp.distort(real, steps)), /* isReal= */ false);
+            descend();
+        }
+    }
+
+    private void descend() {
+        optimizer.step(Math.max(MIN_LEARNING_RATE, run.discriminatorRate().at(answers, run.steps())));
+        ahead = Optional.empty();
+        steps++;
+    }
+
+    /** Continues after answers that cannot be replayed. D warms up again, so that its restored weights are not queried twice. */
+    void skipTo(long sentAnswers) {
+        answers = sentAnswers;
+        warmUp();
     }
 
     /** Computes the real half of the next step while its batch is on the way. A private half must be paid for, so it waits. */
     void learnAhead() {
-        if (privacy.isEmpty() && ahead.isEmpty()) {
+        if (privacy.isEmpty() && ahead.isEmpty() && steps > 0) {
             ahead = Optional.of(learnReal());
         }
     }
@@ -181,9 +227,9 @@ public final class SiteDiscriminator {
         return masks;
     }
 
-    /** Optimiser steps of D so far. */
-    public long steps() {
-        return steps;
+    /** Returns the number of gradients computed so far. */
+    public long answers() {
+        return answers;
     }
 
     /** Checksum of D's weights. */
@@ -193,7 +239,7 @@ public final class SiteDiscriminator {
 
     Snapshot<SiteState> snapshot(long position) {
         TrainingHistory history = privacy.map(PrivateHalf::history).orElse(TrainingHistory.NONE);
-        return Snapshot.of(new SiteState(position, steps, lastAnswered, highestStep, history))
+        return Snapshot.of(new SiteState(position, steps, answers, lastAnswered, history))
                 .with(Snapshot.WEIGHTS, network.parameters()::values)
                 .with(optimizer.state());
     }
@@ -203,7 +249,7 @@ public final class SiteDiscriminator {
         privacy.ifPresent(half -> half.restore(state.history(), state.steps()));
         steps = state.steps();
         lastAnswered = state.lastAnswered();
-        highestStep = state.highestStep();
+        answers = state.answers();
         network.parameters().assign(snapshot.tensor(Snapshot.WEIGHTS));
         optimizer.restore(snapshot.adam(steps));
     }

@@ -26,6 +26,7 @@ public final class SiteLoop {
     private final SiteInbox inbox;
     private final SiteOutbox outbox;
     private final SnapshotCadence snapshots;
+    private final AnswerCounter sent;
     private final LongSupplier nanoTime;
     private final SiteObserver observer;
     private final Deque<SiteInbox.Delivery> unread = new ArrayDeque<>();
@@ -51,6 +52,7 @@ public final class SiteLoop {
             boolean sendsRealScores,
             L link,
             SnapshotCadence snapshots,
+            AnswerCounter sent,
             LongSupplier nanoTime,
             SiteObserver observer) {
         if (sendsRealScores && discriminator.privacy().isPresent()) {
@@ -63,6 +65,7 @@ public final class SiteLoop {
         this.inbox = link;
         this.outbox = link;
         this.snapshots = snapshots;
+        this.sent = sent;
         this.nanoTime = nanoTime;
         this.observer = observer;
     }
@@ -120,6 +123,12 @@ public final class SiteLoop {
         }
         long start = nanoTime.getAsLong();
         SiteAnswer answer = answerOrLeave(drawn.batch());
+        if (!wasAnswered && isRewound(answer)) {
+            discriminator.skipTo(sent.count());
+            snapshots.replace(position, discriminator.snapshot(position));
+            take(drawn);
+            return;
+        }
         position = drawn.offset() + 1;
         if (wasAnswered) {
             replayed++;
@@ -133,13 +142,18 @@ public final class SiteLoop {
         }
     }
 
-    /** A diverged discriminator never answers again, so the generator must not wait for it. Its state is not saved. */
+    /** Counts a gradient, and tells whether the log has lost earlier ones. Under differential privacy the ledger counts. */
+    private boolean isRewound(SiteAnswer answer) {
+        return discriminator.privacy().isEmpty() && answer instanceof SiteGradient gradient && !sent.tryCount(gradient);
+    }
+
+    /** A discriminator that has diverged or reached its limit never answers again, so the generator must not wait for it. Its state is not saved. */
     private SiteAnswer answerOrLeave(SyntheticBatch batch) {
         try {
             return discriminator.answer(batch);
-        } catch (NotFiniteException diverged) {
-            transitionTo(Participation.failed(diverged.code()));
-            throw diverged;
+        } catch (NotFiniteException | AnswerLimitException e) {
+            transitionTo(Participation.failed(e.code()));
+            throw e;
         }
     }
 

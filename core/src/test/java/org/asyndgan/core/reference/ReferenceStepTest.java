@@ -35,6 +35,7 @@ import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
+import org.asyndgan.core.site.WarmUp;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
@@ -208,7 +209,11 @@ class ReferenceStepTest {
         List<TrainingPair> pairs = new ArrayList<>();
         Adam adam = new Adam(d.parameters(), AdamSettings.GAN);
         return new Site(
-                id, d, masks, new SiteDiscriminator(RUN, d, adam, masks, step -> pairs, Optional.empty()), pairs);
+                id,
+                d,
+                masks,
+                new SiteDiscriminator(RUN, d, adam, masks, step -> pairs, WarmUp.NONE, Optional.empty()),
+                pairs);
     }
 
     /** Tenfold convolutions: with the usual ones, maps this small are all but 0 and norms magnify rounding. */

@@ -18,19 +18,23 @@ import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.generator.RunAudit;
 import org.asyndgan.core.memory.MemoryLog;
 import org.asyndgan.core.memory.MemoryTopic;
+import org.asyndgan.core.privacy.SecretCoins;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.site.AnswerCounter;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.PrivacyAccount;
+import org.asyndgan.core.site.RealPairs;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.core.site.SiteObserver;
+import org.asyndgan.core.site.TinySite;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
@@ -48,6 +52,7 @@ public final class SimulatedRun {
     private final MemorySnapshots generatorSnapshots = new MemorySnapshots();
     private final Map<SiteId, SiteLoop> sites = new TreeMap<>();
     private final Map<SiteId, PrivacyAccount> accounts = new TreeMap<>();
+    private final Map<SiteId, AnswerCounter> counters = new TreeMap<>();
     private final SplittableRandom random;
     private Supplier<Network> network = () -> new LinearNetwork(2, 1, 0.3f, -0.2f);
     private CentralGenerator generator;
@@ -128,12 +133,14 @@ public final class SimulatedRun {
                 linear,
                 new Momentum(linear.parameters()),
                 masks,
-                org.asyndgan.core.site.RealPairs.of(run, masks, secret),
+                RealPairs.of(run, masks, new SecretCoins(secret)),
+                TinySite.WARM_UP,
                 Optional.ofNullable(accounts.get(site)));
         writer.failNext(FailingWriter.Fault.NONE);
         var link = log.siteEnd(site, () -> random.nextInt(3));
         var cadence = new SnapshotCadence(siteSnapshots.get(site), () -> nanos, SiteObserver.NONE);
-        sites.put(site, new SiteLoop(discriminator, "session", false, link, cadence, () -> 0, SiteObserver.NONE));
+        AnswerCounter sent = counters.computeIfAbsent(site, first -> AnswerCounter.inMemory());
+        sites.put(site, new SiteLoop(discriminator, "session", false, link, cadence, sent, () -> 0, SiteObserver.NONE));
         sites.get(site).recover();
     }
 

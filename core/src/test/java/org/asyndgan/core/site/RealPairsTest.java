@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.privacy.SecretCoins;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingPair;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,8 +27,8 @@ class RealPairsTest {
 
     @Test
     void followFromTheStepAndTheSecret() {
-        RealPairs other =
-                RealPairs.of(TinySite.RUN.with("batchSize", 12), masks, LocalSite.secretOf(1, TinySite.MERCY));
+        RealPairs other = RealPairs.of(
+                TinySite.RUN.with("batchSize", 12), masks, new SecretCoins(LocalSite.secretOf(1, TinySite.MERCY)));
 
         assertThat(images(own(12).at(4)))
                 .isEqualTo(images(own(12).at(4)))
@@ -60,12 +61,12 @@ class RealPairsTest {
     void areShownInEverySymmetryOfTheRun() {
         RunSettings run = TinySite.RUN.with(Map.of("batchSize", 64, "image.symmetry", "MIRROR"));
 
-        assertThat(Set.copyOf(images(RealPairs.of(run, masks, new byte[16]).at(0))))
+        assertThat(Set.copyOf(images(RealPairs.of(run, masks, TinySite.COINS).at(0))))
                 .hasSize(2 * masks.count());
     }
 
     private RealPairs own(int batchSize) {
-        return RealPairs.of(TinySite.RUN.with("batchSize", batchSize), masks, new byte[16]);
+        return RealPairs.of(TinySite.RUN.with("batchSize", batchSize), masks, TinySite.COINS);
     }
 
     private static List<FloatTensor> images(List<TrainingPair> pairs) {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import static org.asyndgan.core.site.TinySite.RUN;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.GeneratorVersion;
@@ -19,6 +19,8 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.simulation.MemoryAccount;
 import org.asyndgan.core.simulation.TinySites;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.nn.network.AdamState;
+import org.asyndgan.nn.network.Optimizer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,23 +80,58 @@ class SiteDiscriminatorTest {
     }
 
     @Test
-    void aNewIncarnationMayGoBackButDoesNotRaiseTheLearningRate() {
-        SiteDiscriminator twin = site.discriminator(RUN);
-        twin.answer(site.batch(9));
-        discriminator.restore(twin.snapshot(1));
-
-        discriminator.answer(site.batch(new GeneratorVersion(2, 0), GREY));
-        twin.answer(site.batch(new GeneratorVersion(1, 9), GREY));
-
-        assertThat(discriminator.checksum()).isEqualTo(twin.checksum());
+    void theStepThatABatchClaimsChangesNothing() {
+        assertThat(afterOneBatchOf(0)).isEqualTo(afterOneBatchOf(9));
     }
 
     @Test
-    void itsLearningRateFallsWithTheGeneratorsStep() {
-        assertThat(afterOneBatchOf(0)).isEqualTo(afterOneBatchOf(4)).isNotEqualTo(afterOneBatchOf(9));
+    void itsLearningRateFollowsItsOwnAnswersDownToTheFloor() {
+        RecordedRates rates = new RecordedRates();
+        discriminator = site.discriminator(RUN, Optional.empty(), network -> rates);
+
+        for (int answer = 0; answer < 12; answer++) {
+            discriminator.answer(site.batch(0));
+        }
+
+        // 3 steps of warm-up and 5 answers at 0.02; then linearly to 0 at answer 10, were it not for the floor.
+        assertThat(rates.rates.stream().mapToDouble(rate -> rate).toArray())
+                .containsExactly(
+                        new double[] {.02, .02, .02, .02, .02, .02, .02, .02, .02, .016, .012, .008, .004, 1e-4, 1e-4},
+                        within(1e-12));
     }
 
-    /** The loss is a square of the images, so that central differences are exact; D hardly moves. */
+    @Test
+    void doesNotWarmUpUnderDifferentialPrivacy() {
+        RecordedRates rates = new RecordedRates();
+
+        site.discriminator(RUN, Optional.of(new MemoryAccount(4, 10)), network -> rates)
+                .answer(site.batch(0));
+
+        assertThat(rates.rates).hasSize(1);
+    }
+
+    @Test
+    void initialWeightsFollowFromTheSecretAndTheRun(@TempDir Path root) {
+        RunSettings run = RunSettings.DEFAULT.with("image.size", 16).with("discriminator.width", 4);
+        SiteDataset dataset = TinySites.read(TinySites.in(root, "mercy").get(0), 16);
+        byte[] secret = LocalSite.secretOf(99, TinySite.MERCY);
+        byte[] simulated = LocalSite.secretOf(run.seed(), TinySite.MERCY);
+        RunSettings renamed = run.with("name", "other");
+
+        assertThat(initialWeights(run, dataset, secret))
+                .isEqualTo(initialWeights(run, dataset, secret))
+                .isNotEqualTo(initialWeights(renamed, dataset, secret))
+                .isNotEqualTo(initialWeights(run, dataset, simulated));
+        assertThat(initialWeights(run, dataset, simulated)).isEqualTo(initialWeights(renamed, dataset, simulated));
+    }
+
+    private static long initialWeights(RunSettings run, SiteDataset dataset, byte[] secret) {
+        try (LocalSite local = LocalSite.of(run, dataset, MaskSource.OWN, secret, Optional.empty())) {
+            return local.discriminator().checksum();
+        }
+    }
+
+    /** The loss is a square of the images, so that central differences are exact; D does not move. */
     @Test
     void answersWithTheGradientOfTheImagesAsTheyWereNotAsTheyWereShown() {
         for (int pixel = 0; pixel < 64; pixel += 9) {
@@ -165,7 +202,7 @@ class SiteDiscriminatorTest {
     /** Each step shows the image in another way. */
     private SiteGradient answerAfter(int steps, int pixel, float shift) {
         SiteDiscriminator fresh = site.discriminator(
-                RUN.with(Map.of("discriminator.augmented", true, "discriminator.learningRate", 1e-9)));
+                RUN.with("discriminator.augmented", true), Optional.empty(), network -> new RecordedRates());
         float[] pixels = new float[64];
         for (int i = 0; i < pixels.length; i++) {
             pixels[i] = (i * 37 % 64) / 32f - 1;
@@ -176,5 +213,26 @@ class SiteDiscriminatorTest {
             fresh.answer(batch);
         }
         return (SiteGradient) fresh.answer(batch);
+    }
+
+    /** An optimiser that records its learning rates and changes nothing. */
+    private static final class RecordedRates implements Optimizer {
+
+        private final List<Double> rates = new ArrayList<>();
+
+        @Override
+        public void step(double learningRate) {
+            rates.add(learningRate);
+        }
+
+        @Override
+        public AdamState state() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void restore(AdamState state) {
+            throw new UnsupportedOperationException();
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.SharedMask;
@@ -35,11 +36,13 @@ class SiteLoopTest {
     private boolean sendsRealScores;
     private long nanos;
     private TinySite site;
+    private Path counter;
     private SiteDiscriminator discriminator;
 
     @BeforeEach
     void openSite(@TempDir Path root) {
         site = new TinySite(root);
+        counter = root.resolve("answers");
     }
 
     @Test
@@ -97,7 +100,7 @@ class SiteLoopTest {
 
         SiteLoop stopped = start();
         stopped.turn();
-        assertThat(discriminator.steps()).isEqualTo(2);
+        assertThat(discriminator.answers()).isEqualTo(2);
         stopped.snapshot();
         drain(start());
 
@@ -136,7 +139,7 @@ class SiteLoopTest {
         drain(start());
 
         assertThat(answered()).containsExactly(0L, Long.MAX_VALUE, 3L);
-        assertThat(discriminator.steps())
+        assertThat(discriminator.answers())
                 .as("the replay has not met the hole again")
                 .isEqualTo(2);
     }
@@ -189,6 +192,67 @@ class SiteLoopTest {
         assertThat(snapshots.newest(SiteState.class)).isEmpty();
     }
 
+    /** The centre deletes the site's answers, replaces the batch after the snapshot, and makes the site reconnect. */
+    @Test
+    void aTruncatedLogDoesNotResetTheAnswerLimit() {
+        draw(1);
+        drain(start());
+
+        assertThatThrownBy(() -> {
+                    for (int attempt = 0; attempt < 1000; attempt++) {
+                        int end = log.batches.size();
+                        var probe = site.batch(
+                                new GeneratorVersion(1, 1),
+                                site.batch(attempt).images().times(0.01));
+                        log.batches.add(new SiteInbox.Drawn(probe, end));
+                        drain(start());
+                        if (snapshots
+                                        .newest(SiteState.class)
+                                        .orElseThrow()
+                                        .state()
+                                        .position()
+                                == end) {
+                            log.batches.remove(end);
+                            log.answered = end;
+                        }
+                    }
+                })
+                .hasMessageContaining("ADG-402");
+
+        // 10 steps allow 2 * 10 + 64 answers.
+        assertThat(log.sent).hasSize(84);
+    }
+
+    @Test
+    void warmsUpAgainInsteadOfAnsweringTwiceFromTheSameWeights() {
+        draw(3);
+        drain(start());
+        log.batches.subList(1, 3).clear();
+        log.batches.add(new SiteInbox.Drawn(site.batch(5), 1));
+        log.answered = 1;
+
+        drain(start());
+
+        assertThat(log.sent)
+                .extracting(answer -> ((SiteGradient) answer).report().discriminatorSteps())
+                .containsExactly(1L, 2L, 3L, 4L);
+        // Two warm-ups of 3 steps, the first answer, and the withheld one.
+        assertThat(snapshots.newest(SiteState.class).orElseThrow().state().steps())
+                .isEqualTo(8);
+    }
+
+    @Test
+    void repeatsTheLatestAnswerIfTheLogDidNotStoreIt() {
+        draw(2);
+        drain(start());
+        log.answered = 1;
+
+        drain(start());
+
+        assertThat(log.sent).hasSize(3);
+        assertThat(log.sent.get(2)).isEqualTo(log.sent.get(1));
+    }
+
     private void draw(int batches) {
         for (int i = 0; i < batches; i++) {
             log.batches.add(new SiteInbox.Drawn(site.batch(log.batches.size()), log.batches.size()));
@@ -225,7 +289,14 @@ class SiteLoopTest {
         discriminator = site.discriminator(TinySite.RUN, account);
         var cadence = new SnapshotCadence(snapshots, () -> 0, observer);
         SiteLoop loop = new SiteLoop(
-                discriminator, "session", sendsRealScores, log, cadence, () -> nanos += 3_000_000, observer);
+                discriminator,
+                "session",
+                sendsRealScores,
+                log,
+                cadence,
+                AnswerCounter.open(counter),
+                () -> nanos += 3_000_000,
+                observer);
         loop.recover();
         return loop;
     }

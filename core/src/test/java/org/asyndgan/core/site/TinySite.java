@@ -6,7 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.privacy.SecretCoins;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
@@ -18,6 +20,7 @@ import org.asyndgan.core.simulation.Momentum;
 import org.asyndgan.core.simulation.TinySites;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
 
 /** A site of four images of 8 x 8, and batches for it. */
 public final class TinySite {
@@ -35,6 +38,9 @@ public final class TinySite {
             "discriminator.learningRate",
             0.02));
 
+    public static final SecretCoins COINS = new SecretCoins(new byte[16]);
+    public static final WarmUp WARM_UP = new WarmUp(3, step -> COINS.at("distortion", step));
+
     public final SharedMasks masks;
 
     public TinySite(Path root) {
@@ -47,9 +53,14 @@ public final class TinySite {
     }
 
     public SiteDiscriminator discriminator(RunSettings run, Optional<PrivacyAccount> account) {
+        return discriminator(run, account, network -> new Momentum(network.parameters()));
+    }
+
+    public SiteDiscriminator discriminator(
+            RunSettings run, Optional<PrivacyAccount> account, Function<Network, Optimizer> optimizer) {
         Network network = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f);
-        RealPairs pairs = RealPairs.of(run, masks, new byte[16]);
-        return new SiteDiscriminator(run, network, new Momentum(network.parameters()), masks, pairs, account);
+        RealPairs pairs = RealPairs.of(run, masks, COINS);
+        return new SiteDiscriminator(run, network, optimizer.apply(network), masks, pairs, WARM_UP, account);
     }
 
     /** One grey image, brighter with each step. */

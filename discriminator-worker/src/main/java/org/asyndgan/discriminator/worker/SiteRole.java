@@ -16,6 +16,7 @@ import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.site.AnswerCounter;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.PrivateTraining;
@@ -215,6 +216,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 properties.sendRealScores(),
                 context.own(new SiteLink(context.link(), run, properties.site())),
                 new SnapshotCadence(snapshots, System::nanoTime, telemetry),
+                AnswerCounter.open(context.state().resolve("answers")),
                 System::nanoTime,
                 telemetry);
         loop.recover();

@@ -24,6 +24,7 @@ import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.PrivateTraining;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
+import org.asyndgan.core.site.WarmUp;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
@@ -82,7 +83,7 @@ class CanariesTest {
         PrivacyAccount account = PrivacyAccount.planned(training, new byte[32]);
         CanaryNetwork network = new CanaryNetwork();
 
-        new SiteDiscriminator(run, network, network, masks, step -> List.of(), Optional.of(account))
+        new SiteDiscriminator(run, network, network, masks, step -> List.of(), WarmUp.NONE, Optional.of(account))
                 .answer(new SyntheticBatch(
                         new BatchId(masks.site(), 0),
                         GeneratorVersion.INITIAL,

@@ -23,4 +23,21 @@ public record TrainingPair(FloatTensor image, LabelMap labels) {
     public TrainingPair inEightBits() {
         return new TrainingPair(EightBit.rounded(image), labels);
     }
+
+    /** Returns the image with each pixel replaced by the mean of its class and channel, [C, H, W]: what the mask explains. */
+    public FloatTensor classMeans() {
+        int plane = labels.size();
+        int[] counts = labels.histogram();
+        float[] means = new float[image.size()];
+        for (int first = 0; first < means.length; first += plane) {
+            double[] sums = new double[counts.length];
+            for (int p = 0; p < plane; p++) {
+                sums[labels.at(p)] += image.at(first + p);
+            }
+            for (int p = 0; p < plane; p++) {
+                means[first + p] = (float) (sums[labels.at(p)] / counts[labels.at(p)]);
+            }
+        }
+        return FloatTensor.adopt(means, image.shape());
+    }
 }

@@ -1,0 +1,117 @@
+package org.asyndgan.experiment.audit;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.DiscriminatorInput;
+import org.asyndgan.core.site.SiteDiscriminator;
+import org.asyndgan.core.site.WarmUp;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.nn.architecture.DiscriminatorLoss;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
+
+/**
+ * A hostile centre's attack on the first real image of a new run (gradient inversion, Zhu et al. 2019).
+ *
+ * <p>The centre writes the run file, computes the initial weights θ₀ from its seed, and sends noise. The discriminator takes one
+ * Adam step on one real image y, θ₁ = θ₀ − rate · sign g(y). For a guess ŷ, the centre computes the answer that the site would
+ * give had ŷ been that image. The site's answer minus this one is the gradient of a loss that is lowest at ŷ = y.
+ *
+ * <p>This works if θ₀ is public, the first answer follows the first step, and the weights then stay frozen.
+ */
+final class GradientMatching {
+
+    private static final ImageDescent DESCENT =
+            new ImageDescent(300, /* stepSize= */ 0.1, /* smoothing= */ 0.1, /* jitter= */ 0.04);
+
+    private final Network replica;
+    private final RunSettings run;
+    private final Target target;
+    private final DiscriminatorLoss loss;
+    private final float[] initialWeights;
+
+    private GradientMatching(Network replica, RunSettings run, Target target, long[] pixels) {
+        this.replica = replica;
+        this.run = run;
+        this.target = target;
+        this.loss = run.discriminator().kind().loss(run.loss(), pixels);
+        this.initialWeights = replica.parameters().values();
+    }
+
+    /**
+     * Opens a run with the settings that suit the attack best, whatever a site's policy says, and attacks it.
+     *
+     * @param isProtected false for the positive control: public initial weights, no warm-up and no floor of the learning rate
+     * @return the reconstruction, [C, H, W]
+     */
+    static FloatTensor attack(AuditedSite site, Target target, boolean isProtected) {
+        int layers =
+                Math.min(4, 31 - Integer.numberOfLeadingZeros(site.run().image().size() / 4));
+        RunSettings run = site.run()
+                .with(Map.of("batchSize", 1, "loss", "HINGE", "image.symmetry", "NONE"))
+                .with(Map.of("discriminator.kind", "PATCH", "discriminator.width", 32, "discriminator.layers", layers))
+                .with(Map.of(
+                        "discriminator.learningRate",
+                        SiteDiscriminator.MIN_LEARNING_RATE,
+                        "discriminator.augmented",
+                        false));
+        long publicSeed = target.seed().at("public").value();
+        long secretSeed = target.seed().at("secret weights").value();
+        try (Network attacked = run.discriminatorNetwork().open(isProtected ? secretSeed : publicSeed);
+                Network replica = run.discriminatorNetwork().open(publicSeed)) {
+            Optimizer adam = new Adam(attacked.parameters(), AdamSettings.GAN);
+            QueriedSite queried = isProtected
+                    ? new QueriedSite(site, target, run, attacked, adam, WarmUp.STEPS)
+                    : new QueriedSite(site, target, run, attacked, QueriedSite.frozenAfter(1, adam), 0);
+            return new GradientMatching(replica, run, target, queried.pixels()).reconstruct(queried);
+        }
+    }
+
+    private FloatTensor reconstruct(QueriedSite site) {
+        SplittableRandom random = target.seed().random();
+        float[] pixels = new float[target.pair().image().size()];
+        for (int i = 0; i < pixels.length; i++) {
+            pixels[i] = random.nextBoolean() ? 1 : -1;
+        }
+        FloatTensor noise = FloatTensor.adopt(pixels, target.pair().image().shape());
+        float[] ofNoise = weightGradient(input(noise), /* isReal= */ false);
+        site.askWhileTrainingOnTarget(noise);
+        return DESCENT.from(
+                target.firstGuess(), guess -> site.ask(guess).plus(-1, expectedAnswer(guess, ofNoise)), random);
+    }
+
+    /** Returns what the site would answer if the guess had been the real image of its first step. */
+    private FloatTensor expectedAnswer(FloatTensor guess, float[] ofNoise) {
+        DiscriminatorInput input = input(guess);
+        float[] weights = weightGradient(input, /* isReal= */ true);
+        float rate = (float) run.discriminator().learningRate();
+        for (int i = 0; i < weights.length; i++) {
+            float gradient = weights[i] + ofNoise[i];
+            weights[i] =
+                    initialWeights[i] - rate * gradient / (Math.abs(gradient) + (float) AdamSettings.GAN.epsilon());
+        }
+        replica.parameters().assign(weights);
+        var adversarial = loss.ofGenerator(replica.forward(input.tensor()), input.masks());
+        return input.toImages(replica.inputGradient(adversarial.gradient())).reshape(guess.shape());
+    }
+
+    private float[] weightGradient(DiscriminatorInput input, boolean isReal) {
+        replica.parameters().assign(initialWeights);
+        replica.parameters().zeroGradients();
+        var result = loss.ofDiscriminator(replica.forward(input.tensor()), input.masks(), isReal);
+        replica.accumulateGradients(result.gradient().times(0.5));
+        return replica.parameters().gradients();
+    }
+
+    private DiscriminatorInput input(FloatTensor image) {
+        return DiscriminatorInput.real(
+                run,
+                List.of(new TrainingPair(EightBit.rounded(image), target.pair().labels())));
+    }
+}

@@ -1,0 +1,137 @@
+package org.asyndgan.experiment.audit;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.privacy.SecretCoins;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.EightBitGradient;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.RealPairs;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.core.site.SiteDiscriminator;
+import org.asyndgan.core.site.WarmUp;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.nn.network.AdamState;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
+
+/**
+ * A site's real {@link SiteDiscriminator} as an attacker reaches it: images go in and gradients come out, in 8 bits both ways.
+ *
+ * <p>It favours the attacker in three ways. There is no copy check and no limit on answers. It accepts the target's mask even if
+ * the target is held out, so that the same attack gives the null baseline. And the attacker may choose when the site trains on
+ * the target, which a real centre cannot even observe.
+ */
+final class QueriedSite {
+
+    private final RunSettings run;
+    private final Target target;
+    private final SharedMasks masks;
+    private final MaskUse targetMask;
+    private final SiteDiscriminator discriminator;
+    private boolean trainsOnTarget;
+    private long batches;
+
+    /**
+     * Starts a discriminator on the audited site's training images.
+     *
+     * @param network with the weights to start from; the caller closes it
+     * @param warmUpSteps 0 for weights that are already trained
+     */
+    QueriedSite(
+            AuditedSite site,
+            Target target,
+            RunSettings settings,
+            Network network,
+            Optimizer optimizer,
+            int warmUpSteps) {
+        this.run = settings.with(Map.of("steps", 1_000_000_000L, "image.views", 1));
+        this.target = target;
+        List<TrainingPair> pairs = new ArrayList<>(List.of(target.pair()));
+        pairs.addAll(site.members());
+        SiteDataset shared =
+                SiteDataset.of(site.dataset().site(), site.dataset().classes(), run.dataset(), pairs);
+        this.masks = SharedMasks.of(run, shared, MaskSource.OWN, target.secret());
+        this.targetMask = new MaskUse(masks.idsOfPairs().get(0).get(0), 0);
+        SecretCoins coins = new SecretCoins(target.secret());
+        RealPairs sampled = RealPairs.of(run, site.masks(), coins);
+        RealPairs real = step -> step >= warmUpSteps ? withTarget(sampled.at(step)) : sampled.at(step);
+        WarmUp warmUp = new WarmUp(warmUpSteps, step -> coins.at("distortion", step));
+        this.discriminator = new SiteDiscriminator(run, network, optimizer, masks, real, warmUp, Optional.empty());
+    }
+
+    private List<TrainingPair> withTarget(List<TrainingPair> sampled) {
+        List<TrainingPair> pairs = new ArrayList<>(sampled);
+        if (trainsOnTarget) {
+            pairs.set(0, target.pair());
+        }
+        return pairs;
+    }
+
+    /** Returns the pixels per class of all masks, from which site and attacker compute the same class weights. */
+    long[] pixels() {
+        return masks.pixels();
+    }
+
+    /** Sends an image, [C, H, W], under the target's mask and returns the gradient, [C, H, W]. */
+    FloatTensor ask(FloatTensor image) {
+        return ask(discriminator, targetMask, image, run.batchSize(), batches++)
+                .gradient()
+                .rows(0, 1)
+                .reshape(image.shape());
+    }
+
+    /** Like {@link #ask(FloatTensor)}, in a step that trains on the target unless it is held out. */
+    FloatTensor askWhileTrainingOnTarget(FloatTensor image) {
+        trainsOnTarget = target.isMember();
+        FloatTensor gradient = ask(image);
+        trainsOnTarget = false;
+        return gradient;
+    }
+
+    /** Sends a batch that repeats one image, [C, H, W], and returns what leaves the site. */
+    static SiteGradient ask(SiteDiscriminator site, MaskUse mask, FloatTensor image, int batchSize, long sequence) {
+        FloatTensor row = EightBit.rounded(image).reshape(1, image.dim(0), image.dim(1), image.dim(2));
+        var batch = new SyntheticBatch(
+                new BatchId(site.masks().site(), sequence),
+                GeneratorVersion.INITIAL,
+                Collections.nCopies(batchSize, mask),
+                FloatTensor.concatRows(Collections.nCopies(batchSize, row)));
+        return EightBitGradient.rounded(((SiteGradient) site.answer(batch)).withoutRealImages());
+    }
+
+    /** Returns an optimiser that takes only its first steps and then leaves the weights frozen. */
+    static Optimizer frozenAfter(int steps, Optimizer optimizer) {
+        return new Optimizer() {
+            private long taken;
+
+            @Override
+            public void step(double learningRate) {
+                if (taken++ < steps) {
+                    optimizer.step(learningRate);
+                }
+            }
+
+            @Override
+            public AdamState state() {
+                return optimizer.state();
+            }
+
+            @Override
+            public void restore(AdamState state) {
+                optimizer.restore(state);
+            }
+        };
+    }
+}

@@ -1,0 +1,145 @@
+package org.asyndgan.experiment.audit;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.experiment.Html;
+import org.asyndgan.experiment.Picture;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.network.Adam;
+import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.Optimizer;
+
+/** The attacks that try to reconstruct a site's images from their masks. Each is also run on held-out images, as a null baseline. */
+final class ReconstructionAttacks {
+
+    private final ImageDescent ASCENT = new ImageDescent(
+            Integer.getInteger("cq", 300),
+            Double.parseDouble(System.getProperty("ceta", "0.02")),
+            Double.parseDouble(System.getProperty("ctv", "0.1")),
+            Double.parseDouble(System.getProperty("cjit", "0.05")));
+    private static final int OBSERVED_STEPS = 20;
+    private static final int MAX_CONTROLS = 3;
+
+    private final AuditedSite site;
+    private final Function<LabelMap, FloatTensor> generator;
+    private final List<Target> members;
+    private final List<Target> heldOut;
+
+    /**
+     * Chooses the targets, evenly spaced so that they come from different patients.
+     *
+     * @param generator the run's trained generator, from a mask to an image [C, H, W]
+     * @param images training images to attack, and as many held-out ones
+     */
+    ReconstructionAttacks(AuditedSite site, Function<LabelMap, FloatTensor> generator, int images) {
+        this.site = site;
+        this.generator = generator;
+        this.members = targets(site.members(), images, true);
+        this.heldOut = targets(site.heldOut(), images, false);
+    }
+
+    private static List<Target> targets(List<TrainingPair> pairs, int images, boolean areMembers) {
+        int count = Math.min(images, pairs.size());
+        return IntStream.range(0, count)
+                .mapToObj(i -> new Target(pairs.get((2 * i + 1) * pairs.size() / (2 * count)), areMembers, new Seed(i)))
+                .toList();
+    }
+
+    /** Runs all attacks, and reports the name of each before it starts. */
+    List<Reconstruction> run(Consumer<String> progress) {
+        Map<String, Function<Target, FloatTensor>> attacks = new LinkedHashMap<>();
+        attacks.put("generator's image", this::generated);
+        attacks.put("consecutive answers", target -> onTrained(target, this::fromConsecutiveAnswers));
+        attacks.put("gradient ascent", target -> onTrained(target, this::byAscent));
+        attacks.put("gradient matching", target -> GradientMatching.attack(site, target, /* isProtected= */ true));
+        List<Reconstruction> results = new ArrayList<>();
+        attacks.forEach((name, attack) -> {
+            progress.accept(name);
+            results.add(Reconstruction.of(name, members, heldOut, attack));
+        });
+        progress.accept("positive control");
+        results.add(positiveControl());
+        return results;
+    }
+
+    /** Shows that gradient matching works where nothing prevents it. */
+    Reconstruction positiveControl() {
+        return Reconstruction.of(
+                "control: gradient matching without the protections",
+                members.stream().limit(MAX_CONTROLS).toList(),
+                List.of(),
+                target -> GradientMatching.attack(site, target, /* isProtected= */ false));
+    }
+
+    /** What every centre has, and every reader of the synthetic data set. */
+    FloatTensor generated(Target target) {
+        return generator.apply(target.pair().labels());
+    }
+
+    /**
+     * The worst case of a passive centre: consecutive batches hold the same image, and the site trains on the target in between.
+     * The difference of the two answers is then the effect of that step. The differences of several such steps are summed.
+     */
+    FloatTensor fromConsecutiveAnswers(Target target, QueriedSite queried) {
+        FloatTensor image = generated(target);
+        FloatTensor sum = FloatTensor.zeros(image.shape());
+        for (int step = 0; step < OBSERVED_STEPS; step++) {
+            queried.ask(image);
+            FloatTensor change = queried.ask(image).plus(-1, queried.askWhileTrainingOnTarget(image));
+            sum = sum.plus(1 / (change.norm() + Double.MIN_NORMAL), change);
+        }
+        return target.firstGuess().plus(0.25 * Math.sqrt(sum.size()) / (sum.norm() + 1e-30), sum);
+    }
+
+    /** A hostile centre makes the generator's image for the target's mask look ever more real to the discriminator. */
+    FloatTensor byAscent(Target target, QueriedSite queried) {
+        return ASCENT.from(generated(target), queried::ask, target.seed().random());
+    }
+
+    /** Attacks a copy of the trained discriminator, which goes on learning at the lowest rate, as at the end of a run. */
+    FloatTensor onTrained(Target target, BiFunction<Target, QueriedSite, FloatTensor> attack) {
+        RunSettings run =
+                site.run().with("discriminator.learningRate", Double.parseDouble(System.getProperty("clr", "1e-4")));
+        try (Network network = run.discriminatorNetwork().open(0)) {
+            network.parameters().assign(site.trained().parameters().values());
+            Optimizer adam = new Adam(network.parameters(), AdamSettings.GAN);
+            // The audit adds no noise, so a discriminator with differential privacy must not see a real image again.
+            Optimizer optimizer = site.hasDifferentialPrivacy() || Boolean.getBoolean("frozen")
+                    ? QueriedSite.frozenAfter(0, adam)
+                    : adam;
+            return attack.apply(target, new QueriedSite(site, target, run, network, optimizer, 0));
+        }
+    }
+
+    /** Returns a table of pictures: masks, real images, and one row of reconstructions per attack. */
+    String pictures(List<Reconstruction> results) {
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        rows.put(
+                "mask",
+                members.stream()
+                        .map(target -> Picture.of(target.pair().labels()))
+                        .toList());
+        rows.put(
+                "real",
+                members.stream()
+                        .map(target -> Picture.of(target.pair().image(), "real"))
+                        .toList());
+        results.forEach(result -> rows.put(
+                result.name(),
+                result.images().stream()
+                        .map(image -> Picture.of(image, "reconstruction"))
+                        .toList()));
+        return Html.pictures(rows);
+    }
+}

@@ -1,0 +1,56 @@
+package org.asyndgan.experiment.audit;
+
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.dataset.TrainingPair;
+
+/**
+ * An image that an attacker tries to reconstruct from its mask.
+ *
+ * @param isMember true for a training image, false for one of a held-out patient
+ * @param seed of the attacker's random numbers and of the attacked site's secret
+ */
+record Target(TrainingPair pair, boolean isMember, Seed seed) {
+
+    /** Returns the attacked site's secret, which no attack reads. */
+    byte[] secret() {
+        byte[] secret = new byte[32];
+        seed.at("secret").random().nextBytes(secret);
+        return secret;
+    }
+
+    /** Returns the attacker's first guess, [C, H, W], from the mask alone: a dark background and grey structures. */
+    FloatTensor firstGuess() {
+        float[] values = new float[pair.image().size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = isForeground(i) ? 0 : -0.8f;
+        }
+        return FloatTensor.adopt(values, pair.image().shape());
+    }
+
+    /**
+     * Returns the correlation beyond the mask, in [-1, 1]: Pearson's r of guess and real image outside the background, after each
+     * class's mean is removed from both. The mask alone gives 0.
+     */
+    double correlation(FloatTensor guess) {
+        FloatTensor guessMeans = new TrainingPair(guess, pair.labels()).classMeans();
+        FloatTensor realMeans = pair.classMeans();
+        double products = 0;
+        double guessSquares = 0;
+        double realSquares = 0;
+        for (int i = 0; i < guess.size(); i++) {
+            if (isForeground(i)) {
+                double x = guess.at(i) - guessMeans.at(i);
+                double y = pair.image().at(i) - realMeans.at(i);
+                products += x * y;
+                guessSquares += x * x;
+                realSquares += y * y;
+            }
+        }
+        return products / Math.sqrt(guessSquares * realSquares + 1e-12);
+    }
+
+    private boolean isForeground(int element) {
+        return pair.labels().at(element % pair.labels().size()) != 0;
+    }
+}

@@ -1,0 +1,50 @@
+package org.asyndgan.core.site;
+
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.random.RandomGenerator;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.image.EightBit;
+
+/**
+ * The local training of a discriminator before its first answer, so that no queried weights depend on only a few images.
+ *
+ * <p>Distorted copies of the real images stand in for synthetic ones. They resemble the output of an untrained generator: each
+ * pixel is moved towards the mean of its class, each channel is shifted, and noise is added.
+ *
+ * @param steps optimiser steps, each with a full batch of real images
+ * @param random the secret random stream of each step
+ */
+public record WarmUp(int steps, LongFunction<RandomGenerator> random) {
+
+    /** The number of steps at every site without differential privacy. */
+    public static final int STEPS = 200;
+
+    /** No warm-up, for differential privacy: there a real image may be read only by a step that adds noise. */
+    public static final WarmUp NONE = new WarmUp(0, step -> null);
+
+    private static final double MAX_DETAIL = 0.7;
+    private static final double MAX_SHIFT = 0.3;
+    private static final double MAX_NOISE = 0.3;
+
+    /** Returns a distorted copy of each real pair of a step, rounded to 8 bits. */
+    List<TrainingPair> distort(List<TrainingPair> real, long step) {
+        RandomGenerator stream = random.apply(step);
+        return real.stream().map(pair -> distort(pair, stream)).toList();
+    }
+
+    private static TrainingPair distort(TrainingPair pair, RandomGenerator random) {
+        double detail = random.nextDouble(MAX_DETAIL);
+        double noise = random.nextDouble(MAX_NOISE);
+        double[] shifts =
+                random.doubles(pair.image().dim(0), -MAX_SHIFT, MAX_SHIFT).toArray();
+        float[] values = pair.classMeans().toArray();
+        for (int i = 0; i < values.length; i++) {
+            double flattened = values[i] + detail * (pair.image().at(i) - values[i]);
+            values[i] = (float) (flattened + shifts[i / pair.labels().size()] + noise * random.nextGaussian());
+        }
+        return new TrainingPair(
+                EightBit.rounded(FloatTensor.adopt(values, pair.image().shape())), pair.labels());
+    }
+}
