@@ -70,7 +70,7 @@ final class KnownSettings {
         boolean isSystem = source instanceof SystemPropertiesPropertySource;
         KnownSettings known = isEnvironment ? VARIABLES : isSystem ? SYSTEM_PROPERTIES : KEYS;
         for (String name : source) {
-            if (isEnvironment || isSystem
+            if ((isEnvironment || isSystem)
                     ? isMeantAsSetting(name)
                     : FRAMEWORK.stream().noneMatch(name::startsWith)) {
                 known.require(name, source.get(name));
