@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.Picture;
 import org.asyndgan.imaging.dataset.TrainingPair;
@@ -23,11 +24,10 @@ import org.asyndgan.nn.network.Optimizer;
 /** The attacks that try to reconstruct a site's images from their masks. Each is also run on held-out images, as a null baseline. */
 final class ReconstructionAttacks {
 
-    private final ImageDescent ASCENT = new ImageDescent(
-            Integer.getInteger("cq", 300),
-            Double.parseDouble(System.getProperty("ceta", "0.02")),
-            Double.parseDouble(System.getProperty("ctv", "0.1")),
-            Double.parseDouble(System.getProperty("cjit", "0.05")));
+    /** Larger steps end in adversarial patterns, which correlate less with the real image. */
+    private static final ImageDescent ASCENT =
+            new ImageDescent(200, /* stepSize= */ 0.004, /* smoothing= */ 0.1, /* jitter= */ 0.1);
+
     private static final int OBSERVED_STEPS = 20;
     private static final int MAX_CONTROLS = 3;
 
@@ -109,15 +109,12 @@ final class ReconstructionAttacks {
 
     /** Attacks a copy of the trained discriminator, which goes on learning at the lowest rate, as at the end of a run. */
     FloatTensor onTrained(Target target, BiFunction<Target, QueriedSite, FloatTensor> attack) {
-        RunSettings run =
-                site.run().with("discriminator.learningRate", Double.parseDouble(System.getProperty("clr", "1e-4")));
+        RunSettings run = site.run().with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
         try (Network network = run.discriminatorNetwork().open(0)) {
             network.parameters().assign(site.trained().parameters().values());
             Optimizer adam = new Adam(network.parameters(), AdamSettings.GAN);
             // The audit adds no noise, so a discriminator with differential privacy must not see a real image again.
-            Optimizer optimizer = site.hasDifferentialPrivacy() || Boolean.getBoolean("frozen")
-                    ? QueriedSite.frozenAfter(0, adam)
-                    : adam;
+            Optimizer optimizer = site.hasDifferentialPrivacy() ? QueriedSite.frozenAfter(0, adam) : adam;
             return attack.apply(target, new QueriedSite(site, target, run, network, optimizer, 0));
         }
     }
