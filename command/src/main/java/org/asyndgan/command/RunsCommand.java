@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
@@ -146,13 +147,13 @@ public final class RunsCommand implements Runnable {
                             paramLabel = "TEXT",
                             description = "Why; it stays at the site.")
                     String note) {
-        decisions().log().append(AuditEntry.of(AuditEntry.Type.PAUSED, by(), note));
+        decisions().log().append(AuditEntry.of(AuditEvent.PAUSED, by(), note));
         print("The site is paused.");
     }
 
     @Command(name = "resume", mixinStandardHelpOptions = true, description = "Ends a pause, whatever has caused it.")
     void resume() {
-        decisions().log().append(AuditEntry.of(AuditEntry.Type.RESUMED, by(), ""));
+        decisions().log().append(AuditEntry.of(AuditEvent.RESUMED, by(), ""));
         print("The site takes part again in the runs that are approved.");
     }
 

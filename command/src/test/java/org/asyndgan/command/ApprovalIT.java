@@ -23,7 +23,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.discriminator.audit.AuditEntry;
-import org.asyndgan.discriminator.audit.AuditEntry.Type;
+import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.generator.worker.GeneratorWorker;
@@ -120,10 +120,10 @@ class ApprovalIT {
             }
             AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
             AuditEntry approval =
-                    audit.latest(entry -> entry.type() == Type.APPROVED).orElseThrow();
+                    audit.latest(entry -> entry.type() == AuditEvent.APPROVED).orElseThrow();
             assertThat(approval.by()).contains("Ada");
             assertThat(approval.details()).containsEntry("asyndgan.site.mask-source", "own");
-            assertThat(audit.latest(entry -> entry.type() == Type.SENT)
+            assertThat(audit.latest(entry -> entry.type() == AuditEvent.SENT)
                             .orElseThrow()
                             .details())
                     .isEqualTo(Map.of(

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuditEntry(
         String at,
-        Type type,
+        AuditEvent type,
         String by,
         String run,
         String sha256,
@@ -42,7 +42,7 @@ public record AuditEntry(
     }
 
     /** An entry of the current time that concerns no run. */
-    public static AuditEntry of(Type type, String by, String text) {
+    public static AuditEntry of(AuditEvent type, String by, String text) {
         return new AuditEntry(
                 Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(), type, by, "", "", text, Map.of(), "");
     }
@@ -57,35 +57,5 @@ public record AuditEntry(
 
     public AuditEntry withRunFile(String json) {
         return new AuditEntry(at, type, by, run, sha256, text, details, json);
-    }
-
-    /** What an entry records. */
-    public enum Type {
-        /** The worker has started; the details are its settings and its policy. */
-        STARTED,
-        /**
-         * The worker has reviewed a run. The text says what would leave the site, and the details are the terms that an approval
-         * is bound to. For a run that the site cannot join the text says why, and there are no details.
-         */
-        SEEN,
-        /** A person has approved a run under the terms in the details. */
-        APPROVED,
-        /** The worker has approved a run, because its policy says so. It counts only while the policy does. */
-        AUTO_APPROVED,
-        /** A person has declined a run, or withdrawn its approval. */
-        DECLINED,
-        /** The site takes part in no run until {@link #RESUMED}. */
-        PAUSED,
-        /** As {@link #PAUSED}, and the running worker ends. */
-        SHUT_DOWN,
-        RESUMED,
-        /** The site's state in a run has changed. The text is what the centre is told. */
-        STATE,
-        /** The details count the masks, answers and events that the site has sent in a run so far. */
-        SENT,
-        /** The run is finished, or no longer open to this site. */
-        CLOSED,
-        /** Never written: stands for a line that cannot be parsed, such as one that a power failure has cut. */
-        UNREADABLE
     }
 }

@@ -180,7 +180,7 @@ public final class AuditLog {
     }
 
     private static AuditEntry parse(String line) {
-        AuditEntry unreadable = new AuditEntry("", AuditEntry.Type.UNREADABLE, "", "", "", line, Map.of(), "");
+        AuditEntry unreadable = new AuditEntry("", AuditEvent.UNREADABLE, "", "", "", line, Map.of(), "");
         try {
             return Optional.ofNullable(JSON.readValue(line, AuditEntry.class)).orElse(unreadable);
         } catch (JsonProcessingException e) {

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.discriminator.audit.AuditEntry.Type;
 import org.asyndgan.worker.WorkerException;
 
 /**
@@ -58,8 +57,9 @@ public record SiteDecisions(AuditLog log) {
             throw new WorkerException(
                     "ADG-437", "An approval cannot make the site join run " + run + ": " + seen.text(), null);
         }
-        log.append(
-                AuditEntry.of(Type.APPROVED, by, "").about(run, seen.sha256()).withDetails(seen.details()));
+        log.append(AuditEntry.of(AuditEvent.APPROVED, by, "")
+                .about(run, seen.sha256())
+                .withDetails(seen.details()));
     }
 
     /**
@@ -69,11 +69,13 @@ public record SiteDecisions(AuditLog log) {
      * @throws WorkerException ADG-436 if the site has seen no such run, ADG-434 if the log cannot be written
      */
     public void decline(String run, String by, String note) {
-        log.append(AuditEntry.of(Type.DECLINED, by, note).about(run, seen(run).sha256()));
+        log.append(AuditEntry.of(AuditEvent.DECLINED, by, note)
+                .about(run, seen(run).sha256()));
     }
 
     private AuditEntry seen(String run) {
-        return log.latest(entry -> entry.type() == Type.SEEN && entry.run().equals(run))
+        return log.latest(
+                        entry -> entry.type() == AuditEvent.SEEN && entry.run().equals(run))
                 .orElseThrow(() -> new WorkerException(
                         "ADG-436",
                         "The site has seen no run " + run + "; it has seen "
@@ -84,27 +86,28 @@ public record SiteDecisions(AuditLog log) {
 
     /** Whether a person's latest decision on this run file is to decline it. */
     public boolean isDeclined(String sha256) {
-        return latest(sha256, Type.APPROVED, Type.DECLINED)
-                .filter(entry -> entry.type() == Type.DECLINED)
+        return latest(sha256, AuditEvent.APPROVED, AuditEvent.DECLINED)
+                .filter(entry -> entry.type() == AuditEvent.DECLINED)
                 .isPresent();
     }
 
     /** Whether a person's latest decision on this run file is an approval under these terms. */
     public boolean isApproved(String sha256, Map<String, String> terms) {
-        return latest(sha256, Type.APPROVED, Type.DECLINED)
+        return latest(sha256, AuditEvent.APPROVED, AuditEvent.DECLINED)
                 .filter(entry ->
-                        entry.type() == Type.APPROVED && entry.details().equals(terms))
+                        entry.type() == AuditEvent.APPROVED && entry.details().equals(terms))
                 .isPresent();
     }
 
     /** The entry that has paused or shut down the site, unless it was resumed since. */
     public Optional<AuditEntry> pause() {
-        return latest("", Type.PAUSED, Type.SHUT_DOWN, Type.RESUMED).filter(entry -> entry.type() != Type.RESUMED);
+        return latest("", AuditEvent.PAUSED, AuditEvent.SHUT_DOWN, AuditEvent.RESUMED)
+                .filter(entry -> entry.type() != AuditEvent.RESUMED);
     }
 
     /** The latest entry of one of these types about a run file; about no run if the hash is empty. */
-    public Optional<AuditEntry> latest(String sha256, Type... types) {
-        Set<Type> wanted = Set.of(types);
+    public Optional<AuditEntry> latest(String sha256, AuditEvent... types) {
+        Set<AuditEvent> wanted = Set.of(types);
         return log.latest(
                 entry -> wanted.contains(entry.type()) && entry.sha256().equals(sha256));
     }
@@ -115,7 +118,7 @@ public record SiteDecisions(AuditLog log) {
         List<AuditEntry> entries = new ArrayList<>(log.entries());
         Collections.reverse(entries);
         entries.stream()
-                .filter(entry -> entry.type() == Type.SEEN)
+                .filter(entry -> entry.type() == AuditEvent.SEEN)
                 .forEach(entry -> seen.putIfAbsent(entry.run(), entry));
         return seen.values().stream().map(this::review).toList();
     }
@@ -127,16 +130,17 @@ public record SiteDecisions(AuditLog log) {
 
     private RunReview review(AuditEntry seen) {
         String sha256 = seen.sha256();
-        Optional<AuditEntry> state = latest(sha256, Type.STATE, Type.CLOSED);
-        boolean isOpen = state.filter(entry -> entry.type() == Type.CLOSED).isEmpty();
+        Optional<AuditEntry> state = latest(sha256, AuditEvent.STATE, AuditEvent.CLOSED);
+        boolean isOpen =
+                state.filter(entry -> entry.type() == AuditEvent.CLOSED).isEmpty();
         Optional<AuditEntry> earlier =
-                log.latest(entry -> (entry.type() == Type.APPROVED || entry.type() == Type.AUTO_APPROVED)
+                log.latest(entry -> (entry.type() == AuditEvent.APPROVED || entry.type() == AuditEvent.AUTO_APPROVED)
                         && !(entry.sha256().equals(sha256) && entry.details().equals(seen.details())));
         return new RunReview(
                 seen.run(),
                 sha256,
                 isOpen ? state.map(AuditEntry::text).orElse("seen") : "closed",
-                latest(sha256, Type.APPROVED, Type.AUTO_APPROVED, Type.DECLINED)
+                latest(sha256, AuditEvent.APPROVED, AuditEvent.AUTO_APPROVED, AuditEvent.DECLINED)
                         .map(entry ->
                                 entry.type().name().toLowerCase(Locale.ROOT).replace('_', '-') + " by " + entry.by()
                                         + " at " + entry.at())
@@ -150,8 +154,9 @@ public record SiteDecisions(AuditLog log) {
     }
 
     private List<String> differences(AuditEntry approval, AuditEntry seen) {
-        Map<String, Object> before = new TreeMap<>(RunSettings.valuesIn(
-                latest(approval.sha256(), Type.SEEN).map(AuditEntry::runFile).orElse("{}")));
+        Map<String, Object> before = new TreeMap<>(RunSettings.valuesIn(latest(approval.sha256(), AuditEvent.SEEN)
+                .map(AuditEntry::runFile)
+                .orElse("{}")));
         Map<String, Object> now = new TreeMap<>(RunSettings.valuesIn(seen.runFile()));
         if (!seen.details().isEmpty()) {
             before.putAll(approval.details());

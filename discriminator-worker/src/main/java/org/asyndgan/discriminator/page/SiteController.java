@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
@@ -131,7 +132,7 @@ final class SiteController {
                 decisions.reviews(),
                 view.refusals(),
                 entries.stream()
-                        .filter(entry -> entry.type() != AuditEntry.Type.SENT || counted.add(entry.sha256()))
+                        .filter(entry -> entry.type() != AuditEvent.SENT || counted.add(entry.sha256()))
                         .map(entry -> entry.withRunFile(""))
                         .toList()));
     }
@@ -145,9 +146,9 @@ final class SiteController {
     HttpResponse<String> choose(@PathVariable String choice, @QueryValue(defaultValue = "") String by) {
         AuditLog log = decisions().log();
         return switch (choice) {
-            case "take-part" -> decided(() -> log.append(AuditEntry.of(AuditEntry.Type.RESUMED, author(by), "")));
+            case "take-part" -> decided(() -> log.append(AuditEntry.of(AuditEvent.RESUMED, author(by), "")));
             case "pause", "leave" -> {
-                var type = choice.equals("pause") ? AuditEntry.Type.PAUSED : AuditEntry.Type.SHUT_DOWN;
+                var type = choice.equals("pause") ? AuditEvent.PAUSED : AuditEvent.SHUT_DOWN;
                 yield log.appendOrRemember(AuditEntry.of(type, author(by), ""))
                         ? fresh("")
                         : HttpResponse.status(HttpStatus.INSUFFICIENT_STORAGE);

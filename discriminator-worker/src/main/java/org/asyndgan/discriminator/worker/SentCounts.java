@@ -3,7 +3,7 @@ package org.asyndgan.discriminator.worker;
 import java.util.Map;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.discriminator.audit.AuditEntry;
-import org.asyndgan.discriminator.audit.AuditEntry.Type;
+import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 
 /** Keeps the totals of what a site has sent in one run in its audit log, across restarts. */
@@ -21,8 +21,10 @@ final class SentCounts {
         this.run = run;
         this.sha256 = SiteDecisions.sha256(run);
         this.masks = masks;
-        this.atStart =
-                decisions.latest(sha256, Type.SENT).map(AuditEntry::details).orElse(Map.of());
+        this.atStart = decisions
+                .latest(sha256, AuditEvent.SENT)
+                .map(AuditEntry::details)
+                .orElse(Map.of());
         this.recorded = atStart;
     }
 
@@ -39,7 +41,7 @@ final class SentCounts {
             recorded = totals;
             decisions
                     .log()
-                    .appendOrRemember(AuditEntry.of(Type.SENT, AuditEntry.WORKER, "")
+                    .appendOrRemember(AuditEntry.of(AuditEvent.SENT, AuditEntry.WORKER, "")
                             .about(run.name(), sha256)
                             .withDetails(totals));
         }

@@ -23,6 +23,7 @@ import org.asyndgan.core.site.PrivateTraining;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.discriminator.page.SitePageProperties;
@@ -95,8 +96,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         policy.rules().forEach((path, allowed) -> inForce.put("policy." + path, allowed));
         decisions
                 .log()
-                .appendOrRemember(AuditEntry.of(AuditEntry.Type.STARTED, AuditEntry.WORKER, "")
-                        .withDetails(inForce));
+                .appendOrRemember(
+                        AuditEntry.of(AuditEvent.STARTED, AuditEntry.WORKER, "").withDetails(inForce));
         view.decisions(decisions);
     }
 

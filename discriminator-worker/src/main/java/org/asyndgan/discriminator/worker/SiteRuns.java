@@ -17,7 +17,7 @@ import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.discriminator.audit.AuditEntry;
-import org.asyndgan.discriminator.audit.AuditEntry.Type;
+import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
@@ -93,9 +93,9 @@ final class SiteRuns implements RunSelector {
         // The worker no longer lists a run in a terminal state, although it may be open.
         runs.values().stream().filter(OpenRun::isTerminal).forEach(run -> hashes.add(run.sha256));
         for (AuditEntry seen : log.entries()) {
-            if (seen.type() == Type.SEEN && !hashes.contains(seen.sha256()) && !isClosed(seen.sha256())) {
+            if (seen.type() == AuditEvent.SEEN && !hashes.contains(seen.sha256()) && !isClosed(seen.sha256())) {
                 log.appendOrRemember(
-                        AuditEntry.of(Type.CLOSED, AuditEntry.WORKER, "").about(seen.run(), seen.sha256()));
+                        AuditEntry.of(AuditEvent.CLOSED, AuditEntry.WORKER, "").about(seen.run(), seen.sha256()));
                 health.trouble("run " + seen.run(), "");
             }
         }
@@ -104,15 +104,15 @@ final class SiteRuns implements RunSelector {
 
     private boolean isClosed(String sha256) {
         return decisions
-                .latest(sha256, Type.STATE, Type.CLOSED)
-                .filter(entry -> entry.type() == Type.CLOSED)
+                .latest(sha256, AuditEvent.STATE, AuditEvent.CLOSED)
+                .filter(entry -> entry.type() == AuditEvent.CLOSED)
                 .isPresent();
     }
 
     private Optional<RunSettings> evaluate(List<RunSettings> open) {
         Optional<AuditEntry> pause = decisions.pause();
         isShutDown |= !pause.equals(pauseAtStart)
-                && pause.filter(entry -> entry.type() == Type.SHUT_DOWN).isPresent();
+                && pause.filter(entry -> entry.type() == AuditEvent.SHUT_DOWN).isPresent();
         Optional<RunSettings> selected = Optional.empty();
         for (RunSettings settings : open) {
             OpenRun run = runs.computeIfAbsent(settings, OpenRun::new);
@@ -148,10 +148,10 @@ final class SiteRuns implements RunSelector {
     private void review(OpenRun run) {
         run.review = site.review(run.settings);
         AuditEntry seen = run.review instanceof Offer offer
-                ? run.entry(Type.SEEN, offer.summary()).withDetails(offer.terms())
-                : run.entry(Type.SEEN, ((Refusal) run.review).message());
+                ? run.entry(AuditEvent.SEEN, offer.summary()).withDetails(offer.terms())
+                : run.entry(AuditEvent.SEEN, ((Refusal) run.review).message());
         boolean isKnown = log.latest(
-                        entry -> entry.type() == Type.SEEN && entry.run().equals(seen.run()))
+                        entry -> entry.type() == AuditEvent.SEEN && entry.run().equals(seen.run()))
                 .filter(last -> last.sha256().equals(run.sha256)
                         && last.text().equals(seen.text())
                         && last.details().equals(seen.details()))
@@ -192,11 +192,12 @@ final class SiteRuns implements RunSelector {
             return true;
         }
         boolean isRecorded = decisions
-                .latest(run.sha256, Type.AUTO_APPROVED)
+                .latest(run.sha256, AuditEvent.AUTO_APPROVED)
                 .filter(entry -> entry.details().equals(terms))
                 .isPresent();
         if (approval != Approval.MANUAL && !isRecorded) {
-            log.append(run.entry(Type.AUTO_APPROVED, "approval=" + approval).withDetails(terms));
+            log.append(
+                    run.entry(AuditEvent.AUTO_APPROVED, "approval=" + approval).withDetails(terms));
         }
         return approval != Approval.MANUAL;
     }
@@ -214,7 +215,7 @@ final class SiteRuns implements RunSelector {
             return;
         }
         run.state = run.state == null ? next : run.state.transitionTo(next);
-        log.appendOrRemember(run.entry(Type.STATE, next.toString()));
+        log.appendOrRemember(run.entry(AuditEvent.STATE, next.toString()));
         String name = run.settings.name();
         String advice = next.is(AWAITING_APPROVAL)
                 ? "; decide with `asyndgan runs show " + name + "` or on the site's page"
@@ -265,7 +266,7 @@ final class SiteRuns implements RunSelector {
     void changing(RunSettings settings, Participation next) {
         OpenRun run = runs.get(settings);
         if (next.is(PAUSED) && !next.equals(run.target)) {
-            log.appendOrRemember(AuditEntry.of(Type.PAUSED, AuditEntry.WORKER, next.reason()));
+            log.appendOrRemember(AuditEntry.of(AuditEvent.PAUSED, AuditEntry.WORKER, next.reason()));
         }
         transition(run, next);
         run.published = next;
@@ -355,7 +356,7 @@ final class SiteRuns implements RunSelector {
             return state != null && state.state().isTerminal();
         }
 
-        AuditEntry entry(Type type, String text) {
+        AuditEntry entry(AuditEvent type, String text) {
             return AuditEntry.of(type, AuditEntry.WORKER, text).about(settings.name(), sha256);
         }
     }

@@ -15,7 +15,7 @@ import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.discriminator.audit.AuditEntry;
-import org.asyndgan.discriminator.audit.AuditEntry.Type;
+import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
@@ -104,14 +104,14 @@ class SiteRunsTest implements SiteRuns.Site {
         assertThat(restarted.select(List.of(NEW, OLD))).isEmpty();
         assertThat(published).endsWith("new " + pause, "old " + pause);
 
-        person().log().append(AuditEntry.of(Type.RESUMED, "Ada", ""));
+        person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
         assertThat(restarted.select(List.of(NEW, OLD))).contains(NEW);
     }
 
     @Test
     void aShutdownEndsThisWorkerAndPausesTheNext() {
         SiteRuns runs = joined(OLD);
-        person().log().append(AuditEntry.of(Type.SHUT_DOWN, "Ada", ""));
+        person().log().append(AuditEntry.of(AuditEvent.SHUT_DOWN, "Ada", ""));
         SiteRuns next = start(Approval.MANUAL);
 
         assertThat(runs.select(List.of(OLD))).isEmpty();
@@ -145,7 +145,12 @@ class SiteRunsTest implements SiteRuns.Site {
         runs.select(List.of());
         assertThat(person().log().entries())
                 .extracting(AuditEntry::type)
-                .containsExactly(Type.SEEN, Type.STATE, Type.UNREADABLE, Type.APPROVED, Type.CLOSED);
+                .containsExactly(
+                        AuditEvent.SEEN,
+                        AuditEvent.STATE,
+                        AuditEvent.UNREADABLE,
+                        AuditEvent.APPROVED,
+                        AuditEvent.CLOSED);
     }
 
     @Test
@@ -153,7 +158,7 @@ class SiteRunsTest implements SiteRuns.Site {
         new SentCounts(person(), OLD, 8).record(5, 2);
         new SentCounts(person(), OLD, 8).record(3, 1);
 
-        assertThat(person().latest(SiteDecisions.sha256(OLD), Type.SENT)
+        assertThat(person().latest(SiteDecisions.sha256(OLD), AuditEvent.SENT)
                         .orElseThrow()
                         .details())
                 .isEqualTo(Map.of("masks", "8", "answers", "8", "events", "3"));

@@ -38,6 +38,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -173,7 +174,7 @@ class SiteWorkerIT {
         RunSettings first = open(RUN.with("name", "first"));
         answer(start(Map.of()), first, 0, 1).stop();
         AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
-        audit.append(AuditEntry.of(AuditEntry.Type.PAUSED, "Ada", ""));
+        audit.append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
         draw(first, 1, 2);
 
         Started paused = start(Map.of());
@@ -187,7 +188,7 @@ class SiteWorkerIT {
         assertThat(read(link.topics(second).masks(MERCY))).isEmpty();
         assertThat(presences(second)).containsExactly(ParticipationState.PAUSED);
 
-        audit.append(AuditEntry.of(AuditEntry.Type.RESUMED, "Ada", ""));
+        audit.append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
         start(Map.of("asyndgan.run", "first")).until(() -> answers(first).size() == 2);
     }
 

@@ -1,0 +1,31 @@
+package org.asyndgan.discriminator.audit;
+
+/** What an {@link AuditEntry} records. */
+public enum AuditEvent {
+    /** The worker has started; the details are its settings and its policy. */
+    STARTED,
+    /**
+     * The worker has reviewed a run. The text says what would leave the site, and the details are the terms that an approval
+     * is bound to. For a run that the site cannot join the text says why, and there are no details.
+     */
+    SEEN,
+    /** A person has approved a run under the terms in the details. */
+    APPROVED,
+    /** The worker has approved a run, because its policy says so. It counts only while the policy does. */
+    AUTO_APPROVED,
+    /** A person has declined a run, or withdrawn its approval. */
+    DECLINED,
+    /** The site takes part in no run until {@link #RESUMED}. */
+    PAUSED,
+    /** As {@link #PAUSED}, and the running worker ends. */
+    SHUT_DOWN,
+    RESUMED,
+    /** The site's state in a run has changed. The text is what the centre is told. */
+    STATE,
+    /** The details count the masks, answers and events that the site has sent in a run so far. */
+    SENT,
+    /** The run is finished, or no longer open to this site. */
+    CLOSED,
+    /** Never written: stands for a line that cannot be parsed, such as one that a power failure has cut. */
+    UNREADABLE
+}
