@@ -18,10 +18,12 @@ import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.core.segmentation.TestSet;
 import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.PrivateTraining;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.experiment.LineChart.Curve;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.PairMemory;
@@ -160,6 +162,7 @@ public final class Comparison {
             folder.writeJson(GanResult.file(gan, run.seed()), result);
             observer.note(
                     gan + ", seed " + run.seed() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
+            training.copyCheckResults().forEach(observer::note);
             return pairs.stream().map(StoredPair::of).toArray(StoredPair[]::new);
         }
     }
@@ -174,7 +177,14 @@ public final class Comparison {
 
     private InProcessTraining asyndgan() {
         List<LocalSite> sites = settings.siteFolders().stream().map(this::open).toList();
-        return new InProcessTraining(run, CentralGenerator.network(run), sites);
+        CopyCheck.Mode mode = settings.epsilon().isEmpty() ? CopyCheck.Mode.REPORT : CopyCheck.Mode.OFF;
+        Map<SiteId, CopyCheck> copyChecks = new TreeMap<>();
+        for (int i = 0; i < sites.size(); i++) {
+            SharedMasks masks = sites.get(i).masks();
+            CopyCheck.of(mode, run, masks, settings.siteFolders().get(i).patientOfEach(Split.TRAIN))
+                    .ifPresent(check -> copyChecks.put(masks.site(), check));
+        }
+        return new InProcessTraining(run, CentralGenerator.network(run), sites, copyChecks);
     }
 
     private LocalSite open(SiteFolder site) {

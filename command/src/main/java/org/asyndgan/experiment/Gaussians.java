@@ -109,7 +109,7 @@ public final class Gaussians {
             sites.add(LocalSite.of(run, site, MaskSource.OWN, secret, Optional.empty(), discriminator));
         }
         Network generator = new Perceptron(GENERATOR, weights.at("generator").value());
-        try (InProcessTraining gan = new InProcessTraining(run, generator, sites)) {
+        try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {
             return gan.finish(observer).stream()
                     .map(TrainingPair::image)
                     .flatMapToDouble(image -> IntStream.range(0, image.size()).mapToDouble(p -> image.at(p) * SCALE))

@@ -10,7 +10,9 @@ import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.experiment.LineChart.Curve;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -27,6 +29,7 @@ public final class InProcessTraining implements AutoCloseable {
     private final RunSettings run;
     private final Network generator;
     private final List<LocalSite> sites;
+    private final Map<SiteId, CopyCheck> copyChecks;
     private final InProcessRun loops;
     private final List<Double> generatorLosses = new ArrayList<>();
     private final List<Double> discriminatorLosses = new ArrayList<>();
@@ -36,17 +39,21 @@ public final class InProcessTraining implements AutoCloseable {
         this(
                 run,
                 CentralGenerator.network(run),
-                data.stream().map(site -> LocalSite.of(run, site)).toList());
+                data.stream().map(site -> LocalSite.of(run, site)).toList(),
+                Map.of());
     }
 
     /** Takes over the generator and the sites, and closes them. */
-    public InProcessTraining(RunSettings run, Network generator, List<LocalSite> sites) {
+    public InProcessTraining(
+            RunSettings run, Network generator, List<LocalSite> sites, Map<SiteId, CopyCheck> copyChecks) {
         this.run = run;
         this.generator = generator;
         this.sites = sites;
+        this.copyChecks = copyChecks;
         List<SiteDiscriminator> discriminators =
                 sites.stream().map(LocalSite::discriminator).toList();
-        this.loops = new InProcessRun(CentralGenerator.of(run, generator), discriminators, new LossRecorder());
+        this.loops =
+                new InProcessRun(CentralGenerator.of(run, generator), discriminators, copyChecks, new LossRecorder());
     }
 
     public void runTo(long step) {
@@ -62,6 +69,24 @@ public final class InProcessTraining implements AutoCloseable {
         return loops.release().stream()
                 .map(sample -> sample.pair().inEightBits())
                 .toList();
+    }
+
+    /** One line for each site with a copy check. Call it once, after the training: it then plants copies to test the check. */
+    List<String> copyCheckResults() {
+        return sites.stream()
+                .map(LocalSite::masks)
+                .filter(masks -> copyChecks.containsKey(masks.site()))
+                .map(masks -> copyCheckResult(copyChecks.get(masks.site()), masks))
+                .toList();
+    }
+
+    private static String copyCheckResult(CopyCheck check, SharedMasks masks) {
+        CopyCheck.Summary summary = check.summary();
+        return "copy check at " + masks.site() + " (" + masks.images() + " real images): " + summary.images()
+                + " images checked, " + summary.alarms()
+                + " alarms, highest correlation " + TextTable.decimal(summary.closest(), 2) + " at a threshold of "
+                + TextTable.decimal(summary.threshold(), 2) + "; " + PlantedCopies.found(check, masks) + " of "
+                + PlantedCopies.COUNT + " planted copies found";
     }
 
     /** Means over the sites. The discriminators' curve is empty under differential privacy. */

@@ -89,7 +89,7 @@ class DatasetCommandIT {
                         count,
                         LabelMap.of(2, 2, 2, new byte[] {0, 1, 0, 1}),
                         FloatTensor.of(new float[] {-1, 1, -1, 1}, 1, 2, 2),
-                        new SampleOrigin(7, 2, false, Optional.empty(), Optional.empty())))
+                        new SampleOrigin(7, 2, false, 0, 0, Optional.empty(), Optional.empty())))
                 .toList();
     }
 

@@ -51,6 +51,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.asyndgan.core.generator.Arrival;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
@@ -580,6 +581,7 @@ class LeastPrivilegeIT {
     }
 
     private static SiteManifest manifest(SiteId site) {
-        return new SiteManifest(site, "session", Participation.JOINED, 2, 2, false, Optional.empty());
+        return new SiteManifest(
+                site, "session", Participation.JOINED, 2, 2, false, CopyCheckStatus.OFF, Optional.empty());
     }
 }

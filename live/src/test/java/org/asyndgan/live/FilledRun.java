@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
@@ -42,7 +43,13 @@ final class FilledRun {
                 new RunEvent("site/" + site, start, "started", 0, Map.of(), Map.of("loss", "CROSS_ENTROPY"))));
         List<FoldRecord.MemberChange> joined = sites.stream()
                 .map(site -> new FoldRecord.MemberChange(
-                        new SiteId(site), FoldRecord.Status.JOINED, 40, false, Optional.empty(), 40))
+                        new SiteId(site),
+                        FoldRecord.Status.JOINED,
+                        40,
+                        false,
+                        CopyCheckStatus.OFF,
+                        Optional.empty(),
+                        40))
                 .toList();
         record(0, List.of(), joined, 0);
         joined.forEach(change -> event(
@@ -93,7 +100,13 @@ final class FilledRun {
                 step,
                 List.of(),
                 List.of(new FoldRecord.MemberChange(
-                        new SiteId(site), FoldRecord.Status.LEFT, 40, false, Optional.empty(), 40)),
+                        new SiteId(site),
+                        FoldRecord.Status.LEFT,
+                        40,
+                        false,
+                        CopyCheckStatus.OFF,
+                        Optional.empty(),
+                        40)),
                 step);
         event("generator", step, "member", Map.of("images", 40.0), Map.of("site", site, "status", "left"));
     }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
@@ -104,7 +105,13 @@ class LiveWorkerIT {
                             new GeneratorVersion(1, 0),
                             List.of(),
                             List.of(new FoldRecord.MemberChange(
-                                    MERCY, FoldRecord.Status.JOINED, 40, false, Optional.empty(), 40))),
+                                    MERCY,
+                                    FoldRecord.Status.JOINED,
+                                    40,
+                                    false,
+                                    CopyCheckStatus.OFF,
+                                    Optional.empty(),
+                                    40))),
                     List.of());
             generator.commit(
                     record(FIRST, List.of(new FoldRecord.Fold(new BatchId(MERCY, 0), 0, 0, 1, 0, 1)), List.of()),

@@ -40,6 +40,11 @@ public final class TrainingWatch {
 
     /** What a person has to be told of an event: that a site does not take part, or that no step can be taken. */
     public static Optional<String> noteOf(RunEvent event) {
+        if (event.type().equals("copied")) {
+            return Optional.of(
+                    "The copy check of " + event.source() + " has raised an alarm: a synthetic image is very close"
+                            + " to a real one. The data card will say so (ADG-450).");
+        }
         if (!event.source().equals("generator")) {
             return Optional.empty();
         }

@@ -30,7 +30,7 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
                 # Synthetic data set of the run %s
 
                 %d synthetic images with their masks, %d x %d pixels, %s, 8 bits. One generator drew them after %d steps of training \
-                against the discriminators of %d %s, which kept their real images. No real image is in this folder.%s
+                against the discriminators of %d %s, which kept their real images.%s
 
                 ## What it is worth
 
@@ -40,6 +40,7 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
 
                 - Masks: %s
                 - Images: %s
+                - Copies: %s
 
                 ## What it must not be used for
 
@@ -66,6 +67,7 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
                         worth(),
                         masks(origin),
                         images(origin),
+                        copies(origin),
                         Versions.all().get("asyndgan"),
                         run,
                         origin.seed());
@@ -117,6 +119,18 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
                 + (origin.initialWeights().map(WeightsOrigin::morphed).orElse(true)
                         ? ""
                         : " The initial weights may have learnt from patients' own masks.");
+    }
+
+    private static String copies(SampleOrigin origin) {
+        boolean hasRun = origin.sitesWithoutAlarm() + origin.sitesWithAlarm() > 0;
+        return origin.copyCheck()
+                + (hasRun
+                        ? " This is the sites' own statement about the batches that they received during this run's training."
+                        : "")
+                + " No site has checked the released images."
+                + (origin.sitesWithoutAlarm() + origin.sitesWithAlarm() < origin.sites()
+                        ? " A site with differential privacy never runs the check, because its bound would not cover an alarm."
+                        : "");
     }
 
     private static String images(SampleOrigin origin) {

@@ -71,13 +71,14 @@ public record RunReport(
         return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, flaws, Optional.of(gan));
     }
 
-    /** The result in a few sentences: Dice, flaws of the images, and whether the training was long enough. */
+    /** The result in a few sentences: Dice, flaws of the images, whether the training was long enough, and copies. */
     public String verdict() {
         String convergence = training.map(GanSummary::convergence)
                 .map(found -> found.sentence() + " " + found.advice())
                 .orElse("");
         return (new ScoreTable(scores).verdict() + " "
-                        + flaws.map(ImageFlaws::text).orElse("") + convergence)
+                        + flaws.map(ImageFlaws::text).orElse("") + convergence.strip() + " "
+                        + training.map(GanSummary::copyCheck).orElse(""))
                 .strip();
     }
 
@@ -108,6 +109,7 @@ public record RunReport(
      * How the GAN's training went.
      *
      * @param generator its {@code parameters} and {@code stepsPerSecond}
+     * @param copyCheck its result at the sites, in whole sentences
      * @param adversarialLoss by site and step
      * @param discriminatorLoss by site and step; empty for a site that keeps it
      */
@@ -115,6 +117,7 @@ public record RunReport(
             long steps,
             Map<String, Number> generator,
             Convergence convergence,
+            String copyCheck,
             List<PreviewScore> previews,
             Map<String, Map<Long, Double>> adversarialLoss,
             Map<String, Map<Long, Double>> discriminatorLoss) {}

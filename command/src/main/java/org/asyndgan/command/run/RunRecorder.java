@@ -97,6 +97,7 @@ final class RunRecorder {
                 run.steps(),
                 Map.of("parameters", count(GENERATOR, "parameters"), "stepsPerSecond", stepsPerSecond),
                 Convergence.of(previewScores.all(), real.contrast(), true, run.steps()),
+                samples.get(0).origin().copyCheck(),
                 previewScores.all(),
                 curves("adversarialLoss"),
                 curves("discriminatorLoss"));

@@ -58,6 +58,10 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--accept-doubts"));
         // Whoever trains on one machine holds all images already.
         flags.add("--approval=DANGEROUSLY_UNCHECKED");
+        if (!local.properties().containsKey("asyndgan.site.copy-check")) {
+            // A pause would protect nothing here, and nobody would resume it.
+            flags.add("--copy-check=REPORT");
+        }
         if (local.hasDifferentialPrivacy() && !local.properties().containsKey("asyndgan.site.privacy-ledger")) {
             // All runs on the same images share a ledger.
             Path ledgers = folder.path().resolveSibling("ledgers");

@@ -43,6 +43,7 @@ final class Reports {
                 400,
                 Map.of("parameters", 1_960_257, "stepsPerSecond", 3.14),
                 Convergence.of(previews, Map.of(), true, 400),
+                "The copy check ran at 1 of 1 site and raised no alarm.",
                 previews,
                 Map.of("mercy", new TreeMap<>(Map.of(1L, 0.9, 2L, 0.8))),
                 Map.of("mercy", Map.of()));

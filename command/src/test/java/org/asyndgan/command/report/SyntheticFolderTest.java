@@ -24,10 +24,12 @@ import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SyntheticFolderTest {
 
-    private static final SampleOrigin ORIGIN = new SampleOrigin(7, 3, false, Optional.empty(), Optional.empty());
+    private static final SampleOrigin ORIGIN = new SampleOrigin(7, 3, false, 0, 0, Optional.empty(), Optional.empty());
 
     @TempDir
     private Path root;
@@ -88,12 +90,28 @@ class SyntheticFolderTest {
                 .doesNotContain("mercy", "null", "not scored");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "3, 0, ran at 3 of 3 sites and raised no alarm, was off",
+        "2, 0, At 1 it was off, ADG-450",
+        "2, 1, ALARM (ADG-450) at 1 of 3 sites, no alarm",
+        "0, 0, No site compared, no alarm"
+    })
+    void reportsTheCopyCheckAndThatItDidNotSeeTheRelease(int clear, int alarmed, String told, String notTold)
+            throws IOException {
+        var origin = new SampleOrigin(7, 3, false, clear, alarmed, Optional.empty(), Optional.empty());
+
+        assertThat(card(written(release(1, 1, origin))))
+                .contains(told, "No site has checked the released images")
+                .doesNotContain(notTold);
+    }
+
     @Test
     void tellsWhatBoundsTheLossOfPrivacy() throws IOException {
         PrivacyStatement weakest = new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5);
 
-        String card =
-                card(written(release(1, 1, new SampleOrigin(7, 3, true, Optional.of(weakest), Optional.empty()))));
+        String card = card(
+                written(release(1, 1, new SampleOrigin(7, 3, true, 0, 0, Optional.of(weakest), Optional.empty()))));
 
         assertThat(card)
                 .contains(
@@ -108,7 +126,7 @@ class SyntheticFolderTest {
         var initial = WeightsOrigin.ofRun(
                 2, 900, true, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
 
-        String card = card(written(release(1, 1, new SampleOrigin(7, 3, true, sum, Optional.of(initial)))));
+        String card = card(written(release(1, 1, new SampleOrigin(7, 3, true, 0, 0, sum, Optional.of(initial)))));
 
         assertThat(card)
                 .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
@@ -131,7 +149,7 @@ class SyntheticFolderTest {
     }
 
     private static String cardAfter(WeightsOrigin initial) {
-        var origin = new SampleOrigin(7, 3, true, Optional.empty(), Optional.of(initial));
+        var origin = new SampleOrigin(7, 3, true, 0, 0, Optional.empty(), Optional.of(initial));
         return new DataCard("nuclei", release(1, 1, origin), List.of()).text();
     }
 

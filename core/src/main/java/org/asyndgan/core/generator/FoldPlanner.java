@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.asyndgan.core.generator.Arrival.Source;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.Drop;
@@ -70,6 +71,7 @@ final class FoldPlanner {
     private final Set<SiteId> revoked = new HashSet<>();
     private final Map<SiteId, SiteManifest> manifests = new TreeMap<>();
     private final Map<SiteId, Participation> participations = new TreeMap<>();
+    private final Map<SiteId, CopyCheckStatus> copyChecks = new TreeMap<>();
     private final Map<BatchId, Waiting> waiting = new TreeMap<>();
     private final Map<BatchId, Drop> drops = new TreeMap<>();
     private final Map<SiteId, Long> readUpTo = new TreeMap<>();
@@ -93,6 +95,7 @@ final class FoldPlanner {
             participations.put(site, presented.manifest().participation());
             if (!presented.manifest().isStateOnly()) {
                 manifests.put(site, presented.manifest());
+                copyChecks.merge(site, presented.manifest().copyCheck(), CopyCheckStatus::and);
             }
         } else if (arrival instanceof Arrival.Shared shared) {
             budgets.count(site, Source.MASKS, shared.offset());
@@ -229,7 +232,13 @@ final class FoldPlanner {
         SiteManifest manifest = manifests.get(site);
         long masksEnd = generator.masks().end(site);
         var change = new MemberChange(
-                site, Status.JOINED, manifest.images(), manifest.morphed(), manifest.privacy(), masksEnd);
+                site,
+                Status.JOINED,
+                manifest.images(),
+                manifest.morphed(),
+                copyChecks.get(site),
+                manifest.privacy(),
+                masksEnd);
         return statusOf(site) == Status.JOINED && hasAllMasks(site) ? Optional.of(change) : Optional.empty();
     }
 
@@ -238,9 +247,10 @@ final class FoldPlanner {
         Member member = generator.members().get(site);
         var stated = manifests.containsKey(site) ? manifests.get(site).privacy() : member.privacy();
         var privacy = PrivacyStatement.weaker(member.privacy(), stated);
-        var change =
-                new MemberChange(site, statusOf(site), member.images(), member.morphed(), privacy, member.masksEnd());
-        return change.status() == member.status() && privacy.equals(member.privacy())
+        var copyCheck = member.copyCheck().and(copyChecks.getOrDefault(site, member.copyCheck()));
+        var change = new MemberChange(
+                site, statusOf(site), member.images(), member.morphed(), copyCheck, privacy, member.masksEnd());
+        return change.status() == member.status() && copyCheck == member.copyCheck() && privacy.equals(member.privacy())
                 ? Optional.empty()
                 : Optional.of(change);
     }

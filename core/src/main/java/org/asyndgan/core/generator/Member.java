@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.Status;
 import org.asyndgan.core.protocol.PrivacyStatement;
@@ -14,6 +15,7 @@ import org.asyndgan.core.protocol.PrivacyStatement;
  *
  * @param images n_j, real images at the site
  * @param morphed true if it has joined with morphed masks
+ * @param copyCheck all that it has stated in this run, combined
  * @param privacyOrNull {@link #privacy}, as a snapshot's JSON can hold it
  * @param masksEnd offset after the last of its masks that count
  * @param since step at which it first joined
@@ -24,6 +26,7 @@ public record Member(
         Status status,
         int images,
         boolean morphed,
+        CopyCheckStatus copyCheck,
         PrivacyStatement privacyOrNull,
         long masksEnd,
         long since,
@@ -40,6 +43,7 @@ public record Member(
                 change.status(),
                 change.images(),
                 change.morphed(),
+                change.copyCheck(),
                 change.privacy().orElse(null),
                 change.masksEnd(),
                 before.map(Member::since).orElse(step),
@@ -55,12 +59,13 @@ public record Member(
     Member opening(BatchId batch, long step) {
         SortedMap<Long, Long> more = new TreeMap<>(open);
         more.put(batch.sequence(), step);
-        return new Member(status, images, morphed, privacyOrNull, masksEnd, since, batch.sequence() + 1, more);
+        return new Member(
+                status, images, morphed, copyCheck, privacyOrNull, masksEnd, since, batch.sequence() + 1, more);
     }
 
     Member closing(BatchId batch) {
         SortedMap<Long, Long> fewer = new TreeMap<>(open);
         fewer.remove(batch.sequence());
-        return new Member(status, images, morphed, privacyOrNull, masksEnd, since, nextSequence, fewer);
+        return new Member(status, images, morphed, copyCheck, privacyOrNull, masksEnd, since, nextSequence, fewer);
     }
 }

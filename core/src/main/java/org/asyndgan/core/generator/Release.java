@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.Preview;
@@ -77,7 +78,20 @@ final class Release {
     private SampleOrigin origin() {
         boolean morphed = generator.members().values().stream().allMatch(Member::morphed);
         var privacy = generator.origin().flatMap(WeightsOrigin::privacy);
-        return new SampleOrigin(run.seed(), sites.size(), morphed, privacy, generator.initialOrigin());
+        return new SampleOrigin(
+                run.seed(),
+                sites.size(),
+                morphed,
+                count(CopyCheckStatus.NO_ALARM),
+                count(CopyCheckStatus.ALARM),
+                privacy,
+                generator.initialOrigin());
+    }
+
+    private int count(CopyCheckStatus status) {
+        return (int) generator.members().values().stream()
+                .filter(member -> member.copyCheck() == status)
+                .count();
     }
 
     /** After the first step, and then up to a hundred times a run. */

@@ -3,6 +3,7 @@ package org.asyndgan.core.memory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.generator.CentralGenerator;
@@ -11,6 +12,7 @@ import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.site.AnswerCounter;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.core.site.SiteObserver;
@@ -23,8 +25,12 @@ public final class InProcessRun {
     private final GeneratorLoop loop;
     private final Map<SiteId, SiteLoop> sites = new LinkedHashMap<>();
 
+    /** @param copyChecks of the sites that have one; nobody resumes a site that pauses */
     public InProcessRun(
-            CentralGenerator generator, List<SiteDiscriminator> discriminators, GeneratorObserver observer) {
+            CentralGenerator generator,
+            List<SiteDiscriminator> discriminators,
+            Map<SiteId, CopyCheck> copyChecks,
+            GeneratorObserver observer) {
         for (SiteDiscriminator discriminator : discriminators) {
             SiteId site = discriminator.masks().site();
             var link = log.siteEnd(site, () -> Integer.MAX_VALUE);
@@ -32,6 +38,7 @@ public final class InProcessRun {
                     site,
                     new SiteLoop(
                             discriminator,
+                            Optional.ofNullable(copyChecks.get(site)),
                             "in-process",
                             discriminator.privacy().isEmpty(),
                             link,

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param made version after the record; its step is one more than before if anything was folded
  * @param folds in the order of backpropagation
  * @param drops batches that are closed without a gradient
- * @param members sites whose status or privacy statement changes
+ * @param members sites whose status, copy check or privacy statement changes
  * @param batches drawn with the new weights, in order
  * @param positions next offset to read in the gradient topic of each site for which it has changed
  * @param checksum of the weights after the step, {@link org.asyndgan.nn.backend.StoredVector#checksum}
@@ -58,10 +58,11 @@ public record FoldRecord(
     public record Drop(BatchId batch, long offset, Rejection why) {}
 
     /**
-     * A site's new status or privacy statement.
+     * A site's new status, copy check or privacy statement.
      *
      * @param images n_j, real images at the site
      * @param morphed true if it has joined with morphed masks
+     * @param copyCheck all that it has stated in this run, {@linkplain CopyCheckStatus#and combined}
      * @param privacy the weakest differential privacy that it has stated in this run; empty if it ever stated none
      * @param masksEnd offset after the last mask that counts, in the site's topic of masks
      */
@@ -70,6 +71,7 @@ public record FoldRecord(
             Status status,
             int images,
             boolean morphed,
+            CopyCheckStatus copyCheck,
             Optional<PrivacyStatement> privacy,
             long masksEnd) {}
 

@@ -15,6 +15,9 @@ public record Participation(ParticipationState state, String reason) {
     public static final Participation BUDGET_SPENT =
             new Participation(ParticipationState.BUDGET_SPENT, "too little privacy budget is left (ADG-425)");
 
+    public static final Participation COPY_ALARM =
+            new Participation(ParticipationState.PAUSED, "the site's copy check has raised an alarm (ADG-450)");
+
     public Participation {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param images n_j, real training images at the site; 1 … {@code masks}, or 0 in a {@link #stateOnly} manifest
  * @param masks number of masks that it has shared
  * @param morphed true if no shared mask is a patient's own
+ * @param copyCheck its status since the site last joined
  * @param privacy the differential privacy of its discriminator, if any
  */
 public record SiteManifest(
@@ -18,6 +19,7 @@ public record SiteManifest(
         int images,
         int masks,
         boolean morphed,
+        CopyCheckStatus copyCheck,
         Optional<PrivacyStatement> privacy) {
 
     public SiteManifest {
@@ -30,7 +32,7 @@ public record SiteManifest(
 
     /** A manifest that says nothing about the site's data or settings. It is all that a site sends before approval. */
     public static SiteManifest stateOnly(SiteId site, String session, Participation participation) {
-        return new SiteManifest(site, session, participation, 0, 0, false, Optional.empty());
+        return new SiteManifest(site, session, participation, 0, 0, false, CopyCheckStatus.OFF, Optional.empty());
     }
 
     /** Whether only {@link #participation} has a meaning, so that the facts of earlier manifests still hold. */
@@ -39,6 +41,6 @@ public record SiteManifest(
     }
 
     public SiteManifest with(Participation newParticipation, Optional<PrivacyStatement> newPrivacy) {
-        return new SiteManifest(site, session, newParticipation, images, masks, morphed, newPrivacy);
+        return new SiteManifest(site, session, newParticipation, images, masks, morphed, copyCheck, newPrivacy);
     }
 }

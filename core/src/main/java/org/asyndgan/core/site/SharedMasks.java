@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.PrivacyStatement;
@@ -103,8 +104,12 @@ public final class SharedMasks {
         return dataset.trainSize();
     }
 
-    public SiteManifest manifest(String session, Participation participation, Optional<PrivacyStatement> privacy) {
-        return new SiteManifest(site, session, participation, images(), count(), morph.isPresent(), privacy);
+    public SiteManifest manifest(
+            String session,
+            Participation participation,
+            CopyCheckStatus copyCheck,
+            Optional<PrivacyStatement> privacy) {
+        return new SiteManifest(site, session, participation, images(), count(), morph.isPresent(), copyCheck, privacy);
     }
 
     /** A hash of the masks' ids and of all real pairs, in hexadecimal. It stays at the site. */

@@ -175,6 +175,11 @@ public final class SiteDiscriminator {
         return new HalfLoss(result.value(), loss.realness(logits));
     }
 
+    /** Whether {@link #answer} would give a gradient instead of a refusal. */
+    boolean accepts(SyntheticBatch batch) {
+        return faultOf(batch).isEmpty();
+    }
+
     /** Completes "the batch …". The generator is not trusted: these rules keep it from steering D's steps. */
     private Optional<String> faultOf(SyntheticBatch batch) {
         int size = run.image().size();

@@ -2,8 +2,10 @@ package org.asyndgan.core.site;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
@@ -21,6 +23,7 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 public final class SiteLoop {
 
     private final SiteDiscriminator discriminator;
+    private final Optional<CopyCheck> copyCheck;
     private final String session;
     private final boolean sendsRealScores;
     private final SiteInbox inbox;
@@ -44,10 +47,11 @@ public final class SiteLoop {
      * @param session random, new at each start of the worker
      * @param sendsRealScores whether losses and scores of real images, and computing times, leave the site
      * @param nanoTime monotonic clock for the computing times; it decides nothing
-     * @throws IllegalArgumentException if real scores would leave a site that has differential privacy
+     * @throws IllegalArgumentException if real scores or alarms of the copy check would leave a site that has differential privacy
      */
     public <L extends SiteInbox & SiteOutbox> SiteLoop(
             SiteDiscriminator discriminator,
+            Optional<CopyCheck> copyCheck,
             String session,
             boolean sendsRealScores,
             L link,
@@ -59,7 +63,12 @@ public final class SiteLoop {
             throw new IllegalArgumentException(
                     "Scores of real images are not covered by differential privacy; leave send-real-scores off");
         }
+        if (copyCheck.isPresent() && discriminator.privacy().isPresent()) {
+            throw new IllegalArgumentException(
+                    "Alarms of the copy check are not covered by differential privacy; turn it off");
+        }
         this.discriminator = discriminator;
+        this.copyCheck = copyCheck;
         this.session = session;
         this.sendsRealScores = sendsRealScores;
         this.inbox = link;
@@ -99,7 +108,9 @@ public final class SiteLoop {
         boolean wasReplaying = isReplaying();
         SiteInbox.Delivery next = unread.remove();
         if (next instanceof SiteInbox.Drawn drawn) {
-            take(drawn);
+            if (wasReplaying || passesCopyCheck(drawn)) {
+                take(drawn);
+            }
         } else if (next instanceof SiteInbox.Invalid invalid) {
             refuseAll(invalid, invalid.reason());
         } else {
@@ -112,6 +123,34 @@ public final class SiteLoop {
             snapshot();
         }
         return 1;
+    }
+
+    /**
+     * Pauses if a new batch raises an alarm, unless alarms are only reported.
+     *
+     * <p>The batch is then refused, so that it cannot pause the site again. The pause comes first, so that a crash cannot lose it,
+     * and the snapshot keeps a replay from learning the batch.
+     */
+    private boolean passesCopyCheck(SiteInbox.Drawn drawn) {
+        if (copyCheck.isEmpty() || !discriminator.accepts(drawn.batch())) {
+            return true;
+        }
+        CopyCheck check = copyCheck.get();
+        boolean isFirst = check.status() != CopyCheckStatus.ALARM;
+        Optional<CopyCheck.Alarm> alarm = check.check(drawn.batch());
+        if (alarm.isPresent() && check.mode() == CopyCheck.Mode.PAUSE) {
+            transitionTo(Participation.COPY_ALARM);
+            observer.copyAlarm(alarm.get());
+            position = drawn.offset() + 1;
+            send(new SiteRefusal(drawn.batch().id(), "has raised an alarm of the copy check (ADG-450)"));
+            snapshot();
+            return false;
+        }
+        if (alarm.isPresent() && isFirst) {
+            present();
+            observer.copyAlarm(alarm.get());
+        }
+        return true;
     }
 
     private void take(SiteInbox.Drawn drawn) {
@@ -206,8 +245,13 @@ public final class SiteLoop {
             if (isJoined()) {
                 outbox.share(discriminator.masks().all());
             }
-            outbox.present(discriminator.masks().manifest(session, next, discriminator.privacy()));
+            present();
         }
+    }
+
+    private void present() {
+        CopyCheckStatus copies = copyCheck.map(CopyCheck::status).orElse(CopyCheckStatus.OFF);
+        outbox.present(discriminator.masks().manifest(session, participation, copies, discriminator.privacy()));
     }
 
     private boolean isJoined() {

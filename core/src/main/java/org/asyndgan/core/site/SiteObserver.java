@@ -23,6 +23,9 @@ public interface SiteObserver extends SnapshotCadence.Observer {
     /** @param reason completes the sentence "the batch …" */
     default void refused(long offset, String reason) {}
 
+    /** The copy check has raised an alarm. If the site goes on, only the first alarm since it joined is reported. */
+    default void copyAlarm(CopyCheck.Alarm alarm) {}
+
     /** Retention has deleted answered batches between these offsets, so what D had learnt from them is lost. */
     default void lost(long from, long to) {}
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.Fold;
 import org.asyndgan.core.protocol.FoldRecord.MemberChange;
@@ -135,7 +136,8 @@ class CentralGeneratorTest {
     }
 
     static FoldStep joining(SiteId site, int masks, BatchId... batches) {
-        var joined = new MemberChange(site, FoldRecord.Status.JOINED, masks, false, Optional.empty(), masks);
+        var joined = new MemberChange(
+                site, FoldRecord.Status.JOINED, masks, false, CopyCheckStatus.OFF, Optional.empty(), masks);
         var record = new FoldRecord(
                 GeneratorVersion.INITIAL, List.of(), List.of(), List.of(joined), List.of(batches), Map.of(), 0);
         return new FoldStep(record, Map.of());

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.asyndgan.core.generator.Arrival.Source;
 import org.asyndgan.core.memory.MemoryLog;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.Drop;
@@ -64,8 +65,8 @@ class FoldPlannerTest {
         FoldRecord record = next().orElseThrow();
         assertThat(record.members())
                 .containsExactly(
-                        new MemberChange(MERCY, Status.JOINED, 1, false, Optional.empty(), 1),
-                        new MemberChange(ST_MARY, Status.JOINED, 3, false, Optional.empty(), 3));
+                        new MemberChange(MERCY, Status.JOINED, 1, false, CopyCheckStatus.OFF, Optional.empty(), 1),
+                        new MemberChange(ST_MARY, Status.JOINED, 3, false, CopyCheckStatus.OFF, Optional.empty(), 3));
         assertThat(record.batches()).containsExactly(id(MERCY, 0), id(MERCY, 1), id(ST_MARY, 0), id(ST_MARY, 1));
     }
 
@@ -110,18 +111,42 @@ class FoldPlannerTest {
         assertThat(planner.lacksSites()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"NO_ALARM, ALARM, ALARM", "NO_ALARM, OFF, OFF", "OFF, ALARM, ALARM"})
+    void remembersAnAlarmOrAGapOfTheCopyCheck(CopyCheckStatus usual, CopyCheckStatus once, CopyCheckStatus expected) {
+        invite(SYNC, MERCY);
+        log.of(MERCY).masks.add(new SharedMask(MERCY, "m", LabelMap.of(1, 1, 2, new byte[] {1})));
+        presentCopyCheck(usual);
+        next();
+        assertThat(generator.members().get(MERCY).copyCheck()).isEqualTo(usual);
+
+        presentCopyCheck(once);
+        presentCopyCheck(usual);
+        next();
+
+        assertThat(generator.members().get(MERCY).copyCheck()).isEqualTo(expected);
+    }
+
+    private void presentCopyCheck(CopyCheckStatus status) {
+        log.of(MERCY)
+                .manifests
+                .add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, false, status, Optional.empty()));
+    }
+
     @Test
     void keepsAMembersFactsWhenItSendsOnlyItsState() {
         var privacy = Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5));
         invite(SYNC, MERCY);
         join(MERCY);
-        log.of(MERCY).manifests.add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, false, privacy));
+        log.of(MERCY)
+                .manifests
+                .add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, false, CopyCheckStatus.OFF, privacy));
         next();
 
         presentStateOnly(MERCY, ParticipationState.FAILED);
 
         assertThat(next().orElseThrow().members())
-                .containsExactly(new MemberChange(MERCY, Status.LEFT, 1, false, privacy, 1));
+                .containsExactly(new MemberChange(MERCY, Status.LEFT, 1, false, CopyCheckStatus.OFF, privacy, 1));
     }
 
     @Test
@@ -326,7 +351,8 @@ class FoldPlannerTest {
 
         @Test
         void thatClaimsMoreImagesThanMasks() {
-            assertThatThrownBy(() -> new SiteManifest(MERCY, "s", Participation.JOINED, 9, 8, false, Optional.empty()))
+            assertThatThrownBy(() -> new SiteManifest(
+                            MERCY, "s", Participation.JOINED, 9, 8, false, CopyCheckStatus.OFF, Optional.empty()))
                     .hasMessage(
                             "Site mercy claims 9 images and 8 masks; it needs at least 1 image, and at least one mask an image");
         }
@@ -357,7 +383,14 @@ class FoldPlannerTest {
         log.of(site)
                 .manifests
                 .add(new SiteManifest(
-                        site, "s", new Participation(presence, ""), images, images, false, Optional.empty()));
+                        site,
+                        "s",
+                        new Participation(presence, ""),
+                        images,
+                        images,
+                        false,
+                        CopyCheckStatus.OFF,
+                        Optional.empty()));
     }
 
     void presentStateOnly(SiteId site, ParticipationState state) {

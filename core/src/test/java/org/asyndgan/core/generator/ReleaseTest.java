@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.PrivacyStatement;
@@ -59,10 +60,24 @@ class ReleaseTest {
 
         promise(NORTH, false, Optional.empty());
         assertThat(release(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, 2, false, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, 2, false, 0, 0, Optional.empty(), Optional.empty()));
 
         promise(NORTH, true, weak);
-        assertThat(release(0).get(0).get(0).origin()).isEqualTo(new SampleOrigin(1, 2, true, weak, Optional.empty()));
+        assertThat(release(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(1, 2, true, 0, 0, weak, Optional.empty()));
+    }
+
+    @Test
+    void countsTheSitesByTheResultOfTheirCopyCheck() {
+        promises.add(new FoldRecord.MemberChange(
+                NORTH, FoldRecord.Status.JOINED, 1, false, CopyCheckStatus.NO_ALARM, Optional.empty(), 1));
+        assertThat(release(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(1, 2, false, 1, 0, Optional.empty(), Optional.empty()));
+
+        promises.add(new FoldRecord.MemberChange(
+                NORTH, FoldRecord.Status.LEFT, 1, false, CopyCheckStatus.ALARM, Optional.empty(), 1));
+        assertThat(release(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(1, 2, false, 0, 1, Optional.empty(), Optional.empty()));
     }
 
     @Test
@@ -113,7 +128,8 @@ class ReleaseTest {
     }
 
     private void promise(SiteId site, boolean morphed, Optional<PrivacyStatement> privacy) {
-        promises.add(new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, morphed, privacy, 1));
+        promises.add(new FoldRecord.MemberChange(
+                site, FoldRecord.Status.JOINED, 1, morphed, CopyCheckStatus.OFF, privacy, 1));
     }
 
     private List<List<SyntheticSample>> release(int count) {

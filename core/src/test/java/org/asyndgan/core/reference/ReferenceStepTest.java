@@ -22,6 +22,7 @@ import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.memory.MemoryLog;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.NotFiniteException;
@@ -151,7 +152,8 @@ class ReferenceStepTest {
                 site.masks().all().forEach(log.of(site.id()).masks::add);
                 log.of(site.id())
                         .manifests
-                        .add(site.masks().manifest("session", Participation.JOINED, Optional.empty()));
+                        .add(site.masks()
+                                .manifest("session", Participation.JOINED, CopyCheckStatus.OFF, Optional.empty()));
             }
             var loop = new GeneratorLoop(
                     generator,

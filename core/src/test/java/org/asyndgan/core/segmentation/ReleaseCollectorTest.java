@@ -36,6 +36,6 @@ class ReleaseCollectorTest {
                 count,
                 LabelMap.of(1, 1, 2, new byte[] {1}),
                 FloatTensor.of(new float[] {index}, 1, 1, 1),
-                new SampleOrigin(1, 1, false, Optional.empty(), Optional.empty()));
+                new SampleOrigin(1, 1, false, 0, 0, Optional.empty(), Optional.empty()));
     }
 }

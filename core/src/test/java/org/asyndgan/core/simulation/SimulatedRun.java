@@ -140,7 +140,18 @@ public final class SimulatedRun {
         var link = log.siteEnd(site, () -> random.nextInt(3));
         var cadence = new SnapshotCadence(siteSnapshots.get(site), () -> nanos, SiteObserver.NONE);
         AnswerCounter sent = counters.computeIfAbsent(site, first -> AnswerCounter.inMemory());
-        sites.put(site, new SiteLoop(discriminator, "session", false, link, cadence, sent, () -> 0, SiteObserver.NONE));
+        sites.put(
+                site,
+                new SiteLoop(
+                        discriminator,
+                        Optional.empty(),
+                        "session",
+                        false,
+                        link,
+                        cadence,
+                        sent,
+                        () -> 0,
+                        SiteObserver.NONE));
         sites.get(site).recover();
     }
 

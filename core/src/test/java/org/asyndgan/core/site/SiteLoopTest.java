@@ -290,6 +290,7 @@ class SiteLoopTest {
         var cadence = new SnapshotCadence(snapshots, () -> 0, observer);
         SiteLoop loop = new SiteLoop(
                 discriminator,
+                Optional.empty(),
                 "session",
                 sendsRealScores,
                 log,

@@ -58,6 +58,14 @@ public final class TinySite {
 
     public SiteDiscriminator discriminator(
             RunSettings run, Optional<PrivacyAccount> account, Function<Network, Optimizer> optimizer) {
+        return discriminator(run, masks, account, optimizer);
+    }
+
+    static SiteDiscriminator discriminator(
+            RunSettings run,
+            SharedMasks masks,
+            Optional<PrivacyAccount> account,
+            Function<Network, Optimizer> optimizer) {
         Network network = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f);
         RealPairs pairs = RealPairs.of(run, masks, COINS);
         return new SiteDiscriminator(run, network, optimizer.apply(network), masks, pairs, WARM_UP, account);

@@ -39,7 +39,7 @@ public final class SiteView {
         return decisions;
     }
 
-    /** Notes why the site cannot join a run. The message may name patients' files, which only the page may show. */
+    /** Notes why the site cannot join a run, or has raised an alarm in it. The message may name patients' files, which only the page may show. */
     public synchronized void refusedRun(String run, String message) {
         refusals.put(run, message);
     }

@@ -86,7 +86,8 @@ final class DryRun {
                 .map(LedgerBook::readOrEmpty)
                 .map(book -> LedgerAccount.plan(properties, images, book)
                         .statement(book.epsilon(properties.privacyDelta())));
-        SiteManifest manifest = masks.manifest(UUID.randomUUID().toString(), Participation.JOINED, privacy);
+        SiteManifest manifest = masks.manifest(
+                UUID.randomUUID().toString(), Participation.JOINED, properties.initialCopyCheck(), privacy);
         String summary = summary(manifest, images);
         try {
             requireEmptyFolder();
@@ -138,7 +139,14 @@ final class DryRun {
                 event -> events.add(fields(topics.events(site).encode(event), "")),
                 settings.bean(Meters.class),
                 settings.bean(WorkerHealth.class));
-        new SiteTelemetry(properties, telemetry, new SiteView(), () -> privacy, next -> {}, (answers, sent) -> {})
+        new SiteTelemetry(
+                        properties,
+                        telemetry,
+                        new SiteView(),
+                        () -> privacy,
+                        next -> {},
+                        (answers, sent) -> {},
+                        alarm -> {})
                 .started(0, 0);
         return events;
     }
@@ -189,6 +197,14 @@ final class DryRun {
                 properties.sendRealScores()
                         ? "It also sends how it judges its real images and how long it computed (send-real-scores)."
                         : "It keeps how it judges its real images and how long it computed: these fields are sent empty.",
+                switch (properties.effectiveCopyCheck()) {
+                    case PAUSE ->
+                        "If a synthetic image copies a real one, it pauses and tells the centre that, but not which image.";
+                    case REPORT ->
+                        "If a synthetic image copies a real one, it tells the centre that, but not which image, and goes on (copy-check).";
+                    case OFF ->
+                        "It does not compare synthetic images with its real ones (copy-check, or differential privacy).";
+                },
                 privacy(manifest),
                 "What stays at the site: its images, " + (manifest.morphed() ? "its own masks, " : "")
                         + "the network that judges images, names of files, ids of patients, and which mask belongs to which image.");

@@ -27,9 +27,10 @@ import org.slf4j.LoggerFactory;
  * A site's images, read as one run asks.
  *
  * @param patients of the training images, in their order; empty unless all are named
+ * @param names of their files, in the same order; only the site's page may show them
  * @param heapBytes that they take at most
  */
-record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, long heapBytes) {
+record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, List<String> names, long heapBytes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
 
@@ -95,7 +96,9 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, l
             LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.acceptDoubts(), "--accept-doubts");
-        return new SiteImages(run, read.dataset(), patientsIn(folder), bytes);
+        List<String> names =
+                folder.pairs(Split.TRAIN).stream().map(PairFile::name).toList();
+        return new SiteImages(run, read.dataset(), patientsIn(folder), names, bytes);
     }
 
     /**

@@ -6,7 +6,9 @@ import io.micronaut.core.bind.annotation.Bindable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.worker.setting.Flag;
 import org.asyndgan.worker.setting.Settings;
@@ -30,6 +32,9 @@ public record SiteProperties(
                 MaskSource maskSource,
         @Flag("Also sends losses and scores of real images, and computing times.") @Bindable(defaultValue = "false")
                 boolean sendRealScores,
+        @Flag("What the site does if a synthetic image copies a real one. The check is off under differential privacy.")
+                @Bindable(defaultValue = "PAUSE")
+                CopyCheck.Mode copyCheck,
         @Flag(label = "E", value = "Turns differential privacy on: the budget of all runs on these images together.")
                 @Nullable
                 Double privacyEpsilon,
@@ -70,6 +75,16 @@ public record SiteProperties(
             throw SettingsException.missing(
                     PREFIX + ".privacy-ledger", "a folder for the ledger, the same for all runs on these images");
         }
+    }
+
+    /** The copy check in force: an alarm would tell the centre something that epsilon does not cover. */
+    CopyCheck.Mode effectiveCopyCheck() {
+        return privacyEpsilon == null ? copyCheck : CopyCheck.Mode.OFF;
+    }
+
+    /** What the site's manifest says of the copy check when it joins. */
+    CopyCheckStatus initialCopyCheck() {
+        return effectiveCopyCheck() == CopyCheck.Mode.OFF ? CopyCheckStatus.OFF : CopyCheckStatus.NO_ALARM;
     }
 
     SiteId site() {

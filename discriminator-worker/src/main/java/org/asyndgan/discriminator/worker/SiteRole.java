@@ -17,6 +17,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.site.AnswerCounter;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.PrivateTraining;
@@ -131,7 +132,10 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             terms.put("data.images", Integer.toString(masks.images()));
             terms.put("data.fingerprint", masks.fingerprint());
             return new SiteRuns.Offer(
-                    DryRun.disclosure(properties, images, masks.manifest(session, Participation.JOINED, privacy)),
+                    DryRun.disclosure(
+                            properties,
+                            images,
+                            masks.manifest(session, Participation.JOINED, properties.initialCopyCheck(), privacy)),
                     terms);
         } catch (CodedException | IllegalArgumentException e) {
             CodedException error =
@@ -204,7 +208,10 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 view,
                 site.discriminator()::privacy,
                 next -> runs.changing(run, next),
-                new SentCounts(decisions, run, site.masks().count())::record);
+                new SentCounts(decisions, run, site.masks().count())::record,
+                alarm -> view.refusedRun(
+                        run.name(),
+                        SiteTelemetry.explain(alarm, "image " + images.names().get(alarm.image()))));
         TrainingIdentity identity = TrainingIdentity.of(run, "site " + properties.name())
                 .with("hash of images, mask-source and secret", site.masks().fingerprint())
                 .with(
@@ -213,6 +220,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         var snapshots = new SnapshotFolder(folder, identity, warning -> LOG.warn("{}", warning));
         SiteLoop loop = new SiteLoop(
                 site.discriminator(),
+                CopyCheck.of(properties.effectiveCopyCheck(), run, site.masks(), images.patients()),
                 session,
                 properties.sendRealScores(),
                 context.own(new SiteLink(context.link(), run, properties.site())),

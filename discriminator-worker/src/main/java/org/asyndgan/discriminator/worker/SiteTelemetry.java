@@ -1,6 +1,7 @@
 package org.asyndgan.discriminator.worker;
 
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,6 +14,7 @@ import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.SiteObserver;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.worker.telemetry.EventType;
@@ -42,6 +44,7 @@ final class SiteTelemetry implements SiteObserver {
             .gauge("asyndgan.site.score", "fakeScore", "site", "of=fake"));
     private static final EventType REFUSED =
             EventType.warn("refused").published().counter("asyndgan.site.refused", "site");
+    private static final EventType COPY_ALARM = EventType.warn("copied").published();
     private static final EventType LOST = EventType.warn("lost").published();
     private static final EventType SNAPSHOTTED = EventType.debug("snapshotted").trouble("snapshots", "");
     private static final EventType UNSNAPSHOTTED = EventType.warn("unsnapshotted")
@@ -60,6 +63,7 @@ final class SiteTelemetry implements SiteObserver {
     private final Supplier<Optional<PrivacyStatement>> privacy;
     private final Consumer<Participation> onChange;
     private final BiConsumer<Long, Long> onSent;
+    private final Consumer<CopyCheck.Alarm> onAlarm;
     private long answers;
 
     /** Answers that an earlier process sent after its last snapshot, and so did not count. */
@@ -72,13 +76,15 @@ final class SiteTelemetry implements SiteObserver {
             SiteView view,
             Supplier<Optional<PrivacyStatement>> privacy,
             Consumer<Participation> onChange,
-            BiConsumer<Long, Long> onSent) {
+            BiConsumer<Long, Long> onSent,
+            Consumer<CopyCheck.Alarm> onAlarm) {
         this.properties = properties;
         this.telemetry = telemetry;
         this.view = view;
         this.privacy = privacy;
         this.onChange = onChange;
         this.onSent = onSent;
+        this.onAlarm = onAlarm;
     }
 
     private static EventType withBudget(EventType type) {
@@ -124,6 +130,33 @@ final class SiteTelemetry implements SiteObserver {
     public void refused(long offset, String reason) {
         event(REFUSED).with("offset", offset).with("reason", reason).emit();
         view.refused();
+    }
+
+    /** Only the code is published, and only the site's page names the image. */
+    @Override
+    public void copyAlarm(CopyCheck.Alarm alarm) {
+        onAlarm.accept(alarm);
+        event(COPY_ALARM)
+                .with("code", "ADG-450")
+                .local("reason", explain(alarm, "a real image, which the site's page names"))
+                .emit();
+    }
+
+    /** @param image the words for the real image */
+    static String explain(CopyCheck.Alarm alarm, String image) {
+        String what =
+                switch (alarm.kind()) {
+                    case COPY -> "A synthetic image is a near copy of ";
+                    case CONVERGENCE -> "The centre keeps sending images that resemble ";
+                };
+        return String.format(
+                Locale.ROOT,
+                "%s%s: the correlation beyond the mask is %.2f, and the threshold %.2f. The generator may have memorised it,"
+                        + " or someone may be reconstructing it. Ask the centre before the site goes on. (ADG-450)",
+                what,
+                image,
+                alarm.correlation(),
+                alarm.threshold());
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.privacy.LedgerBook;
 import org.asyndgan.core.privacy.PrivacyPlan;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.PrivateTraining;
 import org.asyndgan.core.site.TrainingHistory;
@@ -103,8 +104,19 @@ class LedgerAccountTest {
         var dataset = SiteDataset.of(
                 "mercy", new ClassTable(List.of(0, 255)), run.dataset(), Collections.nCopies(PAIRS, pair));
         var properties = new SiteProperties(
-                "mercy", "data", null, false, MaskSource.OWN, false, epsilon, 1e-5, unit, 2, "ledger");
+                "mercy",
+                "data",
+                null,
+                false,
+                MaskSource.OWN,
+                false,
+                CopyCheck.Mode.PAUSE,
+                epsilon,
+                1e-5,
+                unit,
+                2,
+                "ledger");
         return LedgerAccount.plan(
-                properties, new SiteImages(run, dataset, patients, 0), LedgerBook.readOrEmpty(folder));
+                properties, new SiteImages(run, dataset, patients, List.of(), 0), LedgerBook.readOrEmpty(folder));
     }
 }

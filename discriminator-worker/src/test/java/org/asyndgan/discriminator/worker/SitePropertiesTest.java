@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.worker.setting.Settings;
@@ -39,6 +40,18 @@ class SitePropertiesTest {
         assertThatThrownBy(() -> SiteImages.list(Settings.bind(all, SiteProperties.class), Path.of("state")))
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining(why);
+    }
+
+    @Test
+    void checksForCopiesByDefaultButNeverUnderDifferentialPrivacy() {
+        Map<String, Object> all = new HashMap<>(Map.of("asyndgan.site.name", "mercy", "asyndgan.site.data", "data"));
+        assertThat(Settings.bind(all, SiteProperties.class).effectiveCopyCheck())
+                .isEqualTo(CopyCheck.Mode.PAUSE);
+
+        all.putAll(Map.of("asyndgan.site.privacy-epsilon", "3", "asyndgan.site.privacy-ledger", "ledger"));
+
+        assertThat(Settings.bind(all, SiteProperties.class).effectiveCopyCheck())
+                .isEqualTo(CopyCheck.Mode.OFF);
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.worker.WorkerException;
@@ -63,11 +64,24 @@ class SiteTelemetryTest {
 
     private SiteTelemetry telemetry(boolean sends) {
         return new SiteTelemetry(
-                new SiteProperties("mercy", "data", null, false, MaskSource.OWN, sends, null, 1e-5, null, 8, null),
+                new SiteProperties(
+                        "mercy",
+                        "data",
+                        null,
+                        false,
+                        MaskSource.OWN,
+                        sends,
+                        CopyCheck.Mode.PAUSE,
+                        null,
+                        1e-5,
+                        null,
+                        8,
+                        null),
                 new Telemetry("site/mercy", events::add, new Meters(meters), new WorkerHealth()),
                 new SiteView(),
                 Optional::empty,
                 next -> {},
-                (answers, sent) -> {});
+                (answers, sent) -> {},
+                alarm -> {});
     }
 }

@@ -26,6 +26,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.core.privacy.LedgerBook;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
@@ -36,6 +37,7 @@ import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
@@ -192,6 +194,38 @@ class SiteWorkerIT {
         start(Map.of("asyndgan.run", "first")).until(() -> answers(first).size() == 2);
     }
 
+    @Test
+    void pausesAtACopyUntilAPersonResumesAndThenGoesOnAfterIt() throws IOException {
+        RunSettings run = open(RUN.with("name", "copied"));
+        SiteDataset real = SiteDataset.load(
+                SiteFolder.open(folder.resolve("data")),
+                new ClassTable(run.image().labels()),
+                run.dataset());
+        Started site = answer(start(Map.of()), run, 0, 1);
+
+        draw(run, 1, 2, real.pair(2, 0).image().reshape(1, 1, SIDE, SIDE));
+        draw(run, 2, 3);
+        site.until(() -> answers(run).size() > 1);
+        site.stop();
+        int before = manifests(run).size();
+        Started restarted = start(Map.of());
+        restarted.until(() -> manifests(run).size() > before);
+
+        assertThat(answers(run))
+                .extracting(PositionedAnswer::answer)
+                .hasExactlyElementsOfTypes(SiteGradient.class, SiteRefusal.class);
+        assertThat(manifests(run).get(1).copyCheck()).isEqualTo(CopyCheckStatus.ALARM);
+        assertThat(manifests(run).get(before).participation()).isEqualTo(Participation.COPY_ALARM);
+        assertThat(read(link.topics(run).events(MERCY)).toString()).doesNotContain("correlation");
+        AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
+        assertThat(Files.readString(audit.file())).contains("ADG-450");
+
+        audit.append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
+        restarted.until(() -> answers(run).size() == 3);
+
+        assertThat(answers(run).get(2).answer()).isInstanceOf(SiteGradient.class);
+    }
+
     /** Noise is planned for 10 + 64 steps; this generator sends more batches than that. */
     @Test
     @Tag("long")
@@ -336,10 +370,16 @@ class SiteWorkerIT {
     }
 
     private void draw(RunSettings run, int from, int to) {
+        draw(
+                run,
+                from,
+                to,
+                FloatTensor.zeros(1, 1, run.image().size(), run.image().size()));
+    }
+
+    private void draw(RunSettings run, int from, int to, FloatTensor images) {
         List<MaskUse> uses =
                 List.of(new MaskUse(read(link.topics(run).masks(MERCY)).get(0).id(), 0));
-        FloatTensor images =
-                FloatTensor.zeros(1, 1, run.image().size(), run.image().size());
         try (GeneratorLink generator = new GeneratorLink(link, run, List.of(MERCY))) {
             generator.commit(
                     new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), List.of(), List.of(), Map.of(), 0),

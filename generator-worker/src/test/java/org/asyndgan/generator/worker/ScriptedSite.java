@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
@@ -51,7 +52,14 @@ final class ScriptedSite implements WorkerRole {
         link.share(
                 List.of(new SharedMask(site, "0123456789abcdef0123456789abcdef", LabelMap.of(side, side, 2, labels))));
         link.present(new SiteManifest(
-                site, UUID.randomUUID().toString(), Participation.JOINED, 1, 1, false, Optional.empty()));
+                site,
+                UUID.randomUUID().toString(),
+                Participation.JOINED,
+                1,
+                1,
+                false,
+                CopyCheckStatus.OFF,
+                Optional.empty()));
         link.startAt(link.answered());
         calls.add("open " + context.run().name());
         return new Answering(link, context.run().name());

@@ -31,6 +31,11 @@ public enum Augmentation {
         this.symmetries = symmetries;
     }
 
+    /** All symmetries, identity first. */
+    public List<Dihedral> symmetries() {
+        return List.of(symmetries);
+    }
+
     /** The symmetries that do not swap the axes, identity first; used for test-time augmentation. */
     public List<Dihedral> flips() {
         return Arrays.stream(symmetries).filter(one -> one.element() % 2 == 0).toList();

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.convergence.Convergence;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
@@ -331,7 +332,8 @@ class RunViewTest {
                 new GeneratorVersion(1, step),
                 List.of(),
                 List.of(),
-                List.of(new FoldRecord.MemberChange(MERCY, status, 40, false, Optional.empty(), 40)),
+                List.of(new FoldRecord.MemberChange(
+                        MERCY, status, 40, false, CopyCheckStatus.OFF, Optional.empty(), 40)),
                 List.of(),
                 Map.of(),
                 0);
@@ -380,7 +382,7 @@ class RunViewTest {
                 List.of(),
                 step == 0
                         ? List.of(new FoldRecord.MemberChange(
-                                MERCY, FoldRecord.Status.JOINED, 40, false, Optional.empty(), 40))
+                                MERCY, FoldRecord.Status.JOINED, 40, false, CopyCheckStatus.OFF, Optional.empty(), 40))
                         : List.of(),
                 batches,
                 Map.of(),

@@ -220,7 +220,7 @@ class SegmenterTaskTest {
                 SAMPLES,
                 LabelMap.of(SIDE, SIDE, 2, labels),
                 FloatTensor.of(image, 1, SIDE, SIDE),
-                new SampleOrigin(1, 1, false, Optional.empty(), Optional.empty()));
+                new SampleOrigin(1, 1, false, 0, 0, Optional.empty(), Optional.empty()));
     }
 
     private Path writeSite(String name, int pairs) throws IOException {

@@ -3,9 +3,11 @@ package org.asyndgan.transport.codec;
 import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.schemas.BatchIdField;
+import org.asyndgan.schemas.CopyCheckField;
 import org.asyndgan.schemas.DropField;
 import org.asyndgan.schemas.FoldField;
 import org.asyndgan.schemas.FoldMessage;
@@ -71,6 +73,7 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 MemberStatus.valueOf(change.status().name()),
                 change.images(),
                 change.morphed(),
+                CopyCheckField.valueOf(change.copyCheck().name()),
                 Fields.encode(change.privacy()),
                 change.masksEnd());
     }
@@ -100,6 +103,7 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 FoldRecord.Status.valueOf(member.getStatus().name()),
                 (int) Fields.atLeast(0, "images", member.getImages()),
                 member.getMorphed(),
+                CopyCheckStatus.valueOf(member.getCopyCheck().name()),
                 Fields.decode(member.getPrivacy()),
                 Fields.atLeast(0, "masksEnd", member.getMasksEnd()));
     }

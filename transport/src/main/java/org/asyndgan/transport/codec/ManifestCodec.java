@@ -1,9 +1,11 @@
 package org.asyndgan.transport.codec;
 
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.schemas.CopyCheckField;
 import org.asyndgan.schemas.ManifestMessage;
 import org.asyndgan.schemas.ParticipationField;
 
@@ -18,6 +20,7 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 manifest.images(),
                 manifest.masks(),
                 manifest.morphed(),
+                CopyCheckField.valueOf(manifest.copyCheck().name()),
                 Fields.encode(manifest.privacy()));
     }
 
@@ -30,6 +33,7 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 message.getImages(),
                 message.getMasks(),
                 message.getMorphed(),
+                CopyCheckStatus.valueOf(message.getCopyCheck().name()),
                 Fields.decode(message.getPrivacy()));
     }
 

@@ -22,6 +22,8 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 origin.seed(),
                 origin.sites(),
                 origin.morphed(),
+                origin.sitesWithoutAlarm(),
+                origin.sitesWithAlarm(),
                 Fields.encode(origin.privacy()),
                 origin.initialWeights().map(SampleCodec::encodeOrigin).orElse(null));
     }
@@ -52,6 +54,8 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 message.getSeed(),
                 message.getSites(),
                 message.getMorphed(),
+                message.getSitesWithoutAlarm(),
+                message.getSitesWithAlarm(),
                 Fields.decode(message.getPrivacy()),
                 Optional.ofNullable(message.getInitialWeights()).map(SampleCodec::decodeOrigin));
         return new SyntheticSample(

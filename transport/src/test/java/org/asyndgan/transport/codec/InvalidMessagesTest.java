@@ -13,6 +13,7 @@ import org.apache.avro.specific.SpecificRecord;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.schemas.BatchMessage;
+import org.asyndgan.schemas.CopyCheckField;
 import org.asyndgan.schemas.DeadLetterMessage;
 import org.asyndgan.schemas.EventMessage;
 import org.asyndgan.schemas.GradientField;
@@ -92,7 +93,8 @@ class InvalidMessagesTest {
     @Test
     void manifests() {
         var manifest = new Sample(
-                TOPICS.sites(MERCY), new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, false, null));
+                TOPICS.sites(MERCY),
+                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, false, CopyCheckField.OFF, null));
 
         manifest.refuses("images", 0, "claims 0 images");
         manifest.refuses("images", Integer.MAX_VALUE, "claims 2147483647 images and 1 masks");
@@ -104,7 +106,19 @@ class InvalidMessagesTest {
         var sample = new Sample(
                 TOPICS.samples(),
                 new SampleMessage(
-                        new VersionField(1, 0L), "s", 0, 4, labels(), tensor(1, 16, 16), 1L, 1, false, null, null));
+                        new VersionField(1, 0L),
+                        "s",
+                        0,
+                        4,
+                        labels(),
+                        tensor(1, 16, 16),
+                        1L,
+                        1,
+                        false,
+                        0,
+                        0,
+                        null,
+                        null));
 
         sample.refuses("image.shape", List.of(1, 8, 32), "the run [1, 16, 16]");
         sample.refuses("index", 4, "Sample 4 is not among the 4");

@@ -17,6 +17,7 @@ import net.jqwik.api.lifecycle.AfterProperty;
 import net.jqwik.api.lifecycle.BeforeProperty;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.EightBitGradient;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
@@ -223,8 +224,15 @@ class RoundTripIT {
                         Arbitraries.of(ParticipationState.values())
                                 .map(state -> new Participation(state, "reason of " + state)),
                         privacy())
-                .as((session, images, presence, privacy) ->
-                        new SiteManifest(MERCY, session, presence, images, 2 * images, images % 2 == 0, privacy));
+                .as((session, images, presence, privacy) -> new SiteManifest(
+                        MERCY,
+                        session,
+                        presence,
+                        images,
+                        2 * images,
+                        images % 2 == 0,
+                        List.of(CopyCheckStatus.values()).get(images % 3),
+                        privacy));
     }
 
     private static Arbitrary<Optional<PrivacyStatement>> privacy() {
@@ -257,6 +265,8 @@ class RoundTripIT {
                                 version.step(),
                                 count,
                                 count % 2 == 0,
+                                count / 2,
+                                count / 3,
                                 privacy,
                                 count % 3 == 0
                                         ? Optional.empty()
@@ -281,7 +291,14 @@ class RoundTripIT {
                         List.of(
                                 new FoldRecord.Drop(new BatchId(MERCY, number), -1, new Rejection(kind, reason)),
                                 new FoldRecord.Drop(new BatchId(MERCY, 0), number, new Rejection(kind, reason))),
-                        List.of(new FoldRecord.MemberChange(new SiteId("st-mary"), status, 7, true, privacy, number)),
+                        List.of(new FoldRecord.MemberChange(
+                                new SiteId("st-mary"),
+                                status,
+                                7,
+                                true,
+                                List.of(CopyCheckStatus.values()).get((int) (number % 3)),
+                                privacy,
+                                number)),
                         List.of(new BatchId(MERCY, number), new BatchId(new SiteId("a"), 1)),
                         Map.of(MERCY, number, new SiteId("st-mary"), 0L),
                         ~number));

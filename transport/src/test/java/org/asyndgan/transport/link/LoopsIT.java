@@ -15,6 +15,7 @@ import static org.asyndgan.transport.link.TestRun.until;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -161,6 +162,7 @@ class LoopsIT {
                 site,
                 new SiteLoop(
                         local.discriminator(),
+                        Optional.empty(),
                         session,
                         false,
                         run.site(site),

@@ -26,6 +26,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.generator.Arrival;
 import org.asyndgan.core.generator.RunLog;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
@@ -196,7 +197,8 @@ final class TestRun implements AutoCloseable {
     }
 
     static SiteManifest manifest(SiteId site, String session) {
-        return new SiteManifest(site, session, Participation.JOINED, 2, 2, false, Optional.empty());
+        return new SiteManifest(
+                site, session, Participation.JOINED, 2, 2, false, CopyCheckStatus.OFF, Optional.empty());
     }
 
     static SharedMask mask(SiteId site, String id, int seed) {
@@ -246,7 +248,7 @@ final class TestRun implements AutoCloseable {
                 count,
                 mask(MERCY, "m", index).labels(),
                 stripes(1, 1, SIZE, SIZE),
-                new SampleOrigin(1, 2, false, Optional.empty(), Optional.empty()));
+                new SampleOrigin(1, 2, false, 0, 0, Optional.empty(), Optional.empty()));
     }
 
     static byte[] garbage() {

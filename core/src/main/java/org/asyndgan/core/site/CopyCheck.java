@@ -1,0 +1,283 @@
+package org.asyndgan.core.site;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.image.Dihedral;
+
+/**
+ * Detects synthetic images that copy one of the site's real training images.
+ *
+ * <p>Every synthetic image is compared with every real view by its {@link ImageSketch}, under the run's symmetries and mirroring,
+ * and shifted by up to 3/64 of its side. The closest views, and the view behind the image's own mask, are then compared by their
+ * correlation beyond the mask ({@link ImageDetail}). Nothing is sampled, so there is no gap that the centre could predict.
+ *
+ * <p>The scale is the correlation r that one in ten real images reaches with its nearest neighbour among the other patients.
+ * A single image is a {@linkplain Kind#COPY copy} from (1 + r) / 2 on, at half that distance. Images that reach r are not unusual
+ * for an honest generator, but it uses all masks equally often; many of them under one mask are
+ * {@linkplain Kind#CONVERGENCE converging queries}. docs/privacy.md has the measurements and the limits.
+ *
+ * <p>An alarm depends on the real images without noise, so a site with differential privacy must not act on it.
+ *
+ * <p>Deterministic. Not thread-safe.
+ */
+public final class CopyCheck {
+
+    /** The lowest threshold of a copy; one matching contour, such as that of a head, can reach 0.7 by chance. */
+    private static final double MIN_COPY = 0.8;
+
+    /** The lowest threshold of a converging query. */
+    private static final double MIN_RESEMBLANCE = 0.5;
+
+    /** Recent resembling images under one mask that raise an alarm. Uniform use of the masks gives at most 2 on average. */
+    private static final int CONVERGING_IMAGES = 16;
+
+    /** Real images that correlate more are duplicates, whatever patients they name. */
+    private static final double DUPLICATE = 0.95;
+
+    private static final int CALIBRATION_VIEWS = 64;
+    private static final int UNNAMED_GROUPS = 8;
+    private static final int CANDIDATES = 3;
+
+    /** Other views are candidates only above this share of the similarity to the view of the image's own mask. */
+    private static final double RIVAL = 0.8;
+
+    /** Poses in which a candidate is tried; sketches often confuse a nearly symmetric image with its mirror image. */
+    private static final int POSES = 2;
+
+    /** About 60 kB each. */
+    private static final int CACHED_DETAILS = 256;
+
+    /** Shifts of the sketches along each axis; {@link ImageDetail} searches the pixels between and beside them. */
+    private static final List<Integer> SHIFTS = List.of(0, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
+
+    private final Mode mode;
+    private final SharedMasks masks;
+    private final List<Dihedral> symmetries;
+    private final List<View> views = new ArrayList<>();
+    private final Map<View, ImageDetail> details = new LinkedHashMap<>();
+    private final double copyThreshold;
+    private final double resemblanceThreshold;
+
+    /** Resembling images by their mask. The counts are halved each time as many images have been checked as there are masks. */
+    private final Map<String, Integer> resemblances = new HashMap<>();
+
+    private long images;
+    private long alarms;
+    private double closest;
+
+    private CopyCheck(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
+        this.mode = mode;
+        Augmentation symmetry = run.image().symmetry();
+        this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
+        this.masks = masks;
+        List<List<String>> ids = masks.idsOfPairs();
+        for (int image = 0; image < ids.size(); image++) {
+            // Neighbouring files are often slices of one patient, so unnamed images are grouped in file order.
+            String patient = patients.isEmpty()
+                    ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
+                    : patients.get(image);
+            for (String id : ids.get(image)) {
+                views.add(new View(id, image, patient, new ImageSketch(ImageSketch.cells(grid(id).shifted(0, 0)))));
+            }
+        }
+        int count = Math.min(CALIBRATION_VIEWS, views.size());
+        double[] nearest = IntStream.range(0, count)
+                .mapToDouble(i -> nearestOtherPatient(views.get((int) ((long) i * views.size() / count))))
+                .sorted()
+                .toArray();
+        double betweenPatients = nearest[(count - 1) * 9 / 10];
+        this.copyThreshold = Math.max(MIN_COPY, (1 + betweenPatients) / 2);
+        this.resemblanceThreshold = Math.max(MIN_RESEMBLANCE, betweenPatients);
+    }
+
+    /**
+     * Indexes the real images and derives the thresholds from them, in time and memory linear in the number of masks.
+     *
+     * @param patients the patient of each training image, in the order of the data set; empty if they are not named
+     * @return empty if the mode is {@link Mode#OFF}
+     */
+    public static Optional<CopyCheck> of(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
+        return mode == Mode.OFF ? Optional.empty() : Optional.of(new CopyCheck(mode, run, masks, patients));
+    }
+
+    /** The highest correlation of a view with another patient's, duplicates aside; 0 if there is none. */
+    private double nearestOtherPatient(View view) {
+        List<View> others = views.stream()
+                .filter(other -> !other.patient().equals(view.patient()))
+                .toList();
+        return matches(grid(view.mask()), others, view.mask()).stream()
+                .mapToDouble(Match::correlation)
+                .filter(correlation -> correlation < DUPLICATE)
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Checks all images of a batch and counts them in the {@link #summary}.
+     *
+     * @param batch that the discriminator would not refuse
+     * @return the alarm with the highest correlation, if there is any
+     */
+    public Optional<Alarm> check(SyntheticBatch batch) {
+        List<Alarm> raised = new ArrayList<>();
+        for (int row = 0; row < batch.size(); row++) {
+            String mask = batch.masks().get(row).mask();
+            for (Match match : matches(GreyGrid.of(DiscriminatorInput.row(batch.images(), row)), views, mask)) {
+                closest = Math.max(closest, match.correlation());
+                judge(match, mask).ifPresent(raised::add);
+            }
+            if (++images % views.size() == 0) {
+                resemblances.replaceAll((id, count) -> count / 2);
+            }
+        }
+        alarms += raised.isEmpty() ? 0 : 1;
+        return raised.stream().max(Comparator.comparingDouble(Alarm::correlation));
+    }
+
+    private Optional<Alarm> judge(Match match, String mask) {
+        int image = match.view().image();
+        if (match.correlation() >= copyThreshold) {
+            return Optional.of(new Alarm(Kind.COPY, image, match.correlation(), copyThreshold));
+        }
+        boolean resembles = match.view().mask().equals(mask) && match.correlation() >= resemblanceThreshold;
+        if (resembles && resemblances.merge(mask, 1, Integer::sum) >= CONVERGING_IMAGES) {
+            resemblances.remove(mask);
+            return Optional.of(new Alarm(Kind.CONVERGENCE, image, match.correlation(), resemblanceThreshold));
+        }
+        return Optional.empty();
+    }
+
+    Mode mode() {
+        return mode;
+    }
+
+    CopyCheckStatus status() {
+        return alarms == 0 ? CopyCheckStatus.NO_ALARM : CopyCheckStatus.ALARM;
+    }
+
+    /** What this instance has checked so far. */
+    public Summary summary() {
+        return new Summary(images, alarms, closest, copyThreshold);
+    }
+
+    /** Correlates an image with the view of its own mask, and with the closest views among those that are about as close. */
+    private List<Match> matches(GreyGrid image, List<View> among, String ownMask) {
+        List<Pose> poses = poses(image);
+        List<Candidate> candidates = among.stream()
+                .map(view -> new Candidate(view, bestSimilarity(view, poses)))
+                .toList();
+        Optional<Candidate> own = candidates.stream()
+                .filter(candidate -> candidate.view().mask().equals(ownMask))
+                .findAny();
+        float ownSimilarity = own.map(Candidate::similarity).orElse(-1f);
+        Stream<Candidate> rivals = candidates.stream()
+                .filter(candidate -> candidate.similarity() > RIVAL * ownSimilarity)
+                .filter(candidate -> !candidate.view().mask().equals(ownMask))
+                .sorted(Comparator.comparingDouble(Candidate::similarity).reversed())
+                .limit(CANDIDATES);
+        return Stream.concat(own.stream(), rivals)
+                .map(candidate -> match(image, poses, candidate.view()))
+                .toList();
+    }
+
+    private List<Pose> poses(GreyGrid image) {
+        List<Pose> poses = new ArrayList<>();
+        for (int top : SHIFTS) {
+            for (int left : SHIFTS) {
+                FloatTensor cells = ImageSketch.cells(image.shifted(top, left));
+                for (Dihedral symmetry : symmetries) {
+                    poses.add(new Pose(top, left, symmetry, new ImageSketch(symmetry.of(cells))));
+                }
+            }
+        }
+        return poses;
+    }
+
+    private static float bestSimilarity(View view, List<Pose> poses) {
+        float highest = 0;
+        for (Pose pose : poses) {
+            float similarity = view.sketch().similarity(pose.sketch());
+            highest = similarity > highest ? similarity : highest;
+        }
+        return highest;
+    }
+
+    private Match match(GreyGrid image, List<Pose> poses, View view) {
+        List<GreyGrid> posed = poses.stream()
+                .sorted(Comparator.comparingDouble(pose -> -view.sketch().similarity(pose.sketch())))
+                .limit(POSES)
+                .map(pose -> image.posed(pose.top(), pose.left(), pose.symmetry()))
+                .toList();
+        return new Match(view, detail(view).correlation(posed));
+    }
+
+    private ImageDetail detail(View view) {
+        if (details.size() > CACHED_DETAILS) {
+            details.remove(details.keySet().iterator().next());
+        }
+        return details.computeIfAbsent(view, key -> new ImageDetail(masks.pair(new MaskUse(key.mask(), 0))));
+    }
+
+    private GreyGrid grid(String mask) {
+        return GreyGrid.of(masks.pair(new MaskUse(mask, 0)).image());
+    }
+
+    /** What a site does about an alarm. */
+    public enum Mode {
+        /** It refuses the batch and pauses until a person resumes. */
+        PAUSE,
+        /** It answers the batch; the alarm is logged and reaches the data card. */
+        REPORT,
+        /** It does not check. */
+        OFF
+    }
+
+    /** Why an alarm was raised. */
+    public enum Kind {
+        /** One synthetic image is much closer to a real one than other patients are. */
+        COPY,
+        /** Many recent synthetic images have one patient's mask and resemble that patient's image. */
+        CONVERGENCE
+    }
+
+    /**
+     * A real image that is being copied. None of this may leave the site.
+     *
+     * @param image index among the site's training images
+     * @param correlation beyond the mask, from {@code threshold} to 1
+     */
+    public record Alarm(Kind kind, int image, double correlation, double threshold) {}
+
+    /**
+     * The results of a check so far.
+     *
+     * @param images synthetic images checked
+     * @param alarms batches that raised an alarm
+     * @param closest highest correlation of a synthetic image with a real one, in [0, 1]
+     * @param threshold correlation from which a single image is a copy
+     */
+    public record Summary(long images, long alarms, double closest, double threshold) {}
+
+    /** One window of a real image, as the discriminator sees it; whole images have one. */
+    private record View(String mask, int image, String patient, ImageSketch sketch) {}
+
+    /** A synthetic image, shifted and then turned. */
+    private record Pose(int top, int left, Dihedral symmetry, ImageSketch sketch) {}
+
+    private record Candidate(View view, float similarity) {}
+
+    private record Match(View view, double correlation) {}
+}

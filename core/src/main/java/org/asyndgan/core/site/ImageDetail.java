@@ -1,0 +1,181 @@
+package org.asyndgan.core.site;
+
+import static org.asyndgan.core.site.GreyGrid.SIDE;
+
+import java.util.Arrays;
+import java.util.List;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.image.LabelMap;
+
+/**
+ * What a real image shows beyond its mask, and the correlation of another image with that. Immutable.
+ *
+ * <p>An image is band-pass filtered, against noise and shading. Then everything is removed that a generator can infer from the mask,
+ * such as bright nuclei or the skull along the outline of a head: the mask divides the pixels into regions by class and by distance
+ * from the class's border, and both the regions' means and the filter's response to them are subtracted. The correlation is weighted
+ * towards the pixels where the real image has detail, so that noise on an empty background does not hide a copy.
+ */
+final class ImageDetail {
+
+    /** Pixels that are farther from a border share one region. */
+    private static final int MAX_DEPTH = 7;
+
+    /** Border pixels are divided by the number of their 8 neighbours in other classes, the others by their depth. */
+    private static final int REGIONS_PER_BORDER = 8 + MAX_DEPTH + 1;
+
+    /** Detail with a lower root mean square, a tenth of a grey level, is rounding noise. */
+    private static final double MIN_DETAIL = 0.1 / 127.5;
+
+    /** Pixels along the image's edge that have no weight, because a shifted copy lacks them. */
+    private static final int MARGIN = 3;
+
+    private final short[] regions;
+    private final int[] regionSizes;
+
+    /** The halved and high-pass filtered image, including what the mask shows; other images are aligned with it. */
+    private final float[] edges;
+
+    /** The filter's response to the regions' means, of norm 1 or 0. */
+    private final float[] maskResponse;
+
+    private final float[] weights = new float[SIDE * SIDE];
+
+    /** The weighted detail, of norm 1; 0 if the image shows nothing beyond its mask. */
+    private final float[] detail;
+
+    ImageDetail(TrainingPair real) {
+        regions = regions(real.labels());
+        regionSizes = new int[2 * real.labels().classes() * REGIONS_PER_BORDER];
+        for (short region : regions) {
+            regionSizes[region]++;
+        }
+        float[] pixels = GreyGrid.of(real.image()).shifted(0, 0);
+        edges = GreyGrid.highPass(GreyGrid.halved(pixels, SIDE), SIDE / 2);
+        maskResponse = normalised(filtered(regionMeans(pixels)));
+        float[] unweighted = beyondMask(pixels);
+        double meanSquare = dot(unweighted, unweighted) / unweighted.length;
+        if (meanSquare > MIN_DETAIL * MIN_DETAIL) {
+            float[] energy = GreyGrid.blurred(product(unweighted, unweighted), SIDE, 3);
+            for (int y = MARGIN; y < SIDE - MARGIN; y++) {
+                for (int p = y * SIDE + MARGIN; p < (y + 1) * SIDE - MARGIN; p++) {
+                    weights[p] = (float) Math.sqrt(Math.max(0, energy[p]) / (energy[p] + meanSquare));
+                }
+            }
+        }
+        detail = normalised(product(weights, unweighted));
+    }
+
+    /** The absolute correlation beyond the mask, in [0, 1], of the pose that fits best when shifted by up to one pixel. */
+    double correlation(List<GreyGrid> poses) {
+        float[] aligned = {};
+        double best = -1;
+        for (GreyGrid pose : poses) {
+            for (int shift = 0; shift < 9; shift++) {
+                float[] shifted = pose.shifted(shift / 3 - 1, shift % 3 - 1);
+                double match = Math.abs(dot(edges, GreyGrid.halved(shifted, SIDE)));
+                if (match > best) {
+                    best = match;
+                    aligned = shifted;
+                }
+            }
+        }
+        return Math.min(1, Math.abs(dot(detail, normalised(product(weights, beyondMask(aligned))))));
+    }
+
+    private float[] beyondMask(float[] pixels) {
+        float[] filtered = filtered(pixels);
+        return minus(filtered, (float) dot(filtered, maskResponse), maskResponse);
+    }
+
+    /** The band-pass filtered image, less its mean in each region. */
+    private float[] filtered(float[] pixels) {
+        float[] band = GreyGrid.highPass(GreyGrid.blurred(pixels, SIDE, 1), SIDE);
+        return minus(band, 1, regionMeans(band));
+    }
+
+    /** Replaces each pixel by the mean of its region. */
+    private float[] regionMeans(float[] pixels) {
+        double[] sums = new double[regionSizes.length];
+        for (int p = 0; p < pixels.length; p++) {
+            sums[regions[p]] += pixels[p];
+        }
+        float[] means = new float[pixels.length];
+        for (int p = 0; p < pixels.length; p++) {
+            means[p] = (float) sums[regions[p]] / regionSizes[regions[p]];
+        }
+        return means;
+    }
+
+    /** The vector scaled to norm 1, or 0 if it holds only rounding errors. */
+    private static float[] normalised(float[] vector) {
+        double norm = Math.sqrt(dot(vector, vector));
+        return minus(new float[vector.length], norm < 1e-3 ? 0 : (float) (-1 / norm), vector);
+    }
+
+    /** a − factor · b. */
+    private static float[] minus(float[] a, float factor, float[] b) {
+        float[] difference = new float[a.length];
+        for (int i = 0; i < a.length; i++) {
+            difference[i] = a[i] - factor * b[i];
+        }
+        return difference;
+    }
+
+    private static float[] product(float[] a, float[] b) {
+        float[] product = new float[a.length];
+        for (int i = 0; i < a.length; i++) {
+            product[i] = a[i] * b[i];
+        }
+        return product;
+    }
+
+    private static double dot(float[] a, float[] b) {
+        float sum = 0;
+        for (int i = 0; i < a.length; i++) {
+            sum += a[i] * b[i];
+        }
+        return sum;
+    }
+
+    /** The region of each pixel of the grid. Borders with a higher class are kept apart from those with a lower one. */
+    private static short[] regions(LabelMap mask) {
+        int size = mask.width();
+        int[] classes = new int[SIDE * SIDE];
+        Arrays.setAll(classes, p -> mask.at(centre(p / SIDE, size) * size + centre(p % SIDE, size)));
+        int[] depth = new int[classes.length];
+        int[] foreign = new int[classes.length];
+        int[] facesHigher = new int[classes.length];
+        for (int p = 0; p < classes.length; p++) {
+            for (int y = p / SIDE - 1; y <= p / SIDE + 1; y++) {
+                for (int x = p % SIDE - 1; x <= p % SIDE + 1; x++) {
+                    int neighbour = classes[GreyGrid.inside(y) * SIDE + GreyGrid.inside(x)];
+                    foreign[p] += neighbour != classes[p] ? 1 : 0;
+                    facesHigher[p] |= neighbour > classes[p] ? 1 : 0;
+                }
+            }
+            depth[p] = foreign[p] > 0 ? 0 : MAX_DEPTH;
+        }
+        // The two passes of the city-block distance transform.
+        for (int step : new int[] {1, -1}) {
+            for (int p = step > 0 ? 0 : classes.length - 1; p >= 0 && p < classes.length; p += step) {
+                int beside = p / SIDE * SIDE + GreyGrid.inside(p % SIDE - step);
+                int across = GreyGrid.inside(p / SIDE - step) * SIDE + p % SIDE;
+                int nearer = depth[beside] < depth[across] ? beside : across;
+                if (depth[nearer] + 1 < depth[p]) {
+                    depth[p] = depth[nearer] + 1;
+                    facesHigher[p] = facesHigher[nearer];
+                }
+            }
+        }
+        short[] regions = new short[classes.length];
+        for (int p = 0; p < regions.length; p++) {
+            int position = depth[p] == 0 ? foreign[p] - 1 : 8 + depth[p];
+            regions[p] = (short) ((2 * classes[p] + facesHigher[p]) * REGIONS_PER_BORDER + position);
+        }
+        return regions;
+    }
+
+    private static int centre(int gridIndex, int size) {
+        return (2 * gridIndex + 1) * size / (2 * SIDE);
+    }
+}

@@ -1,0 +1,155 @@
+package org.asyndgan.core.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.asyndgan.core.site.TexturedSite.RUN;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.memory.MemoryLog;
+import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.SiteGradient;
+import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SiteRefusal;
+import org.asyndgan.core.simulation.MemoryAccount;
+import org.asyndgan.core.simulation.MemorySnapshots;
+import org.asyndgan.core.simulation.Momentum;
+import org.asyndgan.core.site.CopyCheck.Mode;
+import org.junit.jupiter.api.Test;
+
+/** What a {@link SiteLoop} does about the alarms of its {@link CopyCheck}. */
+class CopyAlarmTest {
+
+    private final TexturedSite site = TexturedSite.of(RUN, 6);
+    private final FloatTensor honest = TexturedSite.head(RUN, 0, 100).image();
+    private final MemoryLog log = new MemoryLog(Runnable::run);
+    private final MemoryLog.SiteTopics topics = log.of(TinySite.MERCY);
+    private final MemorySnapshots snapshots = new MemorySnapshots();
+    private final List<CopyCheck.Alarm> alarms = new ArrayList<>();
+    private final AnswerCounter sent = AnswerCounter.inMemory();
+    private Optional<PrivacyAccount> account = Optional.empty();
+    private SiteDiscriminator discriminator;
+
+    @Test
+    void pausesBeforeAnsweringACopyAndTellsTheCentreOnlyTheCode() {
+        send(honest, site.real(3), honest);
+
+        SiteLoop loop = run(Mode.PAUSE);
+
+        assertThat(loop.participation()).isEqualTo(Participation.COPY_ALARM);
+        assertThat(topics.answers.all()).hasExactlyElementsOfTypes(SiteGradient.class, SiteRefusal.class);
+        assertThat(((SiteRefusal) topics.answers.all().get(1)).reason().replace("ADG-450", ""))
+                .doesNotContainPattern("\\d");
+        assertThat(topics.manifests.all())
+                .extracting(SiteManifest::participation, SiteManifest::copyCheck)
+                .containsExactly(
+                        tuple(Participation.JOINED, CopyCheckStatus.NO_ALARM),
+                        tuple(Participation.COPY_ALARM, CopyCheckStatus.ALARM));
+        assertThat(alarms).extracting(CopyCheck.Alarm::image).containsExactly(3);
+    }
+
+    @Test
+    void resumesAfterTheRefusedBatchAndPausesAgainForANewCopy() {
+        send(site.real(3), honest, site.real(2));
+        SiteLoop loop = run(Mode.PAUSE);
+
+        loop.rejoin();
+        drain(loop);
+
+        assertThat(topics.answers.all())
+                .hasExactlyElementsOfTypes(SiteRefusal.class, SiteGradient.class, SiteRefusal.class);
+        assertThat(alarms).extracting(CopyCheck.Alarm::image).containsExactly(3, 2);
+    }
+
+    @Test
+    void neitherLearnsTheRefusedBatchNorPausesAgainAfterARestart() {
+        send(honest, site.real(3));
+        run(Mode.PAUSE);
+        long paused = discriminator.checksum();
+
+        assertThat(run(Mode.PAUSE).participation()).isEqualTo(Participation.JOINED);
+        assertThat(discriminator.checksum()).isEqualTo(paused);
+        assertThat(alarms).hasSize(1);
+    }
+
+    @Test
+    void doesNotCheckReplayedBatches() {
+        send(honest, honest, site.real(3));
+        run(Mode.OFF);
+        assertThat(topics.manifests.all()).extracting(SiteManifest::copyCheck).containsExactly(CopyCheckStatus.OFF);
+
+        assertThat(run(Mode.PAUSE).participation()).isEqualTo(Participation.JOINED);
+        assertThat(topics.answers.all()).hasSize(3).hasOnlyElementsOfType(SiteGradient.class);
+        assertThat(alarms).isEmpty();
+    }
+
+    @Test
+    void goesOnAndStatesTheFirstAlarmIfAlarmsAreOnlyReported() {
+        send(site.real(3), site.real(2));
+
+        assertThat(run(Mode.REPORT).participation()).isEqualTo(Participation.JOINED);
+        assertThat(topics.answers.all()).hasSize(2).hasOnlyElementsOfType(SiteGradient.class);
+        assertThat(topics.manifests.all())
+                .extracting(SiteManifest::copyCheck)
+                .containsExactly(CopyCheckStatus.NO_ALARM, CopyCheckStatus.ALARM);
+        assertThat(alarms).hasSize(1);
+    }
+
+    @Test
+    void leavesAMalformedBatchToTheDiscriminator() {
+        send(FloatTensor.zeros(1, 64, 3));
+
+        assertThat(run(Mode.PAUSE).participation()).isEqualTo(Participation.JOINED);
+        assertThat(topics.answers.all()).hasExactlyElementsOfTypes(SiteRefusal.class);
+    }
+
+    @Test
+    void refusesToCheckUnderDifferentialPrivacy() {
+        account = Optional.of(new MemoryAccount(6, 10));
+
+        assertThatThrownBy(() -> run(Mode.REPORT)).hasMessageContaining("not covered by differential privacy");
+    }
+
+    private void send(FloatTensor... images) {
+        for (int step = 0; step < images.length; step++) {
+            topics.batches.add(site.batch(step, 0, images[step]));
+        }
+    }
+
+    /** Starts the site, as after a restart, and lets it answer all that it will. */
+    private SiteLoop run(Mode mode) {
+        SiteObserver observer = new SiteObserver() {
+            @Override
+            public void copyAlarm(CopyCheck.Alarm alarm) {
+                alarms.add(alarm);
+            }
+        };
+        discriminator =
+                TinySite.discriminator(RUN, site.masks(), account, network -> new Momentum(network.parameters()));
+        SiteLoop loop = new SiteLoop(
+                discriminator,
+                CopyCheck.of(mode, RUN, site.masks(), List.of()),
+                "session",
+                false,
+                log.siteEnd(TinySite.MERCY, () -> 1),
+                new SnapshotCadence(snapshots, () -> 0, observer),
+                sent,
+                () -> 0,
+                observer);
+        loop.recover();
+        drain(loop);
+        return loop;
+    }
+
+    private static void drain(SiteLoop loop) {
+        int work;
+        do {
+            work = loop.turn();
+        } while (work > 0);
+    }
+}

@@ -1,0 +1,75 @@
+package org.asyndgan.core.site;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.image.LabelMap;
+
+/** A site of heads: a disc on black with a bright rim, both of which the mask shows, and a faint texture, which it does not. */
+record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
+
+    static final RunSettings RUN = TinySite.RUN.with(Map.of("steps", 100, "image.size", 64));
+
+    /** Patient i has shape i and texture i. */
+    static TexturedSite of(RunSettings run, int patients) {
+        return of(
+                run, IntStream.range(0, patients).mapToObj(i -> head(run, i, i)).toList());
+    }
+
+    static TexturedSite of(RunSettings run, List<TrainingPair> pairs) {
+        SiteDataset dataset = SiteDataset.of("mercy", new ClassTable(run.image().labels()), run.dataset(), pairs);
+        return new TexturedSite(run, dataset, SharedMasks.of(run, dataset, MaskSource.OWN, new byte[16]));
+    }
+
+    static TrainingPair head(RunSettings run, int shape, int texture) {
+        int side = run.image().size();
+        Random outline = new Random(shape * 7919L);
+        double centreY = outline.nextDouble(28, 36);
+        double centreX = outline.nextDouble(28, 36);
+        double radius = outline.nextDouble(20, 25);
+        double[] cells =
+                new Random(texture * 104_729L + 1).doubles(16 * 16, -0.2, 0.2).toArray();
+        float[] pixels = new float[run.image().channels() * side * side];
+        byte[] labels = new byte[side * side];
+        for (int i = 0; i < pixels.length; i++) {
+            int y = i / side % side * 64 / side;
+            int x = i % side * 64 / side;
+            double depth = radius - Math.hypot(y - centreY, x - centreX);
+            labels[i % labels.length] = (byte) (depth > 0 ? 1 : 0);
+            pixels[i] = (float) (depth <= 0 ? -0.9 : (depth < 2 ? 0.4 : 0) + cells[y / 4 * 16 + x / 4]);
+        }
+        return new TrainingPair(
+                FloatTensor.adopt(pixels, run.image().channels(), side, side), LabelMap.adopt(side, side, 2, labels));
+    }
+
+    CopyCheck check(CopyCheck.Mode mode, List<String> patients) {
+        return CopyCheck.of(mode, run, masks, patients).orElseThrow();
+    }
+
+    FloatTensor real(int image) {
+        return dataset.pair(image, 0).image();
+    }
+
+    /** A batch of images [C, N, N], all under the mask of one real image. */
+    SyntheticBatch batch(int step, int maskOf, FloatTensor... images) {
+        MaskUse mask = new MaskUse(masks.idsOfPairs().get(maskOf).get(0), 0);
+        List<FloatTensor> rows = List.of(images).stream()
+                .map(image -> image.reshape(1, image.dim(0), image.dim(1), image.dim(2)))
+                .toList();
+        return new SyntheticBatch(
+                new BatchId(masks.site(), step),
+                new GeneratorVersion(1, step),
+                rows.stream().map(row -> mask).toList(),
+                FloatTensor.concatRows(rows));
+    }
+}
