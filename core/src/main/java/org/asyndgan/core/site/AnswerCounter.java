@@ -36,9 +36,9 @@ public final class AnswerCounter {
     }
 
     /**
-     * Opens or creates a counter. The file is overwritten in place, which also works on a full disk.
+     * Opens a counter, which is 0 if the file is missing. The file is overwritten in place, which also works on a full disk.
      *
-     * @throws SnapshotException ADG-403 if the file cannot be read or written
+     * @throws SnapshotException ADG-403 if the file cannot be read
      */
     public static AnswerCounter open(Path file) {
         AnswerCounter counter = new AnswerCounter(Optional.of(file));
@@ -51,7 +51,6 @@ public final class AnswerCounter {
         } catch (IOException e) {
             throw unusable(file, e);
         }
-        counter.save();
         return counter;
     }
 

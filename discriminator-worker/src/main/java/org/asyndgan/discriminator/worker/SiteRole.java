@@ -225,7 +225,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 properties.sendRealScores(),
                 context.own(new SiteLink(context.link(), run, properties.site())),
                 new SnapshotCadence(snapshots, System::nanoTime, telemetry),
-                AnswerCounter.open(context.state().resolve("answers")),
+                AnswerCounter.open(folder.resolve("answers")),
                 System::nanoTime,
                 telemetry);
         loop.recover();

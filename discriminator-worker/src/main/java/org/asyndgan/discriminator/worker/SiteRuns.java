@@ -38,9 +38,9 @@ final class SiteRuns implements RunSelector {
 
     /**
      * Codes of the errors that concern one run and recur at each start: other masks, other images or settings, divergence, the
-     * limit of answers, a rewound log, and a name that an earlier run had.
+     * limit of answers, and a name that an earlier run had.
      */
-    private static final String ERRORS_OF_ONE_RUN = "ADG-(128|306|401|402|403|507)";
+    private static final String ERRORS_OF_ONE_RUN = "ADG-(128|306|401|402|507)";
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteRuns.class);
 
