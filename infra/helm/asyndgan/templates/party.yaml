@@ -23,7 +23,9 @@
 {{- range $flag, $value := .Values.flags }}
   {{- if or (hasKey $flags $flag) (eq $flag "privacy-ledger") }}
     {{- fail (printf "The chart sets --%s itself; remove flags.%s." $flag $flag) }}
-  {{- else if not (kindIs "invalid" $value) }}
+  {{- else if kindIs "invalid" $value }}
+    {{- fail (printf "flags.%s has no value; give it one or remove it." $flag) }}
+  {{- else }}
     {{- $_ := set $flags $flag $value }}
   {{- end }}
 {{- end }}
