@@ -12,25 +12,30 @@ import java.util.Set;
  * <p>Every code {@code ADG-nnn} has a section in docs/troubles.md. Users see the message of the first coded exception
  * in the cause chain, without a stack trace.
  */
-public abstract class CodedException extends RuntimeException {
+public class CodedException extends RuntimeException {
 
     @Serial
     private static final long serialVersionUID = 1L;
 
-    private final String code;
+    private final ErrorCode code;
 
     /**
-     * @param code of the section in docs/troubles.md, such as {@code ADG-201}
+     * Creates an exception.
+     *
      * @param message whole sentences; the code is added to them in brackets
      * @param cause null if there is none
      */
-    protected CodedException(String code, String message, Throwable cause) {
-        super(message + " (" + code + ")", cause);
+    public CodedException(ErrorCode code, String message, Throwable cause) {
+        super(code.appendTo(message), cause);
         this.code = code;
     }
 
-    /** The error code, such as {@code ADG-201}. */
-    public final String code() {
+    /** Creates an exception without a cause. */
+    public CodedException(ErrorCode code, String message) {
+        this(code, message, null);
+    }
+
+    public final ErrorCode code() {
         return code;
     }
 

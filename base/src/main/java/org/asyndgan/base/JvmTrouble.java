@@ -17,13 +17,13 @@ public final class JvmTrouble {
             if (cause instanceof OutOfMemoryError) {
                 return Optional.of("Memory ran out (" + cause.getMessage() + "). Give Java more with"
                         + " JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images; a worker's state is that of its"
-                        + " last snapshot. (ADG-610)");
+                        + " last snapshot. (" + ErrorCode.OUT_OF_MEMORY + ")");
             }
             if (cause instanceof UnsatisfiedLinkError) {
                 return Optional.of("A native library cannot be loaded (" + cause.getMessage()
                         + "). Libraries are unpacked into the temporary folder and into ~/.javacpp; if those are full or"
                         + " forbid programs (noexec), name others with JDK_JAVA_OPTIONS=\"-Djava.io.tmpdir=DIR"
-                        + " -Dorg.bytedeco.javacpp.cachedir=DIR\". (ADG-619)");
+                        + " -Dorg.bytedeco.javacpp.cachedir=DIR\". (" + ErrorCode.NATIVE_LIBRARY_NOT_LOADED + ")");
             }
         }
         return Optional.empty();

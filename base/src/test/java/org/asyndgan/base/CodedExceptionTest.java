@@ -12,9 +12,9 @@ class CodedExceptionTest {
     @Test
     void endsItsMessageInItsCode() {
         assertThat(new Storm("The harbour is closed. Wait.", null))
-                .hasMessage("The harbour is closed. Wait. (ADG-999)")
+                .hasMessage("The harbour is closed. Wait. (ADG-500)")
                 .extracting(CodedException::code)
-                .isEqualTo("ADG-999");
+                .isEqualTo(ErrorCode.UNEXPECTED);
     }
 
     @Test
@@ -27,7 +27,7 @@ class CodedExceptionTest {
 
     @Test
     void isNotFoundInWhatOnlyNamesACode() {
-        assertThat(CodedException.in(new IOException("Quoted: Waves. (ADG-999)")))
+        assertThat(CodedException.in(new IOException("Quoted: Waves. (ADG-500)")))
                 .isEmpty();
     }
 
@@ -46,7 +46,7 @@ class CodedExceptionTest {
         private static final long serialVersionUID = 1L;
 
         Storm(String message, Throwable cause) {
-            super("ADG-999", message, cause);
+            super(ErrorCode.UNEXPECTED, message, cause);
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.asyndgan.bench;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -12,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.command.run.LocalReplay;
 import org.asyndgan.command.run.ManagedWorkers;
 import org.asyndgan.core.generator.RunAudit;
@@ -46,7 +47,7 @@ final class Trial {
         this.stop = stop;
     }
 
-    /** @throws RunException if a worker failed by itself, the run stood still, or a stop was requested */
+    /** @throws CodedException if a worker failed by itself, the run stood still, or a stop was requested */
     static TrialResult run(LocalStack stack, TinyRun run, List<Kill> plan, StopSignal stop) throws IOException {
         try (ManagedWorkers workers = run.workers(stack);
                 RunTail<RunEvent> events = workers.events()) {
@@ -80,11 +81,11 @@ final class Trial {
             }
             workers.requireHealthy();
             if (stop.isRequested()) {
-                throw new RunException("ADG-321", "The soak was stopped before its end.");
+                throw new CodedException(ErrorCode.SOAK_STOPPED, "The soak was stopped before its end.");
             }
             if (System.nanoTime() - lastEvent > MAX_STANDSTILL.toNanos()) {
-                throw new RunException(
-                        "ADG-323",
+                throw new CodedException(
+                        ErrorCode.SOAK_STALLED,
                         "The run has stood still at step " + step + " for " + MAX_STANDSTILL.toMinutes()
                                 + " minutes. Read the logs in " + run.folder().path() + ".");
             }

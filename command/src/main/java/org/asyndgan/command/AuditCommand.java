@@ -1,5 +1,7 @@
 package org.asyndgan.command;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,7 +10,6 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.checkpoint.Snapshot;
@@ -88,8 +89,8 @@ public final class AuditCommand implements Runnable {
             }
         }
         if (audits.isEmpty()) {
-            throw new RunException(
-                    "ADG-325",
+            throw new CodedException(
+                    ErrorCode.AUDIT_TOO_FEW_IMAGES,
                     "No site of run " + name + " has the " + FEWEST_MEMBERS + " training and " + FEWEST_OTHERS
                             + " held-out images that an audit needs. Mark more pairs \"test\" in the manifest's column"
                             + " split and train again.");
@@ -131,7 +132,7 @@ public final class AuditCommand implements Runnable {
 
     private Snapshot<Object> snapshot(Path state) {
         return SnapshotFolder.newestIn(state, spec.commandLine().getErr()::println)
-                .orElseThrow(() -> new RunException("ADG-615", state + " holds no snapshot. Let the run finish first."))
+                .orElseThrow(() -> new CodedException(ErrorCode.NOTHING_TO_EXPORT, state + " holds no snapshot. Let the run finish first."))
                 .read(Object.class);
     }
 }

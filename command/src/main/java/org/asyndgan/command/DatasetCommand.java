@@ -1,5 +1,7 @@
 package org.asyndgan.command;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.FileTrouble;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.report.SyntheticFolder;
 import org.asyndgan.command.run.ReleasedSamples;
@@ -89,8 +90,8 @@ public final class DatasetCommand implements Callable<Integer> {
         try {
             return List.of(UNetScore.read(file));
         } catch (IOException unreadable) {
-            throw new RunException(
-                    "ADG-707",
+            throw new CodedException(
+                    ErrorCode.SCORE_UNREADABLE,
                     "The score in " + file + " cannot be read: " + FileTrouble.reason(unreadable)
                             + ". Name the score.json that ./asyndgan segment has written.",
                     unreadable);

@@ -1,5 +1,7 @@
 package org.asyndgan.command;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -12,7 +14,6 @@ import java.util.TreeMap;
 import org.asyndgan.base.FileTrouble;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.WholeFile;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFile;
@@ -67,8 +68,8 @@ public final class ExportCommand implements Runnable {
     @Override
     public void run() {
         if (Files.exists(out) && !overwrite) {
-            throw new RunException(
-                    "ADG-614",
+            throw new CodedException(
+                    ErrorCode.EXPORT_NOT_WRITTEN,
                     out + " is there already. Name another file with --out, or add --overwrite to replace it.");
         }
         Path uNet = state.resolve(SegmentationTrainer.NETWORK_FILE);
@@ -81,8 +82,8 @@ public final class ExportCommand implements Runnable {
                 write(newestSnapshot());
             }
         } catch (IOException e) {
-            throw new RunException(
-                    "ADG-614", out + " could not be written (" + FileTrouble.reason(e) + "). Give another --out.", e);
+            throw new CodedException(
+                    ErrorCode.EXPORT_NOT_WRITTEN, out + " could not be written (" + FileTrouble.reason(e) + "). Give another --out.", e);
         }
     }
 
@@ -98,8 +99,8 @@ public final class ExportCommand implements Runnable {
     private SnapshotFile newestSnapshot() {
         return SnapshotFolder.newestIn(state, spec.commandLine().getErr()::println)
                 .filter(file -> !file.identity().role().equals(SegmentationTrainer.NAME))
-                .orElseThrow(() -> new RunException(
-                        "ADG-615",
+                .orElseThrow(() -> new CodedException(
+                        ErrorCode.NOTHING_TO_EXPORT,
                         state + " holds no snapshot of a generator or a site, and no finished U-Net. Name one worker's"
                                 + " folder of one run, such as state/RUN/generator, after it has trained."));
     }

@@ -1,5 +1,7 @@
 package org.asyndgan.experiment;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +72,7 @@ public final class Comparison {
     /**
      * Reads the real pairs for {@link TrainingSet#baselines}, which are scored on all classes.
      *
-     * @throws ExperimentException ADG-610 if the pairs and a U-Net do not fit into memory
+     * @throws CodedException ADG-610 if the pairs and a U-Net do not fit into memory
      */
     public static Comparison ofBaselines(RunSettings run, DatasetFolder data, Path results) {
         var settings = new ExperimentSettings(run, data, List.of(), List.of(), 0, MaskSource.OWN, Optional.empty());
@@ -209,7 +211,7 @@ public final class Comparison {
                 .toList();
     }
 
-    /** @throws ExperimentException ADG-610 if these sets' pairs do not fit into memory beside a GAN, or beside a U-Net */
+    /** @throws CodedException ADG-610 if these sets' pairs do not fit into memory beside a GAN, or beside a U-Net */
     public static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
         RunSettings run = settings.run();
         long pairs = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
@@ -230,7 +232,7 @@ public final class Comparison {
 
     private static void require(MemoryNeed need) {
         need.shortage().ifPresent(sentence -> {
-            throw new ExperimentException("ADG-610", sentence + ".");
+            throw new CodedException(ErrorCode.OUT_OF_MEMORY, sentence + ".");
         });
     }
 

@@ -1,5 +1,7 @@
 package org.asyndgan.experiment;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +27,7 @@ public final class Experiment {
 
     /**
      * @param seeds at least one; each replaces the run's
-     * @throws ExperimentException ADG-620 if a patient has both training and test pairs
+     * @throws CodedException ADG-620 if a patient has both training and test pairs
      */
     public Experiment(ExperimentSettings settings, List<Long> seeds, ResultFolder folder) {
         settings.data().sites().forEach(Experiment::requireDisjointPatients);
@@ -50,8 +52,8 @@ public final class Experiment {
         Set<String> both = site.patients(Split.TRAIN);
         both.retainAll(site.patients(Split.TEST));
         if (!both.isEmpty()) {
-            throw new ExperimentException(
-                    "ADG-620",
+            throw new CodedException(
+                    ErrorCode.PATIENT_LEAKAGE,
                     "At site " + site.name() + " " + both.size() + " patients have both training and test pairs,"
                             + " so that a test would reward remembering them. Give all pairs of a patient the same"
                             + " split in the manifest.");
@@ -62,7 +64,7 @@ public final class Experiment {
      * Computes the results that the folder lacks, seed by seed.
      *
      * @return all scores that the folder has for these seeds, also of other sets
-     * @throws ExperimentException ADG-610 before anything is trained if memory is short, ADG-624 as {@link ResultFolder}
+     * @throws CodedException ADG-610 before anything is trained if memory is short, ADG-624 as {@link ResultFolder}
      */
     public ScoreTable run(List<TrainingSet> sets, ExperimentObserver observer) {
         for (long seed : seeds) {

@@ -1,5 +1,7 @@
 package org.asyndgan.experiment;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,34 +35,34 @@ public record ExperimentSettings(
         MaskSource maskSource,
         Optional<Double> epsilon) {
 
-    /** @throws ExperimentException ADG-218, ADG-622 or ADG-625 if sites or target do not fit the data */
+    /** @throws CodedException ADG-218, ADG-622 or ADG-625 if sites or target do not fit the data */
     public ExperimentSettings {
         List<String> training =
                 data.trainingSites().stream().map(SiteFolder::name).toList();
         sites = sites.isEmpty() ? training : sites.stream().distinct().sorted().toList();
         if (training.isEmpty()
                 || data.sites().stream().allMatch(site -> site.pairs(Split.TEST).isEmpty())) {
-            throw new ExperimentException(
-                    "ADG-622",
+            throw new CodedException(
+                    ErrorCode.EXPERIMENT_DATA_MISSING,
                     "Folder " + data.root() + " lacks training or test pairs, and an experiment needs both."
                             + " Mark some \"train\" and some \"test\" in the manifest's column split.");
         }
         if (!training.containsAll(sites)) {
-            throw new ExperimentException(
-                    "ADG-622",
+            throw new CodedException(
+                    ErrorCode.EXPERIMENT_DATA_MISSING,
                     "Not all of --sites " + String.join(",", sites) + " have training pairs in " + data.root()
                             + ". Choose from " + String.join(", ", training) + ".");
         }
         if (sites.contains("all")) {
-            throw new ExperimentException(
-                    "ADG-218",
+            throw new CodedException(
+                    ErrorCode.SITE_NAME_INVALID,
                     "Site all in " + data.root() + " has the name that stands for all sites. Rename its folder.");
         }
         List<Integer> foreground = run.image().labels().subList(1, run.classes());
         target = target.isEmpty() ? foreground : List.copyOf(target);
         if (!foreground.containsAll(target)) {
-            throw new ExperimentException(
-                    "ADG-625",
+            throw new CodedException(
+                    ErrorCode.TARGET_INVALID,
                     "--target " + target + " is not among the data's foreground labels. Choose from " + foreground
                             + ".");
         }

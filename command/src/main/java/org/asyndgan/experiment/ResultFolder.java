@@ -1,5 +1,7 @@
 package org.asyndgan.experiment;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
@@ -17,7 +19,7 @@ import org.asyndgan.base.WholeFile;
 /**
  * A folder of results. Each file is written whole or not at all, and the folder is made with the first.
  *
- * <p>All methods throw {@link ExperimentException} ADG-624 if a file cannot be read or written.
+ * <p>All methods throw {@link CodedException} ADG-624 if a file cannot be read or written.
  */
 public record ResultFolder(Path path) {
 
@@ -27,7 +29,7 @@ public record ResultFolder(Path path) {
     /**
      * Records the settings of a new folder, or compares them with those of a used one.
      *
-     * @throws ExperimentException ADG-623 if they differ
+     * @throws CodedException ADG-623 if they differ
      */
     public void requireSettings(Map<String, String> now) {
         Map<?, ?> before = computeIfAbsent(SETTINGS, Map.class, () -> now);
@@ -40,8 +42,8 @@ public record ResultFolder(Path path) {
                         + now.getOrDefault(name, "not set"))
                 .collect(Collectors.joining(", "));
         if (!differences.isEmpty()) {
-            throw new ExperimentException(
-                    "ADG-623",
+            throw new CodedException(
+                    ErrorCode.OTHER_RESULTS,
                     "Folder " + path + " holds results of other settings: " + differences
                             + ". One table needs one set of them; use the same options, or another --out.");
         }
@@ -61,8 +63,8 @@ public record ResultFolder(Path path) {
         try {
             WholeFile.write(path.resolve(file), writing);
         } catch (IOException refused) {
-            throw new ExperimentException(
-                    "ADG-624",
+            throw new CodedException(
+                    ErrorCode.RESULT_UNUSABLE,
                     "File " + path.resolve(file) + " cannot be written: " + FileTrouble.reason(refused)
                             + ". Free space or fix the folder's permissions, and repeat the command.",
                     refused);
@@ -82,8 +84,8 @@ public record ResultFolder(Path path) {
         try {
             return Files.exists(file) ? Optional.of(JSON.readValue(file.toFile(), type)) : Optional.empty();
         } catch (IOException unreadable) {
-            throw new ExperimentException(
-                    "ADG-624",
+            throw new CodedException(
+                    ErrorCode.RESULT_UNUSABLE,
                     "File " + file + " cannot be read: "
                             + unreadable.getMessage().lines().findFirst().orElse("")
                             + (name.equals(SETTINGS)

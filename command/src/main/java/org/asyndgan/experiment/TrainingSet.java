@@ -1,5 +1,7 @@
 package org.asyndgan.experiment;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,14 +29,14 @@ public record TrainingSet(String name, Optional<String> gan, List<String> realSi
      *
      * @param names {@code all}, {@code real-sites} and {@code asyndgan+real-sites} stand for several
      * @param sites at least one
-     * @throws ExperimentException ADG-621 if a name is unknown
+     * @throws CodedException ADG-621 if a name is unknown
      */
     public static List<TrainingSet> named(List<String> names, List<String> sites) {
         List<TrainingSet> all = all(sites);
         for (String name : names) {
             if (all.stream().noneMatch(set -> set.matches(name))) {
-                throw new ExperimentException(
-                        "ADG-621",
+                throw new CodedException(
+                        ErrorCode.UNKNOWN_TRAINING_SET,
                         "--train-on " + name + " is unknown. Choose from "
                                 + all.stream().map(TrainingSet::name).collect(Collectors.joining(", "))
                                 + "; real-sites, asyndgan+real-sites and all stand for several.");

@@ -1,5 +1,7 @@
 package org.asyndgan.federation;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -103,7 +105,7 @@ final class Authority {
     /**
      * Reads certificate and key from PEM files.
      *
-     * @throws FederationException ADG-662 if they cannot be read or do not belong together
+     * @throws CodedException ADG-662 if they cannot be read or do not belong together
      */
     static Authority read(Path certificate, Path key) {
         try (PEMParser certificates = parser(certificate);
@@ -160,9 +162,9 @@ final class Authority {
         return new PEMParser(Files.newBufferedReader(file, StandardCharsets.US_ASCII));
     }
 
-    private static FederationException unusable(Path file, String why, Exception cause) {
-        return new FederationException(
-                "ADG-662",
+    private static CodedException unusable(Path file, String why, Exception cause) {
+        return new CodedException(
+                ErrorCode.AUTHORITY_INVALID,
                 "The authority's file " + file + " " + why
                         + ". Name with --ca and --ca-key the PEM files of an authority's certificate and key.",
                 cause);

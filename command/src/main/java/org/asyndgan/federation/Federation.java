@@ -1,5 +1,7 @@
 package org.asyndgan.federation;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +33,7 @@ import org.asyndgan.transport.log.TopicProvisioner;
  * kits/generator  kits/segmenter  kits/live  kits/SITE
  * </pre>
  *
- * <p>A {@link FederationException} says that the folder cannot be written (ADG-661) or contradicts the request (ADG-664).
+ * <p>A {@link CodedException} says that the folder cannot be written (ADG-661) or contradicts the request (ADG-664).
  */
 public final class Federation {
 
@@ -82,7 +84,7 @@ public final class Federation {
     /**
      * Gives a folder that has no authority yet the one in these PEM files.
      *
-     * @throws FederationException ADG-662 if they cannot be used
+     * @throws CodedException ADG-662 if they cannot be used
      */
     public static void adoptAuthority(Path folder, Path certificate, Path key) {
         Authority given = Authority.read(certificate, key);
@@ -225,7 +227,7 @@ public final class Federation {
 
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new FederationException("ADG-664", otherwise, null);
+            throw new CodedException(ErrorCode.FEDERATION_MISMATCH, otherwise, null);
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.asyndgan.federation;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,8 +33,8 @@ record FederationFile(
                     ? Optional.of(JSON.readValue(file.toFile(), FederationFile.class))
                     : Optional.empty();
         } catch (IOException unreadable) {
-            throw new FederationException(
-                    "ADG-664", "The file " + file + " cannot be read. Restore it from a backup.", unreadable);
+            throw new CodedException(
+                    ErrorCode.FEDERATION_MISMATCH, "The file " + file + " cannot be read. Restore it from a backup.", unreadable);
         }
     }
 

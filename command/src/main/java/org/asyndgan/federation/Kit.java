@@ -1,5 +1,7 @@
 package org.asyndgan.federation;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -63,7 +65,7 @@ public final class Kit {
         this.values = new TreeMap<>(values);
     }
 
-    /** @throws FederationException ADG-665 if the folder holds no kit, or the kit sets anything but name, sites and link */
+    /** @throws CodedException ADG-665 if the folder holds no kit, or the kit sets anything but name, sites and link */
     public static Kit read(Path folder) {
         Properties file = new Properties();
         try (Reader reader = Files.newBufferedReader(folder.resolve(SETTINGS))) {
@@ -191,7 +193,7 @@ public final class Kit {
                 values);
     }
 
-    private static FederationException unusable(Path folder, String why, Exception cause) {
-        return new FederationException("ADG-665", "The kit " + folder + " " + why, cause);
+    private static CodedException unusable(Path folder, String why, Exception cause) {
+        return new CodedException(ErrorCode.KIT_INVALID, "The kit " + folder + " " + why, cause);
     }
 }

@@ -1,5 +1,7 @@
 package org.asyndgan.federation;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -76,7 +78,7 @@ public final class RegistryProxy implements AutoCloseable {
      * @param kit folder with the proxy's key
      * @param address to listen on; port 0 takes a free one
      * @param upstream URL of the registry, which nobody but the proxy should reach
-     * @throws FederationException if the kit cannot be read or the address is taken
+     * @throws CodedException if the kit cannot be read or the address is taken
      */
     public RegistryProxy(Path kit, InetSocketAddress address, String upstream) {
         Kit keys = Kit.read(kit);
@@ -92,8 +94,8 @@ public final class RegistryProxy implements AutoCloseable {
             server.start();
         } catch (IOException | GeneralSecurityException failed) {
             threads.shutdownNow();
-            throw new FederationException(
-                    "ADG-666",
+            throw new CodedException(
+                    ErrorCode.PROXY_NOT_STARTED,
                     "The registry proxy cannot listen on " + address + " with the kit in " + kit + ": " + failed
                             + ". Choose a free address with --listen, and the kit that provision made.",
                     failed);

@@ -1,5 +1,7 @@
 package org.asyndgan.federation;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -38,8 +40,8 @@ final class Secrets {
                 Files.write(fresh, content);
             });
         } catch (IOException failed) {
-            throw new FederationException(
-                    "ADG-661",
+            throw new CodedException(
+                    ErrorCode.FEDERATION_FILE_NOT_WRITTEN,
                     "The file " + file + " cannot be written: " + FileTrouble.reason(failed)
                             + ". Choose with --out a folder that you may write to.",
                     failed);

@@ -1,5 +1,6 @@
 package org.asyndgan.live;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -121,7 +122,7 @@ public final class TensorBoardFile implements AutoCloseable {
 
     private WorkerException unwritten(IOException why) {
         return new WorkerException(
-                "ADG-512",
+                ErrorCode.TENSORBOARD_NOT_WRITTEN,
                 "The TensorBoard file in " + folder + " cannot be written (" + FileTrouble.reason(why)
                         + "). Free space or name another folder with --tensorboard.",
                 why);

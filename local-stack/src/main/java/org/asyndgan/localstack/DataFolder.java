@@ -1,5 +1,6 @@
 package org.asyndgan.localstack;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -9,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.asyndgan.base.FileTrouble;
-import org.asyndgan.localstack.LocalStackException.Trouble;
 
 /**
  * The data folder of a broker or registry, with an exclusive lock.
@@ -70,7 +70,7 @@ final class DataFolder {
         } catch (IOException refused) {
             HELD.remove(path);
             throw new LocalStackException(
-                    Trouble.FOLDER_NOT_WRITABLE,
+                    ErrorCode.FOLDER_NOT_WRITABLE,
                     "The local " + owner + " cannot write to its data folder " + path + " ("
                             + FileTrouble.reason(refused)
                             + "). Give it a folder that this user may write to, on a disk that is not full.",
@@ -90,7 +90,7 @@ final class DataFolder {
 
     private LocalStackException inUse() {
         return new LocalStackException(
-                Trouble.FOLDER_IN_USE,
+                ErrorCode.FOLDER_IN_USE,
                 "The data folder " + path + " is in use by another local " + owner
                         + ". Stop that one or choose another folder.",
                 null);

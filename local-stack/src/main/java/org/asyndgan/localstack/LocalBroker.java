@@ -1,5 +1,6 @@
 package org.asyndgan.localstack;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,7 +18,6 @@ import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
-import org.asyndgan.localstack.LocalStackException.Trouble;
 
 /**
  * An embedded single-node Kafka broker in KRaft mode.
@@ -253,7 +253,7 @@ public final class LocalBroker implements AutoCloseable {
 
     private LocalStackException gaveUp() {
         return new LocalStackException(
-                Trouble.FOLDER_NOT_WRITABLE,
+                ErrorCode.FOLDER_NOT_WRITABLE,
                 "The local broker cannot write to its folder " + folder.path() + " any more and has stopped"
                         + folder.space() + ". Free space, or move the run to a larger disk, and start it again.",
                 null);
@@ -264,7 +264,7 @@ public final class LocalBroker implements AutoCloseable {
             return gaveUp();
         }
         return new LocalStackException(
-                Trouble.BROKER_NOT_STARTED,
+                ErrorCode.BROKER_NOT_STARTED,
                 "The local broker did not start on " + bootstrapServers() + " with its data in " + folder.path() + ": "
                         + failed + ". If the folder was written by another version of Kafka, choose a new one.",
                 failed);

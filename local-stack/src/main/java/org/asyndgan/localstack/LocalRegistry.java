@@ -1,5 +1,6 @@
 package org.asyndgan.localstack;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.asyndgan.localstack.LocalStackException.Trouble;
 
 /**
  * A Confluent-compatible schema registry (Apicurio Registry) in a child process.
@@ -205,7 +205,7 @@ public final class LocalRegistry implements AutoCloseable {
 
     private LocalStackException notStarted(String why, Exception cause) {
         return new LocalStackException(
-                Trouble.REGISTRY_NOT_STARTED,
+                ErrorCode.REGISTRY_NOT_STARTED,
                 "The local schema registry did not start: " + why + ". See its log at " + log() + ".",
                 cause);
     }

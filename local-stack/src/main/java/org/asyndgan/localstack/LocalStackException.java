@@ -1,5 +1,6 @@
 package org.asyndgan.localstack;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
 
@@ -9,22 +10,7 @@ public final class LocalStackException extends CodedException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    enum Trouble {
-        PORT_TAKEN("ADG-111"),
-        FOLDER_NOT_WRITABLE("ADG-112"),
-        REGISTRY_NOT_STARTED("ADG-113"),
-        REGISTRY_MISSING("ADG-114"),
-        BROKER_NOT_STARTED("ADG-115"),
-        FOLDER_IN_USE("ADG-116");
-
-        private final String code;
-
-        Trouble(String code) {
-            this.code = code;
-        }
-    }
-
-    LocalStackException(Trouble trouble, String message, Throwable cause) {
-        super(trouble.code, message, cause);
+    LocalStackException(ErrorCode code, String message, Throwable cause) {
+        super(code, message, cause);
     }
 }

@@ -1,12 +1,12 @@
 package org.asyndgan.localstack;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.asyndgan.localstack.LocalStackException.Trouble;
 
 /** Finds free ports on 127.0.0.1. */
 final class LoopbackPort {
@@ -36,7 +36,7 @@ final class LoopbackPort {
             }
         }
         throw new LocalStackException(
-                Trouble.PORT_TAKEN,
+                ErrorCode.PORT_TAKEN,
                 "No free port was found on 127.0.0.1 between " + LOWEST + " and " + HIGHEST + " in " + ATTEMPTS
                         + " attempts. Stop programs that listen there, or name a port.",
                 null);
@@ -46,7 +46,7 @@ final class LoopbackPort {
     static void requireFree(int port, String owner) {
         if (!isFree(port)) {
             throw new LocalStackException(
-                    Trouble.PORT_TAKEN,
+                    ErrorCode.PORT_TAKEN,
                     "Port " + port + " of 127.0.0.1, meant for the local " + owner
                             + ", is taken by another program. Stop that program or choose another port.",
                     null);

@@ -1,12 +1,12 @@
 package org.asyndgan.localstack;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.asyndgan.localstack.LocalStackException.Trouble;
 
 /**
  * Locates the unpacked registry distribution.
@@ -30,7 +30,7 @@ final class RegistryHome {
         var named = System.getProperty(PROPERTY);
         var found = named != null ? runnerIn(Path.of(named)) : runnerAbove(classes());
         return found.orElseThrow(() -> new LocalStackException(
-                Trouble.REGISTRY_MISSING,
+                ErrorCode.REGISTRY_MISSING,
                 "The schema registry's program was not found "
                         + (named != null ? "in " + named : "above " + classes())
                         + ". Build it with ./mvnw -DskipTests package, or name its folder with -D" + PROPERTY + ".",

@@ -1,5 +1,6 @@
 package org.asyndgan.transport;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.File;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -12,7 +13,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Optional;
-import org.asyndgan.transport.TransportException.Trouble;
 
 /** The certificate that a party shows to the servers. They reject an expired one without a reason, so its holder checks it. */
 public record ClientCertificate(String file, Instant expiry) {
@@ -54,7 +54,7 @@ public record ClientCertificate(String file, Instant expiry) {
     /** @throws TransportException ADG-110 after the expiry */
     public void requireValid(Instant now) {
         if (now.isAfter(expiry)) {
-            throw new TransportException(Trouble.CERTIFICATE_EXPIRED, describe(now), null);
+            throw new TransportException(ErrorCode.CERTIFICATE_EXPIRED, describe(now), null);
         }
     }
 

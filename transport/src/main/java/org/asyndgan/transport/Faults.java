@@ -1,5 +1,6 @@
 package org.asyndgan.transport;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -28,7 +29,6 @@ import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.utils.Utils;
-import org.asyndgan.transport.TransportException.Trouble;
 
 /** Translates what Kafka's clients and TLS throw into a {@link TransportException} that names cause and remedy. */
 public final class Faults {
@@ -65,7 +65,7 @@ public final class Faults {
     public static TransportException of(Throwable fault, BrokerSettings broker, String doing) {
         Diagnosis diagnosis = diagnose(fault, broker);
         return new TransportException(
-                diagnosis.trouble(),
+                diagnosis.code(),
                 "A request to the Kafka broker at " + broker.bootstrapServers() + " failed while " + doing + ". "
                         + diagnosis.text(),
                 fault);
@@ -76,44 +76,44 @@ public final class Faults {
         Optional<ClientCertificate> own =
                 has(SSLException.class, fault) ? ClientCertificate.of(broker) : Optional.empty();
         if (own.isPresent() && now.isAfter(own.get().expiry())) {
-            return new Diagnosis(Trouble.CERTIFICATE_EXPIRED, own.get().describe(now));
+            return new Diagnosis(ErrorCode.CERTIFICATE_EXPIRED, own.get().describe(now));
         }
         Optional<String> connection = ofConnection(fault);
         if (connection.isPresent()) {
             return new Diagnosis(
-                    has(SSLException.class, fault) ? Trouble.BROKER_REFUSES : Trouble.BROKER_UNREACHABLE,
+                    has(SSLException.class, fault) ? ErrorCode.BROKER_REFUSES : ErrorCode.BROKER_UNREACHABLE,
                     connection.get());
         }
         if (has(ProducerFencedException.class, fault) || has(InvalidProducerEpochException.class, fault)) {
             return new Diagnosis(
-                    Trouble.WORKER_FENCED,
+                    ErrorCode.WORKER_FENCED,
                     "Another generator has taken over the run, or this machine was suspended for minutes."
                             + " Start this one again only if there is no other.");
         }
         if (has(InvalidTimestampException.class, fault)) {
             return new Diagnosis(
-                    Trouble.BROKER_REFUSES, "Its clock and this machine's differ by over an hour. Set them.");
+                    ErrorCode.BROKER_REFUSES, "Its clock and this machine's differ by over an hour. Set them.");
         }
         if (has(RecordTooLargeException.class, fault)) {
             return new Diagnosis(
-                    Trouble.RECORD_TOO_LARGE, "A record is too large. Raise the topic's max.message.bytes.");
+                    ErrorCode.RECORD_TOO_LARGE, "A record is too large. Raise the topic's max.message.bytes.");
         }
         String detail = " (" + root(fault).getMessage() + "). ";
         if (has(AuthenticationException.class, fault) || has(AuthorizationException.class, fault)) {
             return new Diagnosis(
-                    Trouble.BROKER_REFUSES,
+                    ErrorCode.BROKER_REFUSES,
                     "It denies access" + detail + "Check that the kit is this party's newest and is not revoked.");
         }
         if (has(ConfigException.class, fault) || has(InvalidConfigurationException.class, fault)) {
-            return new Diagnosis(Trouble.BROKER_REFUSES, "A setting is not accepted" + detail + "Correct it.");
+            return new Diagnosis(ErrorCode.BROKER_REFUSES, "A setting is not accepted" + detail + "Correct it.");
         }
         if (!has(RetriableException.class, fault)) {
-            return new Diagnosis(Trouble.BROKER_FAILED, "The failure may pass" + detail + "Try again.");
+            return new Diagnosis(ErrorCode.BROKER_FAILED, "The failure may pass" + detail + "Try again.");
         }
         return wantsTls(broker)
-                ? new Diagnosis(Trouble.BROKER_REFUSES, "It speaks TLS, and this client plain text. Start with --kit.")
+                ? new Diagnosis(ErrorCode.BROKER_REFUSES, "It speaks TLS, and this client plain text. Start with --kit.")
                 : new Diagnosis(
-                        Trouble.BROKER_UNREACHABLE,
+                        ErrorCode.BROKER_UNREACHABLE,
                         "It did not answer in time. Check the address (brokers) and whether the broker is started.");
     }
 
@@ -173,5 +173,5 @@ public final class Faults {
         return fault.getCause() == null ? fault : root(fault.getCause());
     }
 
-    private record Diagnosis(Trouble trouble, String text) {}
+    private record Diagnosis(ErrorCode code, String text) {}
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.nn.network.MemoryNeed;
 
 /** Checks before the first step that a network fits into memory. */
@@ -14,7 +15,7 @@ public final class EnoughMemory {
      */
     public static void require(MemoryNeed need) {
         need.shortage().ifPresent(sentence -> {
-            throw new WorkerException("ADG-610", sentence + ".", null);
+            throw new WorkerException(ErrorCode.OUT_OF_MEMORY, sentence + ".", null);
         });
     }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.JvmTrouble;
 
@@ -23,7 +24,7 @@ record Failure(String sentence, boolean isExplained) {
         return new Failure(
                 "The " + worker + " stopped on an error that was not foreseen: " + oneLine(String.valueOf(thrown))
                         + ". Its state is that of the last snapshot: start it again, and if it comes back, report it with"
-                        + " the log. (ADG-500)",
+                        + " the log. (" + ErrorCode.UNEXPECTED + ")",
                 false);
     }
 

@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ public final class InitialWeights {
             StateDictionary.assignExactly(parameters, weights.tensors());
         } catch (IllegalArgumentException other) {
             throw new WorkerException(
-                    "ADG-617",
+                    ErrorCode.INITIAL_WEIGHTS_MISMATCH,
                     subject + ", which does not fit. " + other.getMessage() + ". Set " + shaping
                             + " as they were when these weights were trained, or name another file"
                             + (weights.run().isEmpty() ? "." : "; this one has " + weights.networkSettings() + "."),
@@ -125,7 +126,7 @@ public final class InitialWeights {
 
     private static WorkerException unusable(String subject, String why, Exception cause) {
         String sentence = why.endsWith(".") ? why : why + ". Name one that ./asyndgan export wrote.";
-        return new WorkerException("ADG-616", subject + ", which cannot be used: " + sentence, cause);
+        return new WorkerException(ErrorCode.INITIAL_WEIGHTS_UNREADABLE, subject + ", which cannot be used: " + sentence, cause);
     }
 
     private void warnIfOther(Path file, NetworkFile copy) {
@@ -141,7 +142,7 @@ public final class InitialWeights {
     private void keep(NetworkFile weights, String subject) {
         if (SnapshotFolder.isUsed(state)) {
             throw new WorkerException(
-                    "ADG-618",
+                    ErrorCode.INITIAL_WEIGHTS_TOO_LATE,
                     subject + ", but the training in the state folder " + state + " began with other weights: it has"
                             + " snapshots and no " + COPY + ". Leave the setting out to go on with it, or take another"
                             + " state folder and another run to begin anew.",
@@ -151,7 +152,7 @@ public final class InitialWeights {
             weights.writeTo(state.resolve(COPY));
         } catch (IOException e) {
             throw new WorkerException(
-                    "ADG-511",
+                    ErrorCode.STATE_FOLDER_UNUSABLE,
                     "The initial weights cannot be copied to " + state + " (" + FileTrouble.reason(e)
                             + "). Free space or fix the folder's permissions.",
                     e);

@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -106,7 +107,7 @@ final class RunChoice {
     private boolean accepts(RunSettings run) {
         Optional<String> objection = arguments.unmetCondition(run);
         if (objection.isPresent() && only.isPresent()) {
-            throw new WorkerException("ADG-505", "Run " + run.name() + " does not fit. " + objection.get(), null);
+            throw new WorkerException(ErrorCode.RUN_MISMATCH, "Run " + run.name() + " does not fit. " + objection.get(), null);
         }
         objection.ifPresent(why -> telemetry
                 .event(DECLINED)

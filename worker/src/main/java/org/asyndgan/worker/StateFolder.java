@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public final class StateFolder {
             }
             if (!holds(file, run)) {
                 throw new WorkerException(
-                        "ADG-507",
+                        ErrorCode.RUN_NAME_REUSED,
                         "Run " + run.name() + " now has other settings than " + file
                                 + ", but a run's settings never change."
                                 + " If the name was used again for a new run, move that folder away.",
@@ -39,7 +40,7 @@ public final class StateFolder {
             return folder;
         } catch (IOException e) {
             throw new WorkerException(
-                    "ADG-511",
+                    ErrorCode.STATE_FOLDER_UNUSABLE,
                     "The folder " + folder + " cannot be written (" + FileTrouble.reason(e)
                             + "). Set --state to a folder that this process may write.",
                     e);

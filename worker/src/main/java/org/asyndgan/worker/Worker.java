@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import org.asyndgan.base.ErrorCode;
 import io.micronaut.runtime.server.EmbeddedServer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -70,7 +71,7 @@ public final class Worker {
                     .log("The worker failed");
             System.err.println(failure.sentence());
             return CodedException.in(thrown)
-                            .filter(it -> it.code().equals("ADG-121"))
+                            .filter(it -> it.code() == ErrorCode.WORKER_FENCED)
                             .isPresent()
                     ? REPLACED
                     : FAILED;
@@ -99,7 +100,7 @@ public final class Worker {
             LOG.info("Serving /health and /prometheus url={}", server.getURI());
         } catch (RuntimeException e) {
             throw new WorkerException(
-                    "ADG-510",
+                    ErrorCode.HTTP_BIND_FAILED,
                     "The HTTP server cannot listen on " + http.host() + ":" + http.port()
                             + ". Set asyndgan.http.port to a port that is free, or to 0 to take any, and asyndgan.http.host"
                             + " to an address of this machine.",

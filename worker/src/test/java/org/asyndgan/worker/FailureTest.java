@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import org.asyndgan.base.ErrorCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -12,7 +13,7 @@ class FailureTest {
 
     @Test
     void tellsTheMessageOfOurOwnExceptionThroughAnyWrapper() {
-        Exception ours = new DatasetException("ADG-201", "There is no folder x.\nName one.");
+        Exception ours = new DatasetException(ErrorCode.DATA_FOLDER_MISSING, "There is no folder x.\nName one.");
 
         Failure failure = Failure.of("site", new RuntimeException("wrapped", new IOException(ours)));
 
@@ -52,7 +53,7 @@ class FailureTest {
     void saysWhereNativeLibrariesMayBeUnpackedInstead() {
         Throwable noexec = new UnsatisfiedLinkError("/tmp/libzstd-jni.so: failed to map segment");
 
-        assertThat(Failure.of("site", new DatasetException("ADG-125", "The broker failed.", noexec)))
+        assertThat(Failure.of("site", new DatasetException(ErrorCode.BROKER_FAILED, "The broker failed.", noexec)))
                 .isEqualTo(new Failure(
                         "A native library cannot be loaded (/tmp/libzstd-jni.so: failed to map segment). Libraries are"
                                 + " unpacked into the temporary folder and into ~/.javacpp; if those are full or forbid"

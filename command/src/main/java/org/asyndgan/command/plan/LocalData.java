@@ -1,5 +1,7 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
      * Opens the data set that the run's folder keeps; at the first start it is made from the user's.
      *
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is wrong
-     * @throws RunException ADG-703 if it cannot be kept, ADG-711 if a file has changed since, ADG-706 without training or
+     * @throws CodedException ADG-703 if it cannot be kept, ADG-711 if a file has changed since, ADG-706 without training or
      *     test images, ADG-218 if a site is called "all"
      */
     public static LocalData of(LocalSettings local, RunFolder run) {
@@ -47,8 +49,8 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         DatasetFolder folder = found.with(LabelMapping.parse(local.labelMap()));
         DatasetSummary summary = DatasetSummary.of(folder);
         if (summary.pairs(Split.TRAIN) == 0 || summary.pairs(Split.TEST) == 0) {
-            throw new RunException(
-                    "ADG-706",
+            throw new CodedException(
+                    ErrorCode.EMPTY_SPLIT,
                     "None of the images under " + local.data() + " is a "
                             + (summary.pairs(Split.TRAIN) == 0 ? "train" : "test")
                             + " image. Without a manifest every fifth image of a site is for testing; add images, or"
@@ -56,8 +58,8 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         }
         LocalData data = new LocalData(folder, summary, Inspection.of(folder, summary));
         if (data.siteIds().contains(new SiteId("all")) && local.baselines()) {
-            throw new RunException(
-                    "ADG-218",
+            throw new CodedException(
+                    ErrorCode.SITE_NAME_INVALID,
                     "Site all in " + local.data() + " has the name that stands for all sites in the"
                             + " comparison. Rename its folder, or add --no-baselines.");
         }

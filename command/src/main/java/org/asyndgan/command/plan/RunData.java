@@ -1,5 +1,7 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -34,7 +36,7 @@ final class RunData {
     /**
      * Writes the folder whole or not at all.
      *
-     * @throws RunException ADG-703 if it cannot be written
+     * @throws CodedException ADG-703 if it cannot be written
      */
     static void keep(DatasetFolder data, RunFolder run) {
         Path folder = run.data();
@@ -87,7 +89,7 @@ final class RunData {
     /**
      * Opens the folder of a run.
      *
-     * @throws RunException ADG-711 if a file of it is gone or changed
+     * @throws CodedException ADG-711 if a file of it is gone or changed
      */
     static DatasetFolder open(Path folder) {
         try {
@@ -96,8 +98,8 @@ final class RunData {
                 requireUnchanged(folder.resolve(line.substring(end + BETWEEN.length())), line.substring(0, end));
             }
         } catch (IOException unreadable) {
-            throw new RunException(
-                    "ADG-711",
+            throw new CodedException(
+                    ErrorCode.RUN_DATA_CHANGED,
                     "The run's images cannot be read in " + folder + ": " + FileTrouble.reason(unreadable) + ".",
                     unreadable);
         }
@@ -113,8 +115,8 @@ final class RunData {
         }
         if (!trouble.isEmpty()) {
             Path original = Files.isSymbolicLink(file) ? Files.readSymbolicLink(file) : file;
-            throw new RunException(
-                    "ADG-711",
+            throw new CodedException(
+                    ErrorCode.RUN_DATA_CHANGED,
                     "File " + original + trouble
                             + " since the run began. Put it back as it was, or begin another run.");
         }

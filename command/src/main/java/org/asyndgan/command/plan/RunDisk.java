@@ -1,5 +1,7 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,11 +39,11 @@ public record RunDisk(long log, long free) {
         }
     }
 
-    /** @throws RunException ADG-710 if the log does not fit */
+    /** @throws CodedException ADG-710 if the log does not fit */
     public void require() {
         if (log > free) {
-            throw new RunException(
-                    "ADG-710",
+            throw new CodedException(
+                    ErrorCode.DISK_TOO_SMALL,
                     "The log of this run may take " + RunMemory.size(log) + ", and the disk has "
                             + RunMemory.size(free)
                             + " left. Make room, or take fewer steps (--steps), smaller images (--image-size) or another"

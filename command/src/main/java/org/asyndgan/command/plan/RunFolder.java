@@ -1,5 +1,7 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -21,7 +23,7 @@ import org.asyndgan.transport.log.LinkSettings;
 
 /**
  * The folder of a run on this machine: settings, data, the broker's log, the workers' state and logs, and the report.
- * Methods that write throw {@link RunException} ADG-703 if they cannot.
+ * Methods that write throw {@link CodedException} ADG-703 if they cannot.
  *
  * @param path absolute
  */
@@ -40,17 +42,17 @@ public record RunFolder(Path path) {
     /**
      * Makes the folder of a new run. It replaces a run that failed before its first step.
      *
-     * @throws RunException ADG-702 if there is such a run already
+     * @throws CodedException ADG-702 if there is such a run already
      */
     public static RunFolder create(Path runs, String name) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (Files.exists(runs) && !Files.isDirectory(runs)) {
-            throw new RunException(
-                    "ADG-703", "The place for runs, " + runs + ", is a file. Name a folder with --runs.");
+            throw new CodedException(
+                    ErrorCode.RUN_FOLDER_NOT_WRITTEN, "The place for runs, " + runs + ", is a file. Name a folder with --runs.");
         }
         if (folder.path.toString().contains(",")) {
-            throw new RunException(
-                    "ADG-703",
+            throw new CodedException(
+                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
                     "Kafka cannot keep its log in " + folder.path
                             + ", a path with a comma. Choose another with --runs.");
         }
@@ -64,8 +66,8 @@ public record RunFolder(Path path) {
             Files.createDirectory(folder.path.resolve("logs"));
             return folder;
         } catch (FileAlreadyExistsException exists) {
-            throw new RunException(
-                    "ADG-702",
+            throw new CodedException(
+                    ErrorCode.RUN_EXISTS,
                     "There is a run " + name + " already, in " + folder.path + ". Begin a new one with --run "
                             + freeName(runs, name) + ", or continue it with --resume and unchanged settings.",
                     exists);
@@ -74,12 +76,12 @@ public record RunFolder(Path path) {
         }
     }
 
-    /** @throws RunException ADG-322 if there is no such run */
+    /** @throws CodedException ADG-322 if there is no such run */
     public static RunFolder existing(Path runs, String name) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (!Files.isRegularFile(folder.settings())) {
-            throw new RunException(
-                    "ADG-322",
+            throw new CodedException(
+                    ErrorCode.RUN_FOLDER_MISSING,
                     "There is no run " + name + " in " + runs + ": no file " + folder.settings()
                             + ". Name a run that demo or train has made there, or say with --runs where it is.");
         }
@@ -116,7 +118,7 @@ public record RunFolder(Path path) {
         write("run.json", run.toJson());
     }
 
-    /** @throws RunException ADG-322 if {@code run.json} cannot be read */
+    /** @throws CodedException ADG-322 if {@code run.json} cannot be read */
     public RunSettings run() {
         try {
             return RunSettings.fromJson(Files.readString(settings()));
@@ -125,7 +127,7 @@ public record RunFolder(Path path) {
         }
     }
 
-    /** @throws RunException ADG-322 if {@code local.json} cannot be read */
+    /** @throws CodedException ADG-322 if {@code local.json} cannot be read */
     public LocalSettings local() {
         try {
             return JSON.readValue(path.resolve(LOCAL).toFile(), LocalSettings.class);
@@ -134,7 +136,7 @@ public record RunFolder(Path path) {
         }
     }
 
-    /** @throws RunException ADG-709 naming the first setting that differs from those that were kept */
+    /** @throws CodedException ADG-709 naming the first setting that differs from those that were kept */
     public void requireUnchanged(RunSettings run, LocalSettings local) {
         requireEqual(run().values(), run.values());
         requireEqual(local().values(), local.values());
@@ -145,8 +147,8 @@ public record RunFolder(Path path) {
                 Stream.concat(kept.keySet().stream(), asked.keySet().stream()).toList()) {
             if (!Objects.equals(kept.get(setting), asked.get(setting))) {
                 String name = run().name();
-                throw new RunException(
-                        "ADG-709",
+                throw new CodedException(
+                        ErrorCode.RUN_SETTINGS_CHANGED,
                         "Run " + name + " was begun with " + setting + " " + kept.getOrDefault(setting, "unset")
                                 + ", not " + asked.getOrDefault(setting, "unset") + ", and a run never changes. Begin"
                                 + " a new one with --run " + freeName(path.getParent(), name) + " and without --resume;"
@@ -211,17 +213,17 @@ public record RunFolder(Path path) {
         }
     }
 
-    RunException notWritable(IOException cause) {
-        return new RunException(
-                "ADG-703",
+    CodedException notWritable(IOException cause) {
+        return new CodedException(
+                ErrorCode.RUN_FOLDER_NOT_WRITTEN,
                 "The folder " + path + " cannot be written: " + FileTrouble.reason(cause)
                         + ". Free space or fix its permissions, then start again.",
                 cause);
     }
 
-    private static RunException unreadable(Path file, Exception cause) {
-        return new RunException(
-                "ADG-322",
+    private static CodedException unreadable(Path file, Exception cause) {
+        return new CodedException(
+                ErrorCode.RUN_FOLDER_MISSING,
                 file + " cannot be read: " + cause.getMessage() + ". Restore it, or begin a new run.",
                 cause);
     }

@@ -1,5 +1,7 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.List;
 import java.util.Locale;
 import org.asyndgan.core.protocol.RunSettings;
@@ -31,11 +33,11 @@ public record RunMemory(MemoryNeed generator, MemoryNeed discriminator, MemoryNe
                 sites);
     }
 
-    /** @throws RunException ADG-610 if one process cannot have what it needs */
+    /** @throws CodedException ADG-610 if one process cannot have what it needs */
     public void require() {
         for (MemoryNeed need : List.of(generator, discriminator, uNet)) {
             need.shortage().ifPresent(sentence -> {
-                throw new RunException("ADG-610", sentence + ".");
+                throw new CodedException(ErrorCode.OUT_OF_MEMORY, sentence + ".");
             });
         }
     }

@@ -1,5 +1,6 @@
 package org.asyndgan.command.progress;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,7 +44,7 @@ public final class TrainingWatch {
         if (event.type().equals("copied")) {
             return Optional.of(
                     "The copy check of " + event.source() + " has raised an alarm: a synthetic image is very close"
-                            + " to a real one. The data card will say so (ADG-450).");
+                            + " to a real one. The data card will say so (" + ErrorCode.COPY_ALARM + ").");
         }
         if (!event.source().equals("generator")) {
             return Optional.empty();

@@ -1,5 +1,6 @@
 package org.asyndgan.command.report;
 
+import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -86,7 +87,7 @@ public record RunReport(
      * Writes {@code report.json}, then {@code report.html}.
      *
      * @param pictures sections of the page, as HTML
-     * @throws org.asyndgan.command.plan.RunException ADG-703 if a file cannot be written
+     * @throws CodedException ADG-703 if a file cannot be written
      */
     public void writeTo(RunFolder folder, String pictures) {
         folder.write("report.json", JSON.valueToTree(this).toPrettyString());

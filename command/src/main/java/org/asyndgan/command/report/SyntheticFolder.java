@@ -1,5 +1,7 @@
 package org.asyndgan.command.report;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,7 +13,6 @@ import java.util.zip.CRC32C;
 import org.asyndgan.base.FileTrouble;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.command.plan.RunDisk;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.UNetScore;
@@ -43,7 +44,7 @@ public record SyntheticFolder(Path path) {
     /**
      * Checks that the existing data set was written from these samples. A run's name alone may have been used twice.
      *
-     * @throws RunException ADG-460 if it was not
+     * @throws CodedException ADG-460 if it was not
      */
     public void requireWrittenFrom(List<SyntheticSample> samples, String run) {
         IOException cause = null;
@@ -54,8 +55,8 @@ public record SyntheticFolder(Path path) {
         } catch (IOException e) {
             cause = e;
         }
-        throw new RunException(
-                "ADG-460",
+        throw new CodedException(
+                ErrorCode.OTHER_DATASET,
                 path + " holds another data set than that of run " + run
                         + ", and was not changed. Name a new folder with --out.",
                 cause);
@@ -81,7 +82,7 @@ public record SyntheticFolder(Path path) {
      * @param run its name
      * @param scores for the data card; empty where there are none yet
      * @param classes names of the classes from 1 on; empty where nobody has named them
-     * @throws RunException ADG-712 if the disk has no room for it, or it cannot be written
+     * @throws CodedException ADG-712 if the disk has no room for it, or it cannot be written
      */
     public void write(List<SyntheticSample> samples, String run, List<UNetScore> scores, List<String> classes) {
         if (exists()) {
@@ -98,8 +99,8 @@ public record SyntheticFolder(Path path) {
                 Files.writeString(fresh.resolve("README.md"), new DataCard(run, samples, scores).text());
             });
         } catch (IOException | UncheckedIOException refused) {
-            throw new RunException(
-                    "ADG-712",
+            throw new CodedException(
+                    ErrorCode.DATASET_NOT_WRITTEN,
                     "The synthetic data set cannot be written to " + path + ": " + FileTrouble.reason(refused) + ".",
                     refused);
         }
@@ -107,8 +108,8 @@ public record SyntheticFolder(Path path) {
 
     void requireRoom(long bytes, long free) {
         if (bytes > free) {
-            throw new RunException(
-                    "ADG-712",
+            throw new CodedException(
+                    ErrorCode.DATASET_NOT_WRITTEN,
                     "The synthetic data set takes up to " + RunMemory.size(bytes) + ", and the disk of " + path
                             + " has " + RunMemory.size(free) + " left. Make room first.");
         }

@@ -1,12 +1,13 @@
 package org.asyndgan.command.run;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.localstack.ClassArchive;
@@ -54,7 +55,7 @@ public final class Launcher {
      *
      * @param name of its log
      * @param arguments the subcommand and its flags
-     * @throws RunException ADG-705 if the operating system refuses
+     * @throws CodedException ADG-705 if the operating system refuses
      */
     public WorkerProcess start(String name, List<String> arguments) {
         Path log = folder.log(name);
@@ -81,8 +82,8 @@ public final class Launcher {
             long before = Files.exists(log) ? Files.size(log) : 0;
             return new WorkerProcess(name, builder.start(), log, before);
         } catch (IOException refused) {
-            throw new RunException(
-                    "ADG-705",
+            throw new CodedException(
+                    ErrorCode.PROCESS_NOT_STARTED,
                     "The " + name + " cannot be started: " + refused
                             + ". The operating system may be out of memory or processes.",
                     refused);

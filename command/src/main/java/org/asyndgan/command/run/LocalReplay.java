@@ -1,5 +1,6 @@
 package org.asyndgan.command.run;
 
+import org.asyndgan.base.CodedException;
 import java.nio.file.Path;
 import java.util.List;
 import org.asyndgan.command.plan.RunFolder;
@@ -9,7 +10,7 @@ import org.asyndgan.worker.StopSignal;
 /** Replays the generator of a local run in a child process like the one that trained it. */
 public record LocalReplay(RunFolder folder) {
 
-    /** @throws org.asyndgan.command.plan.RunException ADG-322 if there is no such run */
+    /** @throws CodedException ADG-322 if there is no such run */
     public static LocalReplay of(Path runs, String name) {
         return new LocalReplay(RunFolder.existing(runs, name));
     }

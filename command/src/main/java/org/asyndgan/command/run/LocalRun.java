@@ -1,5 +1,7 @@
 package org.asyndgan.command.run;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import static org.asyndgan.command.run.ManagedWorkers.GENERATOR;
 import static org.asyndgan.command.run.ManagedWorkers.SEGMENTER;
 
@@ -13,7 +15,6 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.asyndgan.base.FileTrouble;
 import org.asyndgan.command.plan.LocalData;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.Screen;
 import org.asyndgan.command.report.SyntheticFolder;
@@ -70,7 +71,7 @@ public final class LocalRun {
      * Begins or resumes the run; call it once.
      *
      * @return the exit code: 0 with a report, 130 after a signal
-     * @throws RunException if a worker fails or the folder cannot be written
+     * @throws CodedException if a worker fails or the folder cannot be written
      */
     public int execute() {
         try (stop;
@@ -176,8 +177,8 @@ public final class LocalRun {
         try {
             scores.add(0, UNetScore.read(score));
         } catch (IOException unreadable) {
-            throw new RunException(
-                    "ADG-707",
+            throw new CodedException(
+                    ErrorCode.SCORE_UNREADABLE,
                     "The score in " + score + " cannot be read: " + FileTrouble.reason(unreadable) + ". See "
                             + folder.log(SEGMENTER) + ".",
                     unreadable);

@@ -1,5 +1,6 @@
 package org.asyndgan.command.run;
 
+import org.asyndgan.base.CodedException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -135,7 +136,7 @@ public final class ManagedWorkers implements AutoCloseable {
         return started.containsKey(role) && started.get(role).isDone();
     }
 
-    /** @throws org.asyndgan.command.plan.RunException ADG-704 for the first worker that has failed */
+    /** @throws CodedException ADG-704 for the first worker that has failed */
     public void requireHealthy() {
         started.values().forEach(WorkerProcess::requireHealthy);
     }

@@ -1,8 +1,9 @@
 package org.asyndgan.command.run;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.List;
 import java.util.Optional;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.ReleaseCollector;
@@ -17,7 +18,7 @@ public final class ReleasedSamples {
     /**
      * All samples of the release, in the order of their indices.
      *
-     * @throws RunException ADG-712 if it is not there, or not whole yet
+     * @throws CodedException ADG-712 if it is not there, or not whole yet
      */
     public static List<SyntheticSample> read(LinkSettings link, RunSettings run) {
         ReleaseCollector collector = new ReleaseCollector();
@@ -26,8 +27,8 @@ public final class ReleasedSamples {
                     .map(collector::add)
                     .flatMap(Optional::stream)
                     .findFirst()
-                    .orElseThrow(() -> new RunException(
-                            "ADG-712",
+                    .orElseThrow(() -> new CodedException(
+                            ErrorCode.DATASET_NOT_WRITTEN,
                             "Run " + run.name() + " has not released its synthetic images yet: the generator does so"
                                     + " after its last step."));
         }

@@ -1,5 +1,7 @@
 package org.asyndgan.command.run;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.worker.StopSignal;
 import org.asyndgan.worker.Worker;
 
@@ -47,19 +48,19 @@ public final class WorkerProcess {
         return !process.isAlive() && process.exitValue() == 0;
     }
 
-    /** @throws RunException ADG-704 if the process has failed */
+    /** @throws CodedException ADG-704 if the process has failed */
     public void requireHealthy() {
         if (!isAlive() && !isDone() && process.exitValue() == KILLED) {
-            throw new RunException(
-                    "ADG-704",
+            throw new CodedException(
+                    ErrorCode.WORKER_FAILED,
                     "The " + name.replace('-', ' ')
                             + " was killed (exit code " + KILLED + "): by somebody, or by the operating system because"
                             + " memory ran out, which its log (dmesg) then says. Start with fewer sites, smaller batches or"
                             + " images, or on a machine with more memory. All that it wrote is in " + log + ".");
         }
         if (!isAlive() && !isDone()) {
-            throw new RunException(
-                    "ADG-704",
+            throw new CodedException(
+                    ErrorCode.WORKER_FAILED,
                     "The " + name.replace('-', ' ') + " ended with exit code " + process.exitValue() + ": "
                             + failureMessage() + " All that it wrote is in " + log + ".");
         }

@@ -1,5 +1,6 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,7 +88,7 @@ class RunDataTest {
 
         Files.copy(folder.resolve("data/mercy/images/04.png"), image, StandardCopyOption.REPLACE_EXISTING);
         assertThatThrownBy(() -> LocalData.of(settings, run))
-                .isInstanceOf(RunException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage(
                         "File " + image + " has changed since the run began. Put it back as it was, or begin another"
                                 + " run. (ADG-711)");

@@ -1,5 +1,6 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,7 +27,7 @@ class RunDiskTest {
     void isRefusedWhereTheLogHasNoRoom() {
         assertThatCode(new RunDisk(5 * GIBIBYTE, 5 * GIBIBYTE)::require).doesNotThrowAnyException();
         assertThatThrownBy(new RunDisk(24 * GIBIBYTE, 10 * GIBIBYTE)::require)
-                .isInstanceOf(RunException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith("The log of this run may take 24.0 GiB, and the disk has 10.0 GiB left.");
     }
 }

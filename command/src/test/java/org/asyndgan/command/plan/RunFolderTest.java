@@ -1,5 +1,6 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +23,7 @@ class RunFolderTest {
         RunFolder.create(runs, "first").markBegun();
 
         assertThatThrownBy(() -> RunFolder.create(runs, "first"))
-                .isInstanceOf(RunException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage(
                         "There is a run first already, in " + runs.resolve("first")
                                 + ". Begin a new one with --run first-2, or continue it with --resume and unchanged settings. (ADG-702)");

@@ -1,5 +1,6 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,7 +26,7 @@ class RunMemoryTest {
         RunMemory memory = new RunMemory(need(0), need(0), new MemoryNeed(2 * most, 0), 3);
 
         assertThatThrownBy(memory::require)
-                .isInstanceOf(RunException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageContaining("of heap, but this JVM may use")
                 .hasMessageContaining("JDK_JAVA_OPTIONS=-Xmx");
     }

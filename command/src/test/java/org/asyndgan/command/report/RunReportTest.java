@@ -1,5 +1,6 @@
 package org.asyndgan.command.report;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.asyndgan.command.report.Reports.MERCY;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.metric.SegmentationScore;
@@ -58,7 +58,7 @@ class RunReportTest {
         Files.createDirectories(folder.resolve("report.html.new/in-the-way"));
 
         assertThatThrownBy(() -> write(Reports.of(OURS, POOLED, MERCY, OTHER)))
-                .isInstanceOf(RunException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith("The folder " + folder + " cannot be written: ")
                 .hasMessageEndingWith(". Free space or fix its permissions, then start again. (ADG-703)");
         assertThat(folder.resolve("report.html")).doesNotExist();

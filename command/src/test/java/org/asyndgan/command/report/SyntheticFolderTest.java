@@ -1,5 +1,6 @@
 package org.asyndgan.command.report;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.command.plan.RunException;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SampleOrigin;
@@ -191,7 +191,7 @@ class SyntheticFolderTest {
         Path mine = Files.createDirectories(root.resolve("synthetic/mine"));
 
         assertThatThrownBy(() -> written(release(1, 2, ORIGIN)))
-                .isInstanceOf(RunException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage("The synthetic data set cannot be written to " + root.resolve("synthetic")
                         + ": Directory not empty. (ADG-712)");
         assertThat(mine).isDirectory();
@@ -201,7 +201,7 @@ class SyntheticFolderTest {
     @Test
     void isNotBegunWhereTheDiskHasNoRoomForIt() {
         assertThatThrownBy(() -> SyntheticFolder.of(root).requireRoom(3L << 30, 10 << 20))
-                .isInstanceOf(RunException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage("The synthetic data set takes up to 3.0 GiB, and the disk of " + root.resolve("synthetic")
                         + " has 10 MiB left. Make room first. (ADG-712)");
     }

@@ -1,5 +1,6 @@
 package org.asyndgan.command.run;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import org.asyndgan.command.plan.RunException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +26,7 @@ class WorkerProcessTest {
         worker.awaitEnd(Duration.ofSeconds(30));
 
         assertThatThrownBy(worker::requireHealthy)
-                .isInstanceOf(RunException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage(
                         "The site a was killed (exit code 137): by somebody, or by the operating system because memory"
                                 + " ran out, which its log (dmesg) then says. Start with fewer sites, smaller batches or images,"

@@ -1,5 +1,6 @@
 package org.asyndgan.core.checkpoint;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
 
@@ -9,7 +10,7 @@ public final class SnapshotException extends CodedException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    public SnapshotException(String code, String message, Throwable cause) {
+    public SnapshotException(ErrorCode code, String message, Throwable cause) {
         super(code, message, cause);
     }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.core.checkpoint;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +95,7 @@ public final class SnapshotFile {
             return content.values(name);
         } catch (IOException e) {
             throw new SnapshotException(
-                    "ADG-302",
+                    ErrorCode.SNAPSHOT_UNREADABLE,
                     "Snapshot " + path + " can no longer be read (" + FileTrouble.reason(e) + "). Try again.",
                     e);
         }
@@ -102,7 +103,7 @@ public final class SnapshotFile {
 
     static SnapshotException otherVersion(String evidence, Exception cause) {
         return new SnapshotException(
-                "ADG-305",
+                ErrorCode.SNAPSHOT_VERSION,
                 "Another version wrote the snapshot: " + evidence + ". Start that version; nothing was changed.",
                 cause);
     }

@@ -1,5 +1,6 @@
 package org.asyndgan.core.checkpoint;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ public final class SnapshotFolder implements SnapshotStore {
                 files.stream().flatMap(file -> open(file, warnings).stream()).findFirst();
         if (newest.isEmpty() && !files.isEmpty()) {
             throw new SnapshotException(
-                    "ADG-302",
+                    ErrorCode.SNAPSHOT_UNREADABLE,
                     "None of the " + files.size() + " snapshots in " + folder
                             + " can be read. Restore the folder from a backup, or move it away to start the run anew.",
                     null);
@@ -62,7 +63,7 @@ public final class SnapshotFolder implements SnapshotStore {
             WholeFile.write(target, file -> SnapshotFile.write(file, step, identity, snapshot));
         } catch (IOException e) {
             throw new SnapshotException(
-                    "ADG-301",
+                    ErrorCode.SNAPSHOT_NOT_WRITTEN,
                     "The snapshot of step " + step + " could not be written to " + folder + " (" + FileTrouble.reason(e)
                             + "); earlier ones are untouched. Free space or fix the folder's permissions.",
                     e);
@@ -112,7 +113,7 @@ public final class SnapshotFolder implements SnapshotStore {
         List<String> differences = identity.differences(saved);
         if (!differences.isEmpty()) {
             throw new SnapshotException(
-                    "ADG-306",
+                    ErrorCode.OTHER_TRAINING,
                     "The snapshots in " + folder + " are of another training: " + String.join(", ", differences)
                             + ". Start with the former values to go on, or with another state folder and another run to"
                             + " begin anew; nothing was changed.",
@@ -142,7 +143,7 @@ public final class SnapshotFolder implements SnapshotStore {
                     .toList();
         } catch (IOException | UncheckedIOException e) {
             throw new SnapshotException(
-                    "ADG-302",
+                    ErrorCode.SNAPSHOT_UNREADABLE,
                     "The snapshots in " + folder + " cannot be listed (" + FileTrouble.reason(e)
                             + "). Fix the folder's permissions.",
                     e);

@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.base.ErrorCode;
 import static org.asyndgan.core.checkpoint.Snapshot.AVERAGE;
 import static org.asyndgan.core.checkpoint.Snapshot.WEIGHTS;
 
@@ -149,7 +150,7 @@ public final class CentralGenerator {
     private void requireFinite(FoldRecord record) {
         if (!versions.today().isFinite()) {
             throw new NotFiniteException(
-                    "ADG-303",
+                    ErrorCode.GENERATOR_DIVERGED,
                     "A weight of the generator is not finite after step "
                             + record.made().step()
                             + network.parameters().originOfNonFinite()

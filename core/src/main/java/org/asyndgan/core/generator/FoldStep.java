@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +29,7 @@ public record FoldStep(FoldRecord record, Map<BatchId, SiteGradient> gradients) 
     static FoldStep read(FoldRecord record, GeneratorVersion before, RunLog log) {
         if (record.made().incarnation() != before.incarnation()) {
             throw new LogLostException(
-                    "ADG-124",
+                    ErrorCode.RECORDS_LOST,
                     "At step " + record.made().step() + " the journal goes on with incarnation "
                             + record.made().incarnation() + ", but the state before it is of incarnation "
                             + before.incarnation() + ".");

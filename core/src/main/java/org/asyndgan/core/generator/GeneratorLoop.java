@@ -1,5 +1,7 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,6 @@ import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.LogLostException;
 import org.asyndgan.core.protocol.Participation;
-import org.asyndgan.core.protocol.ReplayException;
 import org.asyndgan.core.protocol.SiteId;
 
 /**
@@ -105,7 +106,7 @@ public final class GeneratorLoop {
      * Restores the newest snapshot and repeats every journal record after it.
      *
      * @throws LogLostException if retention has deleted what is needed, and there is no snapshot to go on from
-     * @throws ReplayException ADG-304 if the journal leads to other weights than it recorded; nothing is written then
+     * @throws CodedException ADG-304 if the journal leads to other weights than it recorded; nothing is written then
      */
     public void recover() {
         without.forEach(this::muteIfExcluded);
@@ -143,8 +144,8 @@ public final class GeneratorLoop {
                 generator.apply(FoldStep.read(record, generator.version(), log)).checksum();
         if (checksum != record.checksum()) {
             requireSameBeginning(generator, record);
-            throw new ReplayException(
-                    "ADG-304",
+            throw new CodedException(
+                    ErrorCode.CHECKSUM_MISMATCH,
                     "Step " + record.made().step() + " of the journal led to weights with checksum "
                             + Long.toHexString(checksum) + ", but " + Long.toHexString(record.checksum())
                             + " was recorded. Replay with the machine type, thread count and version that ran it.");
@@ -153,11 +154,11 @@ public final class GeneratorLoop {
         observer.replayed(record);
     }
 
-    /** @throws ReplayException ADG-304 if the record is of step 0 and the generator has other weights */
+    /** @throws CodedException ADG-304 if the record is of step 0 and the generator has other weights */
     public static void requireSameBeginning(CentralGenerator generator, FoldRecord record) {
         if (record.made().step() == 0 && generator.checksum() != record.checksum()) {
-            throw new ReplayException(
-                    "ADG-304",
+            throw new CodedException(
+                    ErrorCode.CHECKSUM_MISMATCH,
                     "The run began with weights of checksum " + Long.toHexString(record.checksum())
                             + ", but this generator begins with " + Long.toHexString(generator.checksum())
                             + ". Start it with the --initial-weights that the run began with.");

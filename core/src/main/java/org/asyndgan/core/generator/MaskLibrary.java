@@ -1,5 +1,7 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,7 +13,6 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.MaskUse;
-import org.asyndgan.core.protocol.ReplayException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
@@ -78,13 +79,13 @@ public final class MaskLibrary {
     /**
      * Fixes a site's masks to those before an offset, whatever it shares later. The last mask of an id counts.
      *
-     * @throws ReplayException ADG-304 if the topic no longer has them
+     * @throws CodedException ADG-304 if the topic no longer has them
      */
     void freeze(SiteId site, long end) {
         TreeMap<Long, SharedMask> all = received.getOrDefault(site, new TreeMap<>());
         if (!all.containsKey(end - 1)) {
-            throw new ReplayException(
-                    "ADG-304",
+            throw new CodedException(
+                    ErrorCode.CHECKSUM_MISMATCH,
                     "The masks that site " + site
                             + " joined with cannot be found. Name the site in --sites, and restore"
                             + " its topic of masks if that was deleted; nothing was changed.");

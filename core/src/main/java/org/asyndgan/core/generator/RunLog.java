@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.base.CodedException;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -19,7 +20,7 @@ public interface RunLog {
      *
      * @return position after the last record
      * @throws LogLostException if retention has deleted a record at or after the position
-     * @throws ReplayException if the journal ends before the position
+     * @throws CodedException if the journal ends before the position
      */
     long replay(long position, Consumer<FoldRecord> records);
 

@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ public final class RunReplay {
      * @throws LogLostException if the log leads to the end neither from step 0 nor from a snapshot
      */
     public Result replay(SnapshotFolder snapshots, boolean fromSnapshot) {
-        LogLostException lost = new LogLostException("ADG-124", "There is no snapshot to begin the replay at.");
+        LogLostException lost = new LogLostException(ErrorCode.RECORDS_LOST, "There is no snapshot to begin the replay at.");
         List<LongSupplier> starts = new ArrayList<>(fromSnapshot ? List.of() : List.of(() -> 0));
         snapshots.oldestFirst(CentralGenerator.Saved.class).forEach(snapshot -> starts.add(() -> restore(snapshot)));
         for (LongSupplier start : starts) {

@@ -1,5 +1,6 @@
 package org.asyndgan.core.memory;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
@@ -40,7 +41,7 @@ public final class MemoryTopic<T> {
     /** @throws LogLostException if the record was deleted */
     T at(long offset) {
         if (offset < start) {
-            throw new LogLostException("ADG-124", "The topic begins at offset " + start + ", not at " + offset + ".");
+            throw new LogLostException(ErrorCode.RECORDS_LOST, "The topic begins at offset " + start + ", not at " + offset + ".");
         }
         return records.get(Math.toIntExact(offset - start));
     }

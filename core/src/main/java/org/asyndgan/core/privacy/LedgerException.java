@@ -1,5 +1,6 @@
 package org.asyndgan.core.privacy;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
 
@@ -9,7 +10,7 @@ public final class LedgerException extends CodedException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    LedgerException(String code, String message, Throwable cause) {
+    LedgerException(ErrorCode code, String message, Throwable cause) {
         super(code, message, cause);
     }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.core.privacy;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -68,7 +69,7 @@ final class LedgerFile implements AutoCloseable {
                     path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             if (isLocked(channel)) {
                 throw new LedgerException(
-                        "ADG-422",
+                        ErrorCode.LEDGER_UNUSABLE,
                         "Ledger " + path + " is in use by another process. A data set has one ledger, and one run at a"
                                 + " time writes to it; wait for the other run, or stop it.",
                         null);
@@ -155,7 +156,7 @@ final class LedgerFile implements AutoCloseable {
 
     private static LedgerException damaged(Path path, int line, String why) {
         return new LedgerException(
-                "ADG-422",
+                ErrorCode.LEDGER_UNUSABLE,
                 "Line " + line + " of ledger " + path + " " + why
                         + ", so what has been spent is not known. Restore it from a backup that is not older than the"
                         + " last run.",
@@ -164,7 +165,7 @@ final class LedgerFile implements AutoCloseable {
 
     private static LedgerException unusable(Path path, IOException why) {
         return new LedgerException(
-                "ADG-422",
+                ErrorCode.LEDGER_UNUSABLE,
                 "Ledger " + path + " cannot be read or written (" + FileTrouble.reason(why)
                         + "), and without it nothing may be drawn. Free space, or fix the folder's permissions.",
                 why);

@@ -1,5 +1,6 @@
 package org.asyndgan.core.privacy;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class PrivacyLedger implements AutoCloseable {
             add(new LedgerEntry.Begun(unit));
         } else if (!book.unit().equals(unit)) {
             throw new LedgerException(
-                    "ADG-422",
+                    ErrorCode.LEDGER_UNUSABLE,
                     "Ledger " + file.path() + " counts by " + book.unit() + " and cannot go on by " + unit
                             + ": budgets of different units cannot be added. Set"
                             + " asyndgan.site.privacy-unit=" + book.unit() + ".",
@@ -85,7 +86,7 @@ public final class PrivacyLedger implements AutoCloseable {
         String place = file.place();
         if (book.place().filter(before -> !before.equals(place)).isPresent()) {
             throw new LedgerException(
-                    "ADG-422",
+                    ErrorCode.LEDGER_UNUSABLE,
                     "Ledger " + file.path() + " is a copy, or was restored from a backup: what its original was charged"
                             + " since is not in it. Go on with the original. If that is gone for good, and this is not"
                             + " older than the last run, say so with ./asyndgan privacy ledger --adopt.",
@@ -173,7 +174,7 @@ public final class PrivacyLedger implements AutoCloseable {
 
     private LedgerException behind() {
         return new LedgerException(
-                "ADG-421",
+                ErrorCode.LEDGER_OUTDATED,
                 "Ledger " + file.path() + " does not hold a step that this site has answered: it is older than the"
                         + " answers, or images, settings or the noise's secret are not what they were. Restore"
                         + " ledger and secret as they were at the last answer. If that cannot be, take part in a new"

@@ -1,5 +1,6 @@
 package org.asyndgan.core.protocol;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
 
@@ -9,7 +10,7 @@ public final class LogLostException extends CodedException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    public LogLostException(String code, String message) {
+    public LogLostException(ErrorCode code, String message) {
         super(code, message, null);
     }
 }

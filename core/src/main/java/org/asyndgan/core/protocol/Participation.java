@@ -1,5 +1,6 @@
 package org.asyndgan.core.protocol;
 
+import org.asyndgan.base.ErrorCode;
 /**
  * A site's state in a run, with the reason for it.
  *
@@ -13,17 +14,17 @@ public record Participation(ParticipationState state, String reason) {
     public static final Participation JOINED = new Participation(ParticipationState.JOINED, "");
 
     public static final Participation BUDGET_SPENT =
-            new Participation(ParticipationState.BUDGET_SPENT, "too little privacy budget is left (ADG-425)");
+            new Participation(ParticipationState.BUDGET_SPENT, "too little privacy budget is left (" + ErrorCode.BUDGET_SPENT + ")");
 
     public static final Participation COPY_ALARM =
-            new Participation(ParticipationState.PAUSED, "the site's copy check has raised an alarm (ADG-450)");
+            new Participation(ParticipationState.PAUSED, "the site's copy check has raised an alarm (" + ErrorCode.COPY_ALARM + ")");
 
     public Participation {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");
     }
 
     /** @param code of the error, such as {@code ADG-306} */
-    public static Participation failed(String code) {
+    public static Participation failed(ErrorCode code) {
         return new Participation(ParticipationState.FAILED, "gave up the run (" + code + ")");
     }
 

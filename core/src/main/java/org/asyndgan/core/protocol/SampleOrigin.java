@@ -1,5 +1,6 @@
 package org.asyndgan.core.protocol;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.Optional;
 
 /**
@@ -45,7 +46,7 @@ public record SampleOrigin(
         String ofSites = " of " + sites + (sites == 1 ? " site" : " sites");
         String result = sitesWithAlarm == 0
                 ? "The copy check ran at " + sitesWithoutAlarm + ofSites + " and raised no alarm."
-                : "The copy check raised an ALARM (ADG-450) at " + sitesWithAlarm + ofSites + " and none at "
+                : "The copy check raised an ALARM (" + ErrorCode.COPY_ALARM + ") at " + sitesWithAlarm + ofSites + " and none at "
                         + sitesWithoutAlarm + ": the released images may contain copies of real ones.";
         return result + (off == 0 ? "" : " At " + off + " it was off for all or part of the run.");
     }

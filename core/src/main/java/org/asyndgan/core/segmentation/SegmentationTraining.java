@@ -1,5 +1,6 @@
 package org.asyndgan.core.segmentation;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -163,7 +164,7 @@ public final class SegmentationTraining implements AutoCloseable {
     private void requireFinite(boolean isFinite) {
         if (!isFinite) {
             throw new NotFiniteException(
-                    "ADG-603",
+                    ErrorCode.UNET_DIVERGED,
                     "The U-Net diverged at step " + step
                             + ": its loss or a weight is not finite. A restart would repeat"
                             + " this; begin a new run with a lower --segmentation-learning-rate.");

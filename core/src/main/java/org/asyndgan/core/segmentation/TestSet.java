@@ -1,5 +1,6 @@
 package org.asyndgan.core.segmentation;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -19,7 +20,7 @@ public record TestSet(Map<String, List<TrainingPair>> sites, ClassTable classes,
     public TestSet {
         if (sites.values().stream().flatMap(List::stream).noneMatch(TestSet::hasForeground)) {
             throw new DatasetException(
-                    "ADG-214",
+                    ErrorCode.LABELS_UNUSABLE,
                     "The labels of the test images of " + String.join(", ", sites.keySet())
                             + " hold only background, so that nothing can be scored. At least one must mark something.");
         }

@@ -1,5 +1,6 @@
 package org.asyndgan.core.site;
 
+import org.asyndgan.base.ErrorCode;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -89,7 +90,7 @@ public final class AnswerCounter {
 
     private static SnapshotException unusable(Path file, IOException e) {
         return new SnapshotException(
-                "ADG-403",
+                ErrorCode.ANSWER_COUNTER_UNUSABLE,
                 "The answer counter " + file + " cannot be used (" + FileTrouble.reason(e)
                         + "), and a site sends nothing that it cannot count. Make the state folder writable.",
                 e);

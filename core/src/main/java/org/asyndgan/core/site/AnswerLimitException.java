@@ -1,5 +1,6 @@
 package org.asyndgan.core.site;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
 
@@ -11,7 +12,7 @@ public final class AnswerLimitException extends CodedException {
 
     AnswerLimitException(long answers, long steps) {
         super(
-                "ADG-402",
+                ErrorCode.ANSWER_LIMIT,
                 "The site has answered " + answers + " batches, the maximum for a run of " + steps + " steps, so it"
                         + " leaves the run. Ask the centre why it sends more batches than the run needs.",
                 null);

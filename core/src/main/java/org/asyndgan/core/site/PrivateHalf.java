@@ -1,5 +1,6 @@
 package org.asyndgan.core.site;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -219,7 +220,7 @@ final class PrivateHalf {
     void restore(TrainingHistory saved, long savedSteps) {
         if (saved.equals(TrainingHistory.NONE)) {
             throw new SnapshotException(
-                    "ADG-423",
+                    ErrorCode.TRAINED_WITHOUT_PRIVACY,
                     "The discriminator of this run has learnt from real images without differential privacy, so its"
                             + " answers cannot have it. Leave out privacy-epsilon, or take part in a new run.",
                     null);

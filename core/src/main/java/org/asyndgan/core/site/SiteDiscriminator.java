@@ -1,5 +1,6 @@
 package org.asyndgan.core.site;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -206,7 +207,7 @@ public final class SiteDiscriminator {
     private void requireFinite(double losses, FloatTensor gradient) {
         if (!Double.isFinite(losses) || !gradient.isFinite()) {
             throw new NotFiniteException(
-                    "ADG-401",
+                    ErrorCode.DISCRIMINATOR_DIVERGED,
                     "The discriminator's loss or gradient is not finite at its step " + steps
                             + network.parameters().originOfNonFinite() + ". Nothing was sent or saved, and a restart"
                             + " would repeat it. Begin a new run with a lower --discriminator-learning-rate.");

@@ -1,5 +1,6 @@
 package org.asyndgan.core.site;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -142,7 +143,7 @@ public final class SiteLoop {
             transitionTo(Participation.COPY_ALARM);
             observer.copyAlarm(alarm.get());
             position = drawn.offset() + 1;
-            send(new SiteRefusal(drawn.batch().id(), "has raised an alarm of the copy check (ADG-450)"));
+            send(new SiteRefusal(drawn.batch().id(), "has raised an alarm of the copy check (" + ErrorCode.COPY_ALARM + ")"));
             snapshot();
             return false;
         }

@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -16,7 +17,6 @@ import org.asyndgan.core.protocol.FoldRecord.Fold;
 import org.asyndgan.core.protocol.FoldRecord.MemberChange;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.NotFiniteException;
-import org.asyndgan.core.protocol.ReplayException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
@@ -113,7 +113,7 @@ class CentralGeneratorTest {
     @Test
     void refusesAMemberWhoseMasksAreGone() {
         assertThatThrownBy(() -> generator.apply(joining(new SiteId("north"), 3)))
-                .isInstanceOf(ReplayException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage(
                         "The masks that site north joined with cannot be found. Name the site in --sites, and restore"
                                 + " its topic of masks if that was deleted; nothing was changed. (ADG-304)");

@@ -1,5 +1,6 @@
 package org.asyndgan.core.simulation;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.LogLostException;
-import org.asyndgan.core.protocol.ReplayException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.junit.jupiter.api.Test;
@@ -157,7 +157,7 @@ class ForgettingSimulation {
         simulated.generateBy(() -> new LinearNetwork(2, 1, 0.3f, -0.1f));
 
         assertThatThrownBy(simulated::replayedChecksum)
-                .isInstanceOf(ReplayException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith("The run began with weights of checksum ")
                 .hasMessageEndingWith(". Start it with the --initial-weights that the run began with. (ADG-304)");
     }
@@ -169,7 +169,7 @@ class ForgettingSimulation {
         long weights = simulated.generator().checksum();
 
         assertThatThrownBy(() -> simulated.startGenerator(RUN.with("seed", 8), simulated.generatorSnapshots()))
-                .isInstanceOf(ReplayException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageEndingWith("(ADG-304)");
 
         assertThat(simulated.log.journal().end()).isEqualTo(records);

@@ -1,5 +1,6 @@
 package org.asyndgan.core.simulation;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,7 +24,7 @@ public final class MemorySnapshots implements SnapshotStore {
     @Override
     public void save(long step, Snapshot<?> snapshot) {
         if (full) {
-            throw new SnapshotException("ADG-301", "No space left on device", null);
+            throw new SnapshotException(ErrorCode.SNAPSHOT_NOT_WRITTEN, "No space left on device", null);
         }
         Map<String, Supplier<float[]>> copies = new TreeMap<>();
         snapshot.tensors().forEach((name, tensor) -> {

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.audit;
 
+import org.asyndgan.base.ErrorCode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -60,7 +61,7 @@ public final class AuditLog {
                 .toList();
         if (matching.size() != 1) {
             throw new WorkerException(
-                    "ADG-435",
+                    ErrorCode.AUDIT_LOG_NOT_FOUND,
                     "The folder " + state.toAbsolutePath()
                             + (sites.isEmpty()
                                     ? " has no audit log of a site. Give --state as the site's worker has it, and start the"
@@ -190,7 +191,7 @@ public final class AuditLog {
 
     private static WorkerException unusable(Path path, String verb, IOException cause) {
         return new WorkerException(
-                "ADG-434",
+                ErrorCode.AUDIT_LOG_UNUSABLE,
                 "The audit log at " + path + " cannot be " + verb + ": " + FileTrouble.reason(cause)
                         + ". Act as the user that runs the site's worker, and check the free space.",
                 cause);

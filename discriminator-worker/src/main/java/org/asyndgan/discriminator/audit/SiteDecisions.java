@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.audit;
 
+import org.asyndgan.base.ErrorCode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
@@ -48,14 +49,14 @@ public record SiteDecisions(AuditLog log) {
         AuditEntry seen = seen(run);
         if (!seen.sha256().equalsIgnoreCase(sha256)) {
             throw new WorkerException(
-                    "ADG-436",
+                    ErrorCode.RUN_NOT_SEEN,
                     "The run file of " + run + " does not have the SHA-256 " + sha256
                             + ". Read it again with `asyndgan runs" + " show " + run + "`, and give the whole hash.",
                     null);
         }
         if (seen.details().isEmpty()) {
             throw new WorkerException(
-                    "ADG-437", "An approval cannot make the site join run " + run + ": " + seen.text(), null);
+                    ErrorCode.RUN_NOT_APPROVABLE, "An approval cannot make the site join run " + run + ": " + seen.text(), null);
         }
         log.append(AuditEntry.of(AuditEvent.APPROVED, by, "")
                 .about(run, seen.sha256())
@@ -77,7 +78,7 @@ public record SiteDecisions(AuditLog log) {
         return log.latest(
                         entry -> entry.type() == AuditEvent.SEEN && entry.run().equals(run))
                 .orElseThrow(() -> new WorkerException(
-                        "ADG-436",
+                        ErrorCode.RUN_NOT_SEEN,
                         "The site has seen no run " + run + "; it has seen "
                                 + reviews().stream().map(RunReview::run).toList()
                                 + ". A run appears once the centre has opened it and the site's worker runs.",

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.IOException;
@@ -266,6 +267,6 @@ final class DryRun {
 
     private WorkerException unusable(String why, IOException cause) {
         return new WorkerException(
-                "ADG-424", "Folder " + folder + " of the dry run " + why + ". Name another with --dry-run.", cause);
+                ErrorCode.DRY_RUN_FOLDER, "Folder " + folder + " of the dry run " + why + ". Name another with --dry-run.", cause);
     }
 }

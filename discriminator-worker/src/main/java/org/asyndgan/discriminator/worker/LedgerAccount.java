@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -71,7 +72,7 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
 
     static WorkerException spent(PrivacyStatement statement) {
         return new WorkerException(
-                "ADG-425",
+                ErrorCode.BUDGET_SPENT,
                 "Too little is left of the site's privacy budget: " + statement.words()
                         + ". The site takes part again if it is started with a larger --privacy-epsilon.",
                 null);

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -113,7 +114,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
             return coded;
         }
         return new WorkerException(
-                CodedException.in(error).map(CodedException::code).orElse("ADG-432"),
+                CodedException.in(error).map(CodedException::code).orElse(ErrorCode.RUN_UNSUITABLE),
                 "The files in " + properties.data()
                         + " cannot be used, or do not fit the run. Logs name no patient's file:"
                         + " `asyndgan inspect` prints the details, and so does `asyndgan site --dry-run` with the run's file.",

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -92,7 +93,7 @@ final class SitePolicy {
         }
         if (!violations.isEmpty()) {
             throw new WorkerException(
-                    "ADG-430", "The run is outside the site's policy: " + String.join("; ", violations) + ".", null);
+                    ErrorCode.OUTSIDE_POLICY, "The run is outside the site's policy: " + String.join("; ", violations) + ".", null);
         }
     }
 
@@ -108,7 +109,7 @@ final class SitePolicy {
     void checkPatients(long patients) {
         if (approval() != Approval.DANGEROUSLY_UNCHECKED && patients < properties.minPatients()) {
             throw new WorkerException(
-                    "ADG-431", "The site has fewer patients than its policy requires (--min-patients).", null);
+                    ErrorCode.TOO_FEW_PATIENTS, "The site has fewer patients than its policy requires (--min-patients).", null);
         }
     }
 

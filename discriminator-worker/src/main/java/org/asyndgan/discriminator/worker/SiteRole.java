@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -139,11 +140,11 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                     terms);
         } catch (CodedException | IllegalArgumentException e) {
             CodedException error =
-                    e instanceof CodedException coded ? coded : new WorkerException("ADG-432", e.getMessage() + ".", e);
+                    e instanceof CodedException coded ? coded : new WorkerException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
             Participation participation =
                     switch (error.code()) {
-                        case "ADG-425" -> Participation.BUDGET_SPENT;
-                        case "ADG-430", "ADG-431" -> new Participation(ParticipationState.DECLINED, error.getMessage());
+                        case BUDGET_SPENT -> Participation.BUDGET_SPENT;
+                        case OUTSIDE_POLICY, TOO_FEW_PATIENTS -> new Participation(ParticipationState.DECLINED, error.getMessage());
                         default ->
                             new Participation(
                                     ParticipationState.DECLINED,
@@ -161,7 +162,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 topics.present(SiteManifest.stateOnly(properties.site(), session, participation));
             }
         } catch (TransportException e) {
-            if (e.isRetriable() || e.code().equals("ADG-121")) {
+            if (e.isRetriable() || e.code() == ErrorCode.WORKER_FENCED) {
                 throw e;
             }
             LOG.warn("Cannot tell the centre the site's state run={} because={}", run.name(), e.getMessage());

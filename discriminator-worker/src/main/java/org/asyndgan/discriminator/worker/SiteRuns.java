@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import static org.asyndgan.core.protocol.ParticipationState.AWAITING_APPROVAL;
 import static org.asyndgan.core.protocol.ParticipationState.DECLINED;
 import static org.asyndgan.core.protocol.ParticipationState.JOINED;
@@ -7,6 +8,7 @@ import static org.asyndgan.core.protocol.ParticipationState.LEFT;
 import static org.asyndgan.core.protocol.ParticipationState.PAUSED;
 
 import java.util.LinkedHashMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +42,7 @@ final class SiteRuns implements RunSelector {
      * Codes of the errors that concern one run and recur at each start: other masks, other images or settings, divergence, the
      * limit of answers, and a name that an earlier run had.
      */
-    private static final String ERRORS_OF_ONE_RUN = "ADG-(128|306|401|402|507)";
+    private static final Set<ErrorCode> ERRORS_OF_ONE_RUN = EnumSet.of(ErrorCode.OTHER_MASKS_SHARED, ErrorCode.OTHER_TRAINING, ErrorCode.DISCRIMINATOR_DIVERGED, ErrorCode.ANSWER_LIMIT, ErrorCode.RUN_NAME_REUSED);
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteRuns.class);
 
@@ -131,7 +133,7 @@ final class SiteRuns implements RunSelector {
             }
             if (onlyRun.isPresent() && run.review instanceof Refusal refusal) {
                 throw new WorkerException(
-                        "ADG-505", "Run " + settings.name() + " does not fit. " + refusal.message(), null);
+                        ErrorCode.RUN_MISMATCH, "Run " + settings.name() + " does not fit. " + refusal.message(), null);
             }
         }
         return selected;
@@ -278,10 +280,10 @@ final class SiteRuns implements RunSelector {
      * @throws CodedException the error itself if it has to end the worker: it is another one, or the worker has no other run
      */
     void giveUp(RunSettings settings, CodedException error) {
-        if (error.code().matches(ERRORS_OF_ONE_RUN)) {
+        if (ERRORS_OF_ONE_RUN.contains(error.code())) {
             announce(runs.get(settings), Participation.failed(error.code()));
         }
-        if (!error.code().matches(ERRORS_OF_ONE_RUN) || onlyRun.isPresent()) {
+        if (!ERRORS_OF_ONE_RUN.contains(error.code()) || onlyRun.isPresent()) {
             throw error;
         }
     }

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ public final class SiteSecret {
 
     private static WorkerException unusable(Path file, String why, Exception cause) {
         return new WorkerException(
-                "ADG-411",
+                ErrorCode.SECRET_UNUSABLE,
                 "The secret " + file + " cannot be used: " + why + ". Check its folder's rights, or restore it from a"
                         + " backup; with a new secret the site can take part in new runs only.",
                 cause);

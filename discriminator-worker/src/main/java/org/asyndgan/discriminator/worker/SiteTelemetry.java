@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -137,7 +138,7 @@ final class SiteTelemetry implements SiteObserver {
     public void copyAlarm(CopyCheck.Alarm alarm) {
         onAlarm.accept(alarm);
         event(COPY_ALARM)
-                .with("code", "ADG-450")
+                .with("code", ErrorCode.COPY_ALARM)
                 .local("reason", explain(alarm, "a real image, which the site's page names"))
                 .emit();
     }
@@ -152,7 +153,7 @@ final class SiteTelemetry implements SiteObserver {
         return String.format(
                 Locale.ROOT,
                 "%s%s: the correlation beyond the mask is %.2f, and the threshold %.2f. The generator may have memorised it,"
-                        + " or someone may be reconstructing it. Ask the centre before the site goes on. (ADG-450)",
+                        + " or someone may be reconstructing it. Ask the centre before the site goes on. (" + ErrorCode.COPY_ALARM + ")",
                 what,
                 image,
                 alarm.correlation(),

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -125,12 +126,12 @@ class SiteRunsTest implements SiteRuns.Site {
         SiteRuns runs = joined(OLD);
         published.clear();
 
-        runs.giveUp(OLD, new WorkerException("ADG-306", "/srv/ward-3 is of other images.", null));
+        runs.giveUp(OLD, new WorkerException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images.", null));
         runs.deactivate();
         runs.reconnected();
 
         assertThat(runs.select(List.of(OLD))).isEmpty();
-        assertThat(published).hasSize(2).containsOnly("old " + Participation.failed("ADG-306"));
+        assertThat(published).hasSize(2).containsOnly("old " + Participation.failed(ErrorCode.OTHER_TRAINING));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -57,7 +58,7 @@ class SiteTelemetryTest {
     @Test
     void publishesNoPathOfTheSite() {
         telemetry(false).notSnapshotted(6, "/srv/ward-3 is full");
-        telemetry(false).retired(new WorkerException("ADG-306", "/srv/ward-3 is of other images.", null));
+        telemetry(false).retired(new WorkerException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images.", null));
 
         assertThat(events.toString()).contains("unsnapshotted", "ADG-306").doesNotContain("ward-3");
     }

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -152,7 +153,7 @@ class SiteWorkerIT {
         Started changed = start(Map.of("asyndgan.site.mask-source", "morphed"));
         changed.until(() -> manifests(first)
                 .toString()
-                .contains(Participation.failed("ADG-306").toString()));
+                .contains(Participation.failed(ErrorCode.OTHER_TRAINING).toString()));
         assertThat(changed.stop())
                 .as("a run that it cannot go on with does not end it")
                 .isZero();
@@ -168,7 +169,7 @@ class SiteWorkerIT {
 
         assertThat(manifests(reused))
                 .extracting(SiteManifest::participation)
-                .containsExactly(Participation.failed("ADG-507"));
+                .containsExactly(Participation.failed(ErrorCode.RUN_NAME_REUSED));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.asyndgan.generator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public final class GeneratorReplay {
         String then = training.entries().get(TrainingIdentity.ENGINE);
         if (!Engine.fingerprint().equals(then)) {
             throw new WorkerException(
-                    "ADG-324",
+                    ErrorCode.REPLAY_ENGINE_MISMATCH,
                     "Run " + training.run().name() + " was computed by " + then + ", and this replay would be by "
                             + Engine.fingerprint()
                             + ", which rounds differently. Replay with the engine (--engine) and the number of threads"
@@ -88,7 +89,7 @@ public final class GeneratorReplay {
                 result.parted().map(step -> "they part at step " + step).orElse("equal, at every step")));
         result.parted().ifPresent(step -> {
             throw new WorkerException(
-                    "ADG-320",
+                    ErrorCode.REPLAY_DIFFERS,
                     "The replay of run " + run + " led to other weights than the journal has, first at step " + step
                             + ". Replay with the "
                             + (step == 0 ? "--initial-weights" : "version, machine type and --threads")

@@ -1,5 +1,6 @@
 package org.asyndgan.generator.worker;
 
+import org.asyndgan.base.ErrorCode;
 import static org.asyndgan.worker.telemetry.EventType.debug;
 import static org.asyndgan.worker.telemetry.EventType.info;
 import static org.asyndgan.worker.telemetry.EventType.warn;
@@ -176,7 +177,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
             event.with(
                     "reason",
                     "No step can be taken: too few sites take part, and none is about to join. Ask the sites to approve or"
-                            + " resume, add others with --sites, or open a run that their policies allow. (ADG-438)");
+                            + " resume, add others with --sites, or open a run that their policies allow. (" + ErrorCode.RUN_STALLED + ")");
         }
         event.emit();
     }

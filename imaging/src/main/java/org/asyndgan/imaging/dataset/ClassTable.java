@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -100,7 +101,7 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
             int found = classOf[label.at(p)];
             if (found < 0) {
                 throw new DatasetException(
-                        "ADG-207",
+                        ErrorCode.UNKNOWN_LABEL_VALUE,
                         "Label " + file + " holds the value " + label.at(p)
                                 + ", which is not among the run's label values "
                                 + this + ". Every value is a class: use the same values at every site, or list them all"

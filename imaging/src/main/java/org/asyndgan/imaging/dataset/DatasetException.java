@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
 
@@ -9,11 +10,11 @@ public final class DatasetException extends CodedException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    public DatasetException(String code, String message) {
+    public DatasetException(ErrorCode code, String message) {
         this(code, message, null);
     }
 
-    public DatasetException(String code, String message, Throwable cause) {
+    public DatasetException(ErrorCode code, String message, Throwable cause) {
         super(code, message, cause);
     }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
         Optional<Manifest> manifest = Manifest.in(root);
         if (manifest.isPresent() && !manifest.get().has("site")) {
             throw new DatasetException(
-                    "ADG-212",
+                    ErrorCode.MANIFEST_INVALID,
                     "Manifest " + manifest.get().path() + " has no column site, but stands above the sites' folders."
                             + " Add the column, or put a manifest into each site's folder.");
         }
@@ -62,7 +63,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
                 : siteFolders(root);
         if (names.isEmpty()) {
             throw new DatasetException(
-                    "ADG-202",
+                    ErrorCode.NO_SITES,
                     "Folder " + root + " holds no site. Each site is a folder with the folders images and labels in"
                             + " it.");
         }
@@ -84,7 +85,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
                 names.stream().flatMap(name -> Split.ofWord(name).stream()).toList();
         if (names.size() > 1 && splits.size() == names.size() && splits.contains(Split.TRAIN)) {
             throw new DatasetException(
-                    "ADG-202",
+                    ErrorCode.NO_SITES,
                     "The folders " + names + " in " + root
                             + " are splits of one data set, not sites: each would be"
                             + " trained on. Put their images into one site's folder, and a manifest.csv beside them with the"
@@ -98,7 +99,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
         for (SiteFolder site : sites) {
             if (!names.add(site.name())) {
                 throw new DatasetException(
-                        "ADG-218",
+                        ErrorCode.SITE_NAME_INVALID,
                         "Two folders in " + root + " would be the site " + site.name()
                                 + ", because nnU-Net's data set number is not part of a site name. Rename one of them.");
             }
@@ -108,7 +109,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
     private static void requireAllowed(Path root, String name) {
         if (!SiteName.isAllowed(name)) {
             throw new DatasetException(
-                    "ADG-218",
+                    ErrorCode.SITE_NAME_INVALID,
                     SiteName.refusal(name) + ". Rename its folder in " + root + ", and its lines in a manifest.");
         }
     }
@@ -130,7 +131,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
         for (String site : mapping.sites()) {
             if (sites.stream().noneMatch(folder -> folder.name().equals(site))) {
                 throw new DatasetException(
-                        "ADG-219",
+                        ErrorCode.LABEL_MAP_UNKNOWN_SITE,
                         "The rules for label values name the site " + site + ", but " + root + " has only "
                                 + sites.stream().map(SiteFolder::name).collect(Collectors.joining(", "))
                                 + ". Use the site's folder name in --label-map.");
@@ -151,7 +152,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
         Path folder = root.resolve(name);
         if (manifest.isPresent() && (name.isEmpty() || !Files.isDirectory(folder))) {
             throw new DatasetException(
-                    "ADG-211",
+                    ErrorCode.MANIFEST_FILE_MISSING,
                     "Manifest " + manifest.get().path() + " names the site \"" + name + "\", but " + root
                             + " has no folder of that name. Add the folder, or remove the site's lines.");
         }
@@ -180,7 +181,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
             String wanted = written.toLowerCase(Locale.ROOT);
             if (Files.isDirectory(folder.resolve(written)) && !Files.isDirectory(folder.resolve(wanted))) {
                 throw new DatasetException(
-                        "ADG-202",
+                        ErrorCode.NO_SITES,
                         "Folder " + folder + " has a folder " + written + " where one named " + wanted
                                 + " is expected. Rename it.");
             }
@@ -195,7 +196,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
     static void requireFolder(Path folder) {
         if (!Files.isDirectory(folder)) {
             throw new DatasetException(
-                    "ADG-201",
+                    ErrorCode.DATA_FOLDER_MISSING,
                     "There is no folder " + folder + ". Name a folder with images and labels in it, or one with"
                             + " several such folders, one a site.");
         }

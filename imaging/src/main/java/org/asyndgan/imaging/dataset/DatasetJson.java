@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -49,7 +50,7 @@ public record DatasetJson(
             return isOurs ? Optional.of(in(folder)) : Optional.empty();
         } catch (IOException unreadable) {
             throw new DatasetException(
-                    "ADG-221", file + " cannot be read: " + FileTrouble.reason(unreadable) + ".", unreadable);
+                    ErrorCode.DATASET_JSON_INVALID, file + " cannot be read: " + FileTrouble.reason(unreadable) + ".", unreadable);
         }
     }
 
@@ -64,13 +65,13 @@ public record DatasetJson(
             return JSON.readValue(Files.readAllBytes(file), DatasetJson.class);
         } catch (JsonProcessingException other) {
             throw new DatasetException(
-                    "ADG-221",
+                    ErrorCode.DATASET_JSON_INVALID,
                     file + " is not an nnU-Net v2 dataset.json: " + other.getOriginalMessage()
                             + ". It needs channel_names, labels (one whole number a name), numTraining and file_ending.",
                     other);
         } catch (IOException unreadable) {
             throw new DatasetException(
-                    "ADG-221", file + " cannot be read: " + FileTrouble.reason(unreadable) + ".", unreadable);
+                    ErrorCode.DATASET_JSON_INVALID, file + " cannot be read: " + FileTrouble.reason(unreadable) + ".", unreadable);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.function.Function;
 import org.asyndgan.imaging.file.ImageDecoder;
@@ -27,7 +28,7 @@ final class ImageFile {
             return reading.apply(file);
         } catch (UnreadableException e) {
             throw new DatasetException(
-                    "ADG-206", "File " + file + " cannot be read: " + e.getMessage() + ". " + e.remedy(), e);
+                    ErrorCode.IMAGE_UNREADABLE, "File " + file + " cannot be read: " + e.getMessage() + ". " + e.remedy(), e);
         }
     }
 }

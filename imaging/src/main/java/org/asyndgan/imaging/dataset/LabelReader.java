@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.asyndgan.imaging.file.ImageHeader;
@@ -60,14 +61,14 @@ public final class LabelReader {
     public RawImage numbers(StoredImage label, Path file) {
         if (label.isLossy()) {
             throw new DatasetException(
-                    "ADG-217",
+                    ErrorCode.LOSSY_LABEL,
                     "Label " + file
                             + " is compressed as a JPEG, which corrupts label values near edges."
                             + " Export the labels again as PNG or TIFF.");
         }
         if (label.isFloat()) {
             throw new DatasetException(
-                    "ADG-215",
+                    ErrorCode.LABEL_NOT_INTEGER,
                     "Label " + file
                             + " holds floating-point numbers. A label holds one whole number a pixel, its class:"
                             + " save it with 8 or 16 bits a sample.");
@@ -76,7 +77,7 @@ public final class LabelReader {
         RawImage numbers = label.numbers(isByIndex());
         if (numbers.channels() != 1) {
             throw new DatasetException(
-                    "ADG-215",
+                    ErrorCode.LABEL_NOT_INTEGER,
                     "Label " + file + " is in colour. A label holds one number a pixel, its class: save it as grey or"
                             + " with a palette.");
         }
@@ -88,7 +89,7 @@ public final class LabelReader {
         StoredImage.Alpha alpha = label.alpha();
         if (alpha != StoredImage.Alpha.HARMLESS) {
             throw new DatasetException(
-                    "ADG-215",
+                    ErrorCode.LABEL_NOT_INTEGER,
                     "Label " + file
                             + (alpha == StoredImage.Alpha.CARRIES_ALL
                                     ? " has its mask only in the alpha channel; its colour is the same everywhere."
@@ -106,7 +107,7 @@ public final class LabelReader {
         for (int index = 0; index < histogram.length; index++) {
             if (histogram[index] > 0 && !palette.agreesAt(index, first)) {
                 throw new DatasetException(
-                        "ADG-216",
+                        ErrorCode.PALETTE_MISMATCH,
                         "Label " + file + " shows index " + index + " of its palette as " + palette.colour(index)
                                 + ", but " + reference.get().file() + " shows it as " + first.colour(index)
                                 + ". An index is a class and must mean the same in all files: save the site's labels with"

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.file.Orientation;
 import org.asyndgan.imaging.file.StoredImage;
@@ -41,7 +42,7 @@ public record LoadedPair(PairFile file, RawImage image, RawImage label, Traits t
         ImageHeader label = ImageFile.header(file.label());
         if (image.height() != label.height() || image.width() != label.width()) {
             throw new DatasetException(
-                    "ADG-205",
+                    ErrorCode.SIZE_MISMATCH,
                     "Image " + file.image() + " is " + image.width() + " x " + image.height() + " pixels"
                             + turned(image.orientation()) + ", but its label " + file.label() + " is " + label.width()
                             + " x " + label.height() + turned(label.orientation()) + ". Export both at the same size.");

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +63,7 @@ final class Manifest {
     void requireOnly(Path site) {
         in(site).filter(own -> !own.path().equals(path)).ifPresent(own -> {
             throw new DatasetException(
-                    "ADG-212",
+                    ErrorCode.MANIFEST_INVALID,
                     "Manifests " + path + " and " + own.path() + " both list the site's images. Keep one of"
                             + " them.");
         });
@@ -73,7 +74,7 @@ final class Manifest {
         List<String> header = lines.isEmpty() ? List.of() : header(path, lines.get(0));
         if (!header.contains("file")) {
             throw new DatasetException(
-                    "ADG-212",
+                    ErrorCode.MANIFEST_INVALID,
                     "Manifest " + path + " has no column file in its first line." + otherSeparator(lines)
                             + " Its columns are file, site, split and patient, separated by commas.");
         }
@@ -91,12 +92,12 @@ final class Manifest {
             return Files.readAllLines(path, StandardCharsets.UTF_8);
         } catch (CharacterCodingException e) {
             throw new DatasetException(
-                    "ADG-212",
+                    ErrorCode.MANIFEST_INVALID,
                     "Manifest " + path + " is not written in UTF-8. Save it as \"CSV UTF-8\", as spreadsheets call it,"
                             + " or convert it with iconv -f WINDOWS-1252 -t UTF-8.",
                     e);
         } catch (IOException e) {
-            throw new DatasetException("ADG-212", "Manifest " + path + " cannot be read: " + e.getMessage() + ".", e);
+            throw new DatasetException(ErrorCode.MANIFEST_INVALID, "Manifest " + path + " cannot be read: " + e.getMessage() + ".", e);
         }
     }
 
@@ -122,7 +123,7 @@ final class Manifest {
         for (String name : MEANT) {
             if (!name.isEmpty() && names.indexOf(name) != names.lastIndexOf(name)) {
                 throw new DatasetException(
-                        "ADG-212",
+                        ErrorCode.MANIFEST_INVALID,
                         "Manifest " + path + " has the column " + name
                                 + " twice (column names ignore"
                                 + " case). Rename one of them.");
@@ -134,7 +135,7 @@ final class Manifest {
     private static Row row(Path path, List<String> header, int line, List<String> fields) {
         if (fields.size() != header.size()) {
             throw new DatasetException(
-                    "ADG-212",
+                    ErrorCode.MANIFEST_INVALID,
                     "Line " + line + " of manifest " + path + " has " + fields.size() + " fields, but the first line"
                             + " names " + header.size() + " columns. Put a field with commas between double quotes.");
         }
@@ -168,7 +169,7 @@ final class Manifest {
         }
         if (quoted) {
             throw new DatasetException(
-                    "ADG-212",
+                    ErrorCode.MANIFEST_INVALID,
                     "Line " + number + " of manifest " + path + " ends inside double quotes: a field may not have line"
                             + " breaks in it. Take them out of the field, or add the quote that is missing.");
         }
@@ -231,7 +232,7 @@ final class Manifest {
 
     private DatasetException unknownSplit(Row row, String text) {
         return new DatasetException(
-                "ADG-212",
+                ErrorCode.MANIFEST_INVALID,
                 "Line " + row.line() + " of manifest " + path + " has the split \"" + text
                         + "\". Write train, validation or test, or a word that begins with train, val or test.");
     }

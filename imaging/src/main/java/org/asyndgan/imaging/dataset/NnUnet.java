@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class NnUnet {
         }
         if (!channel.group(2).equals("0000")) {
             throw new DatasetException(
-                    "ADG-222",
+                    ErrorCode.SEVERAL_CHANNEL_FILES,
                     "Image " + image + " is an additional channel of case " + channel.group(1)
                             + ", but only one file per case is supported, grey or RGB. Keep the channel that matters most, as "
                             + channel.group(1) + "_0000.");

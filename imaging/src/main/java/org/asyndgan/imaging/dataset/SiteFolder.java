@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ public record SiteFolder(
         Path called = folder.toAbsolutePath().normalize().getFileName();
         if (called == null) {
             throw new DatasetException(
-                    "ADG-201",
+                    ErrorCode.DATA_FOLDER_MISSING,
                     "Folder " + folder
                             + " is the file system root, not a site folder. Name the folder that holds the"
                             + " site's images and labels.");
@@ -164,7 +165,7 @@ public record SiteFolder(
         if (found < least) {
             String purpose = split.name().toLowerCase(Locale.ROOT);
             throw new DatasetException(
-                    "ADG-208",
+                    ErrorCode.TOO_FEW_CASES,
                     "Site " + name + " has " + found + " " + purpose + " pairs, but " + least
                             + " or more are needed. Add"
                             + " images with labels, or mark more of them \"" + purpose

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ final class SiteScanner {
                 DatasetJson.foundIn(folder).map(DatasetJson::labels).orElse(Map.of());
         if (images.isEmpty()) {
             throw new DatasetException(
-                    "ADG-203",
+                    ErrorCode.NO_IMAGES,
                     "Folder " + folder.resolve("images" + NnUnet.endings(folder).get(0))
                             + " holds no PNG, TIFF or JPEG file"
                             + but(aside.total(List.of()))
@@ -56,7 +57,7 @@ final class SiteScanner {
         for (Map.Entry<String, Path> label : labels.entrySet()) {
             if (!images.containsKey(label.getKey())) {
                 throw new DatasetException(
-                        "ADG-204",
+                        ErrorCode.UNPAIRED_FILE,
                         "Label " + label.getValue() + " has no image: there is no " + label.getKey()
                                 + " with an extension of PNG, TIFF or JPEG in "
                                 + folder.resolve(
@@ -102,7 +103,7 @@ final class SiteScanner {
         List<Manifest.Row> rows = sites.getOrDefault(manifest.has("site") ? site : "", List.of());
         if (rows.isEmpty()) {
             throw new DatasetException(
-                    "ADG-203",
+                    ErrorCode.NO_IMAGES,
                     "Manifest " + manifest.path() + " names no image of site " + site
                             + ". Add its images, or remove the manifest to use all files.");
         }
@@ -111,7 +112,7 @@ final class SiteScanner {
             Manifest.Row twin = ordered.put(base(row.file()), row);
             if (twin != null) {
                 throw new DatasetException(
-                        "ADG-213",
+                        ErrorCode.DUPLICATE_CASE,
                         "Lines " + twin.line() + " and " + row.line() + " of manifest " + manifest.path()
                                 + " both name image " + base(row.file()) + " of site " + site + ". Keep one of them.");
             }
@@ -136,7 +137,7 @@ final class SiteScanner {
     private static void requireNoOther(Manifest.Row twin, Manifest.Row row, Manifest manifest, Path label) {
         if (twin != null) {
             throw new DatasetException(
-                    "ADG-213",
+                    ErrorCode.DUPLICATE_CASE,
                     "Lines " + Math.min(twin.line(), row.line()) + " and " + Math.max(twin.line(), row.line())
                             + " of manifest " + manifest.path() + " name two images that would have one label, " + label
                             + ". Give each image a unique name and its own label.");
@@ -148,7 +149,7 @@ final class SiteScanner {
         Path image = inside.resolve(row.file());
         if (!image.normalize().startsWith(inside.normalize())) {
             throw new DatasetException(
-                    "ADG-211",
+                    ErrorCode.MANIFEST_FILE_MISSING,
                     "Line " + row.line() + " of manifest " + manifest.path() + " names " + row.file()
                             + ", which lies outside of the site's folder " + inside
                             + ". A site uses its own images alone: name a file in that folder.");
@@ -160,7 +161,7 @@ final class SiteScanner {
         }
         if (!Files.isRegularFile(image)) {
             throw new DatasetException(
-                    "ADG-211",
+                    ErrorCode.MANIFEST_FILE_MISSING,
                     "Line " + row.line() + " of manifest " + manifest.path() + " names " + image
                             + ", which is not a file. Add the image, or remove the line.");
         }
@@ -172,7 +173,7 @@ final class SiteScanner {
         Path label = labels.get(base);
         if (label == null) {
             throw new DatasetException(
-                    "ADG-204",
+                    ErrorCode.UNPAIRED_FILE,
                     "Image " + image + " has no label: there is no " + base + " with an extension of PNG, TIFF or"
                             + " JPEG in "
                             + folder.resolve("labels" + NnUnet.endings(folder).get(0))
@@ -194,7 +195,7 @@ final class SiteScanner {
         Path inside = folder.resolve(sub);
         if (!Files.isDirectory(inside)) {
             throw new DatasetException(
-                    "ADG-202",
+                    ErrorCode.NO_SITES,
                     "Folder " + folder + " has no folder " + sub + ". A site's folder holds images/NAME.png and"
                             + " labels/NAME.png, paired by name; TIFF and JPEG also work.");
         }
@@ -206,7 +207,7 @@ final class SiteScanner {
             Path twin = files.put(pairName(file), file);
             if (twin != null) {
                 throw new DatasetException(
-                        "ADG-213",
+                        ErrorCode.DUPLICATE_CASE,
                         "Files " + twin + " and " + file.getFileName() + " have the same base name, by which images"
                                 + " and labels are paired. Rename one of them.");
             }
@@ -227,7 +228,7 @@ final class SiteScanner {
             return entries.sorted().toList();
         } catch (IOException | UncheckedIOException e) {
             throw new DatasetException(
-                    "ADG-201",
+                    ErrorCode.DATA_FOLDER_MISSING,
                     "Folder " + folder + " cannot be listed (" + FileTrouble.reason(e)
                             + "). Give this user read permission.",
                     e);

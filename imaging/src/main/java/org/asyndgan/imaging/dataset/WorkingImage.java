@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.IntensityWindow;
@@ -37,7 +38,7 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
     public static WorkingImage of(Path file, RawImage raw, DatasetSettings settings) {
         if (raw.channels() > settings.channels()) {
             throw new DatasetException(
-                    "ADG-210",
+                    ErrorCode.CHANNEL_MISMATCH,
                     "Image " + file + " is in colour, but the network takes images of 1 channel. Convert it to grey, or"
                             + " use a network trained in colour.");
         }
@@ -48,7 +49,7 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
         FloatTensor image = size.of(raw, window, settings.channels());
         if (Math.min(image.dim(1), image.dim(2)) < settings.imageSize()) {
             throw new DatasetException(
-                    "ADG-209",
+                    ErrorCode.IMAGE_TOO_SMALL,
                     "Image " + file + " is " + LoadedPair.size(raw) + " pixels, too small for a crop of "
                             + settings.imageSize() + " x " + settings.imageSize()
                             + ", which the network was trained on. Enlarge it, or use a network trained with --image-fit resize.");

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import org.asyndgan.base.FloatTensor;
@@ -46,7 +47,7 @@ final class WorkingPair {
         }
         if (Math.min(raw.height(), raw.width()) < settings.imageSize()) {
             throw new DatasetException(
-                    "ADG-209",
+                    ErrorCode.IMAGE_TOO_SMALL,
                     "Image " + pair.file().image() + " is " + LoadedPair.size(raw)
                             + " pixels, too small for a crop of " + settings.imageSize() + " x "
                             + settings.imageSize() + ". Lower --image-size, or use --image-fit resize.");
@@ -64,7 +65,7 @@ final class WorkingPair {
             return Math.multiplyExact(Math.multiplyExact(channels, height), width);
         } catch (ArithmeticException tooMany) {
             throw new DatasetException(
-                    "ADG-206",
+                    ErrorCode.IMAGE_UNREADABLE,
                     "Image " + file.image() + " is " + width + " x " + height + " pixels, more in " + channels
                             + " channels than can be held at once. Cut it into smaller images, or use --image-fit resize.",
                     tooMany);
@@ -74,7 +75,7 @@ final class WorkingPair {
     private static void requireChannels(LoadedPair pair, int channels) {
         if (pair.image().channels() > channels) {
             throw new DatasetException(
-                    "ADG-210",
+                    ErrorCode.CHANNEL_MISMATCH,
                     "Image " + pair.file().image()
                             + " is in colour, but the run's images have 1 channel. Start the run with --image-channels 3"
                             + ", or convert the image to grey.");

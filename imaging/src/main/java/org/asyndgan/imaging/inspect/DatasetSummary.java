@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.inspect;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,14 +56,14 @@ public record DatasetSummary(
         }
         if (values.stream().noneMatch(value -> value > 0)) {
             throw new DatasetException(
-                    "ADG-214",
+                    ErrorCode.LABELS_UNUSABLE,
                     "The labels under " + folder.root() + " hold only the value 0, the background. At least one label"
                             + " must mark something with another value.");
         }
         int classes = values.size() + (values.contains(0) ? 0 : 1);
         if (classes > LabelMap.MOST_CLASSES) {
             throw new DatasetException(
-                    "ADG-214",
+                    ErrorCode.LABELS_UNUSABLE,
                     "The labels under " + folder.root() + " hold " + values.size() + " different values"
                             + (values.contains(0) ? "" : " beside 0") + ", but each value is a class and the limit is "
                             + LabelMap.MOST_CLASSES

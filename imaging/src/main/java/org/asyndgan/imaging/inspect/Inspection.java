@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.inspect;
 
+import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -117,7 +118,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
     public void requireAccepted(boolean isAccepted, String how) {
         if (!isAccepted && !seriousDoubts().isEmpty()) {
             throw new DatasetException(
-                    "ADG-220",
+                    ErrorCode.DATA_WARNINGS,
                     "The data set can be used, but scores would be unreliable: "
                             + seriousDoubts().stream().map(Doubt::text).collect(Collectors.joining(" "))
                             + " Fix that, or continue with " + how + ".");

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.inspect;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,7 +77,7 @@ final class SiteSurvey {
         int found = labels.values().size();
         if (found > LabelMap.MOST_CLASSES) {
             throw new DatasetException(
-                    "ADG-214",
+                    ErrorCode.LABELS_UNUSABLE,
                     "With label " + file.label() + " the labels of its site hold " + found
                             + " different values, but each value is a class and the limit is " + LabelMap.MOST_CLASSES
                             + ". If values number single objects (instance masks), make them one class with"

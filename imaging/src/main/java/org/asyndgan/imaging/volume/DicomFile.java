@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -87,7 +89,7 @@ final class DicomFile {
     /**
      * Reads a file that {@link #isOne} accepts.
      *
-     * @throws ImportException ADG-635 if it is damaged or its transfer syntax is unsupported
+     * @throws CodedException ADG-635 if it is damaged or its transfer syntax is unsupported
      */
     static DicomFile read(Path path) {
         DicomFile file = new DicomFile(path);
@@ -265,12 +267,12 @@ final class DicomFile {
     }
 
     /** @param why completes the sentence "The DICOM file cannot be used: …", without its full stop */
-    ImportException refused(String why) {
+    CodedException refused(String why) {
         return refused(why, null);
     }
 
-    ImportException refused(String why, Throwable cause) {
-        return new ImportException("ADG-635", "DICOM file " + path + " cannot be used: " + why + ".", cause);
+    CodedException refused(String why, Throwable cause) {
+        return new CodedException(ErrorCode.DICOM_INVALID, "DICOM file " + path + " cannot be used: " + why + ".", cause);
     }
 
     /** The decoded elements and their tags. */

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +49,7 @@ final class DicomSeries {
      *
      * @param under path prefix for reporting skipped files
      * @param use padding is not applied to labels
-     * @throws ImportException ADG-635 if there is none, if they are not of one series, or if a file cannot be used
+     * @throws CodedException ADG-635 if there is none, if they are not of one series, or if a file cannot be used
      */
     static Volume read(Path folder, String under, Use use, UnusedFiles aside) {
         List<DicomSlice> slices = new ArrayList<>();
@@ -205,7 +207,7 @@ final class DicomSeries {
                 : List.of();
     }
 
-    private static ImportException refused(Path folder, String why) {
-        return new ImportException("ADG-635", "DICOM folder " + folder + " cannot be used: " + why + ".");
+    private static CodedException refused(Path folder, String why) {
+        return new CodedException(ErrorCode.DICOM_INVALID, "DICOM folder " + folder + " cannot be used: " + why + ".");
     }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.CodedException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -47,7 +48,7 @@ record DicomSlice(
         }
     }
 
-    /** @throws ImportException ADG-635 if the file is unsupported */
+    /** @throws CodedException ADG-635 if the file is unsupported */
     static DicomSlice of(DicomFile file, DicomSeries.Use use) {
         refuseOtherKinds(file, use);
         int height = file.number(Element.ROWS, 0);

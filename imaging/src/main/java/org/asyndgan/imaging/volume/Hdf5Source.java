@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import io.jhdf.HdfFile;
 import io.jhdf.api.Attribute;
 import io.jhdf.api.Dataset;
@@ -34,7 +36,7 @@ final class Hdf5Source {
         this.findings = findings;
     }
 
-    /** @throws ImportException ADG-632 if the file is not laid out like that */
+    /** @throws CodedException ADG-632 if the file is not laid out like that */
     void read(Consumer<Scan> taker) {
         try (HdfFile hdf = new HdfFile(file)) {
             Map<String, Node> root = hdf.getChildren();
@@ -54,8 +56,8 @@ final class Hdf5Source {
                     .add(Reason.GROUP, name));
         } catch (HdfException | ArithmeticException | IllegalArgumentException e) {
             // jHDF throws the last two for damaged numeric fields.
-            throw new ImportException(
-                    "ADG-632", "File " + file + " cannot be read as HDF5: " + e.getMessage() + ".", e);
+            throw new CodedException(
+                    ErrorCode.HDF5_INVALID, "File " + file + " cannot be read as HDF5: " + e.getMessage() + ".", e);
         }
     }
 
@@ -134,16 +136,16 @@ final class Hdf5Source {
         } else if ("FALSE".equals(value) || Boolean.FALSE.equals(value)) {
             return 0;
         }
-        throw new ImportException(
-                "ADG-632",
+        throw new CodedException(
+                ErrorCode.HDF5_INVALID,
                 "Data set " + dataset.getPath() + " of " + file + " holds "
                         + value.getClass().getSimpleName()
                         + " values, but only numbers and booleans are supported. Write it as numbers.");
     }
 
-    private ImportException wrong(String why) {
-        return new ImportException(
-                "ADG-632",
+    private CodedException wrong(String why) {
+        return new CodedException(
+                ErrorCode.HDF5_INVALID,
                 "File " + file + " is not laid out as expected: " + why + ". Brain: train/SLICE/{" + modality
                         + ", seg}; nuclei: images/NAME and labels/NAME.");
     }

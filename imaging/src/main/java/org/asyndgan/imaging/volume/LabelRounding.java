@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.Locale;
 import java.util.function.IntFunction;
 
@@ -23,7 +25,7 @@ final class LabelRounding {
      * @param slice gives the values of one slice after another, [pixels]
      * @param step half the file's quantisation step
      * @param where the file, for messages
-     * @throws ImportException ADG-631 if a value is not an integer in 0 … 65535
+     * @throws CodedException ADG-631 if a value is not an integer in 0 … 65535
      */
     static int[][] of(int slices, IntFunction<float[]> slice, double step, Object where, ImportNotes findings) {
         double tolerance = Math.min(MOST, step + OF_FLOATS);
@@ -50,9 +52,9 @@ final class LabelRounding {
         return classes;
     }
 
-    private static ImportException refused(float value, double tolerance, Object where) {
-        return new ImportException(
-                "ADG-631",
+    private static CodedException refused(float value, double tolerance, Object where) {
+        return new CodedException(
+                ErrorCode.GRID_MISMATCH,
                 String.format(
                         Locale.ROOT,
                         "The labels in %s hold %s, but a label is a whole number of 0 to 65535, its class (%.3f off at"

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +27,7 @@ final class Listing {
      * Lists files and folders, skipping hidden entries and broken links.
      *
      * @param under path prefix for reporting skipped entries
-     * @throws ImportException ADG-634 if the folder cannot be listed or a name cannot be read in this locale
+     * @throws CodedException ADG-634 if the folder cannot be listed or a name cannot be read in this locale
      */
     static List<Path> of(Path folder, String under, UnusedFiles aside) {
         List<Path> entries = new ArrayList<>();
@@ -51,15 +53,15 @@ final class Listing {
             all.forEach(Listing::requireReadableName);
             return all;
         } catch (IOException | UncheckedIOException e) {
-            throw new ImportException(
-                    "ADG-634", "Folder " + folder + " cannot be listed: " + FileTrouble.reason(e) + ".", e);
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT, "Folder " + folder + " cannot be listed: " + FileTrouble.reason(e) + ".", e);
         }
     }
 
     private static void requireReadableName(Path entry) {
         if (name(entry).indexOf(UNKNOWN) >= 0) {
-            throw new ImportException(
-                    "ADG-634",
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT,
                     "The name of " + entry + " cannot be read in this locale, so that two names may look alike. Set"
                             + " LC_ALL=C.UTF-8, or rename it.");
         }

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -47,7 +49,7 @@ public final class NiftiFile {
         return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
     }
 
-    /** @throws ImportException ADG-630 if the file is unsupported or damaged */
+    /** @throws CodedException ADG-630 if the file is unsupported or damaged */
     public static Volume read(Path path) {
         NiftiFile file = new NiftiFile(path);
         try (InputStream in = open(path)) {
@@ -219,8 +221,8 @@ public final class NiftiFile {
         return read;
     }
 
-    private ImportException broken(String why, Throwable cause) {
-        return new ImportException("ADG-630", "Volume " + path + " cannot be used: " + why + ".", cause);
+    private CodedException broken(String why, Throwable cause) {
+        return new CodedException(ErrorCode.NIFTI_INVALID, "Volume " + path + " cannot be used: " + why + ".", cause);
     }
 
     private Type type(int code) {

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ public final class SliceCache {
      * @param data a site's folder, or one with the folders of several
      * @param slices the cache folder of this data set; created if needed
      * @param told receives the report of each import
-     * @throws ImportException ADG-630 to 637 as an import does
+     * @throws CodedException ADG-630 to 637 as an import does
      */
     public static Path of(Path data, Path slices, Consumer<ImportReport> told) {
         if (hasVolumes(data)) {
@@ -93,9 +95,9 @@ public final class SliceCache {
         }
     }
 
-    private static ImportException unwritable(Path slices, IOException refused) {
-        return new ImportException(
-                "ADG-637",
+    private static CodedException unwritable(Path slices, IOException refused) {
+        return new CodedException(
+                ErrorCode.SLICES_NOT_WRITTEN,
                 "The slices of volumes cannot be written to " + slices + ": " + FileTrouble.reason(refused) + ".",
                 refused);
     }

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -37,17 +39,17 @@ final class StagedFolder {
         this.overwrite = overwrite;
     }
 
-    /** @throws ImportException ADG-633 if the folder is there and may not be replaced, ADG-637 if none can be made */
+    /** @throws CodedException ADG-633 if the folder is there and may not be replaced, ADG-637 if none can be made */
     void open() {
         if (Files.exists(folder) && !overwrite) {
-            throw new ImportException(
-                    "ADG-633",
+            throw new CodedException(
+                    ErrorCode.IMPORT_FOLDER_EXISTS,
                     "The folder " + folder + " is there already. Name another site or folder, or replace it with"
                             + " --overwrite.");
         }
         if (Files.exists(folder) && !Files.isRegularFile(folder.resolve(OURS))) {
-            throw new ImportException(
-                    "ADG-633",
+            throw new CodedException(
+                    ErrorCode.IMPORT_FOLDER_EXISTS,
                     "The folder " + folder + " was not written by an import: it has no " + OURS + ". --overwrite"
                             + " replaces only what an import wrote; remove it yourself, or name another site or"
                             + " folder.");
@@ -157,9 +159,9 @@ final class StagedFolder {
         });
     }
 
-    ImportException unwritable(IOException e) {
-        return new ImportException(
-                "ADG-637",
+    CodedException unwritable(IOException e) {
+        return new CodedException(
+                ErrorCode.SLICES_NOT_WRITTEN,
                 "The slices cannot be written to " + folder + ": " + FileTrouble.reason(e)
                         + ". Make room or take another folder with --out; no folder of the"
                         + " site was left behind.",

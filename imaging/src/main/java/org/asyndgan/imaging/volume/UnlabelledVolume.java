@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -28,7 +29,7 @@ public final class UnlabelledVolume {
         this.window = PercentileWindow.of(height, width, pictures.slices());
     }
 
-    /** @throws ImportException ADG-630 if the file is unsupported or damaged */
+    /** @throws CodedException ADG-630 if the file is unsupported or damaged */
     public static UnlabelledVolume read(Path file) {
         return new UnlabelledVolume(
                 file,

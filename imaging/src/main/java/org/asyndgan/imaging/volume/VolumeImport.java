@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,7 +51,7 @@ public final class VolumeImport {
     /**
      * Reads a folder of NIfTI volumes or DICOM series, or an HDF5 file.
      *
-     * @throws ImportException ADG-630 to 637 if the source is invalid, the site exists, memory runs out or writing
+     * @throws CodedException ADG-630 to 637 if the source is invalid, the site exists, memory runs out or writing
      *     fails; no output remains
      */
     public ImportReport take(Path from) {
@@ -60,8 +62,8 @@ public final class VolumeImport {
             findings.doubts().addAll(target.keep());
             return report();
         } catch (OutOfMemoryError exhausted) {
-            throw new ImportException(
-                    "ADG-636",
+            throw new CodedException(
+                    ErrorCode.VOLUME_TOO_LARGE,
                     "A volume of " + from + " does not fit into the "
                             + (Runtime.getRuntime().maxMemory() >> 20)
                             + " MiB that Java has. Give Java more with JDK_JAVA_OPTIONS=-Xmx4g and import again.",
@@ -80,15 +82,15 @@ public final class VolumeImport {
             new VolumeSource(from, settings, findings).read(this::write);
         } else if (Files.isRegularFile(from)
                 && NiftiFile.baseName(from.toString()).isPresent()) {
-            throw new ImportException(
-                    "ADG-634",
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT,
                     from
                             + " is a single NIfTI volume. Name the folder above images/PATIENT.nii.gz and labels/PATIENT.nii.gz.");
         } else if (Files.isRegularFile(from)) {
             new Hdf5Source(from, settings.modality(), findings).read(this::write);
         } else {
-            throw new ImportException(
-                    "ADG-634",
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT,
                     from + (Files.exists(from) ? " is" : " is not there; it should be")
                             + (Files.exists(from) ? " neither an HDF5 file nor" : " an HDF5 file or")
                             + " a folder with images/PATIENT.nii.gz or DICOM files in images/PATIENT, and with labels of"
@@ -160,8 +162,8 @@ public final class VolumeImport {
     private void mark(int[] labels, float[] image, PercentileWindow window, int height, int width) {
         int largest = Arrays.stream(labels).max().orElse(0);
         if (largest >= OUTLINE) {
-            throw new ImportException(
-                    "ADG-634",
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT,
                     "A label has the value " + largest + ", but the outline is marked with " + OUTLINE
                             + ". Omit --outline, or renumber the labels below it.");
         }
@@ -223,8 +225,8 @@ public final class VolumeImport {
 
     private void finish(Path from) throws IOException {
         if (rows.isEmpty()) {
-            throw new ImportException(
-                    "ADG-634",
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT,
                     "None of the " + scans + " slices of " + from + " is worth keeping: "
                             + (flat > 0
                                     ? flat + " with labels show one value only, and the others have fewer than "

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +55,7 @@ final class VolumeSource {
         this.findings = findings;
     }
 
-    /** @throws ImportException ADG-630, 631, 634 or 635 if a volume is broken, lacks its labels or differs from them */
+    /** @throws CodedException ADG-630, 631, 634 or 635 if a volume is broken, lacks its labels or differs from them */
     void read(Consumer<Scan> taker) {
         Set<String> used = new HashSet<>(Set.of(DatasetJson.FILE_NAME));
         NnUnet.endings(from).forEach(end -> used.addAll(List.of("images" + end, "labels" + end)));
@@ -79,8 +81,8 @@ final class VolumeSource {
             }
         });
         if (images.isEmpty()) {
-            throw new ImportException(
-                    "ADG-634",
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT,
                     "There is nothing to import in " + folder("images")
                             + ": no PATIENT.nii or .nii.gz (pairs of .hdr and .img are not read), and no folder PATIENT with DICOM files in it."
                             + (findings.unused().isEmpty() ? "" : " Left aside: " + findings.unused() + "."));
@@ -231,8 +233,8 @@ final class VolumeSource {
             requireOnePlane(patient, geometry.plane(axis));
         }
         if (settings.plane().isPresent() && image.isPlaced() && !geometry.isSquareAcross(axis, SQUARE)) {
-            throw new ImportException(
-                    "ADG-634",
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT,
                     "Patient " + patient + " cannot be cut " + geometry.plane(axis) + ": its voxels are "
                             + geometry.spacings()
                             + " mm, so that the pixels would not be square. Import each plane from a"
@@ -252,8 +254,8 @@ final class VolumeSource {
             firstPatient = patient;
         }
         if (firstPlane.get() != plane) {
-            throw new ImportException(
-                    "ADG-634",
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT,
                     "The slices of patient " + firstPatient + " are " + firstPlane.get() + " and those of patient "
                             + patient + " " + plane + ", but a network sees one plane at a site. Import those of each"
                             + " plane from a folder of their own. Only nearly isotropic volumes can be resliced"
@@ -286,8 +288,8 @@ final class VolumeSource {
         return along;
     }
 
-    private static ImportException unfit(String what) {
-        return new ImportException("ADG-631", what + ".");
+    private static CodedException unfit(String what) {
+        return new CodedException(ErrorCode.GRID_MISMATCH, what + ".");
     }
 
     /** @param order how columns, rows and slices run along the voxels of the geometry */

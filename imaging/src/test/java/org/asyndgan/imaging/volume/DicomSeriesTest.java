@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -670,6 +671,6 @@ class DicomSeriesTest {
     }
 
     private void refuses(String message) {
-        assertThatThrownBy(this::read).isInstanceOf(ImportException.class).hasMessage(message);
+        assertThatThrownBy(this::read).isInstanceOf(CodedException.class).hasMessage(message);
     }
 }

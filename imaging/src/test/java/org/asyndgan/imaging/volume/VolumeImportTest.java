@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -174,7 +175,7 @@ class VolumeImportTest {
             VolumeImport intake = new VolumeImport(PLAIN, folder.resolve("out"));
 
             assertThatThrownBy(() -> intake.take(folder.resolve("in")))
-                    .isInstanceOf(ImportException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessage("None of the 3 slices of " + folder.resolve("in") + " is worth keeping: 1 with labels"
                             + " show one value only, and the others have fewer than 10 labelled pixels. Look at the"
                             + " images. (ADG-634)");
@@ -219,7 +220,7 @@ class VolumeImportTest {
             Files.write(folder.resolve("in/labels/p2.nii"), new byte[400]);
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, folder.resolve("out")).take(folder.resolve("in")))
-                    .isInstanceOf(ImportException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageEndingWith("(ADG-630)");
 
             assertThat(folder.resolve("out")).isEmptyDirectory();
@@ -231,7 +232,7 @@ class VolumeImportTest {
             Files.createDirectories(folder.resolve("out/ours"));
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, folder.resolve("out")).take(folder.resolve("in")))
-                    .isInstanceOf(ImportException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessage("The folder " + folder.resolve("out/ours") + " is there already. Name another site or"
                             + " folder, or replace it with --overwrite. (ADG-633)");
         }
@@ -295,7 +296,7 @@ class VolumeImportTest {
 
             assertThatThrownBy(() ->
                             new VolumeImport(settings(false, true), folder.resolve("out")).take(folder.resolve("in")))
-                    .isInstanceOf(ImportException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessage("The folder " + folder.resolve("out/ours") + " was not written by an import: it has no"
                             + " intake.txt. --overwrite replaces only what an import wrote; remove it yourself, or name"
                             + " another site or folder. (ADG-633)");
@@ -308,7 +309,7 @@ class VolumeImportTest {
             Path out = Files.writeString(folder.resolve("out"), "A file where a folder should be");
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, out).take(folder.resolve("in")))
-                    .isInstanceOf(ImportException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessage("The slices cannot be written to " + out.resolve("ours") + ": Not a directory. Make"
                             + " room or take another folder with --out; no folder of the site was left behind."
                             + " (ADG-637)");
@@ -367,7 +368,7 @@ class VolumeImportTest {
             Files.write(file, bytes);
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, folder.resolve("out")).take(file))
-                    .isInstanceOf(ImportException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageStartingWith("File " + file + " cannot be read as HDF5: ")
                     .hasMessageEndingWith("(ADG-632)");
         }
@@ -408,7 +409,7 @@ class VolumeImportTest {
             }
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, folder.resolve("out")).take(file))
-                    .isInstanceOf(ImportException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessage(
                             "File " + file + " is not laid out as expected: it has the groups [volumes], but neither"
                                     + " train nor images and labels. Brain: train/SLICE/{t2, seg}; nuclei: images/NAME and"

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -232,7 +233,7 @@ class VolumeSourceTest {
             pair(volume(COUNT), volume(COUNT));
 
             assertThatThrownBy(() -> read(settings(Optional.of(Plane.CORONAL), false)))
-                    .isInstanceOf(ImportException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessage("Patient p1 cannot be cut coronal: its voxels are 1.000 x 1.000 x 3.000 mm, so that the"
                             + " pixels would not be square. Import each plane from a separate folder, without --plane, or"
                             + " resample the volume. (ADG-634)");
@@ -512,7 +513,7 @@ class VolumeSourceTest {
     /** @param message the whole of it, or what it is about */
     private void refuses(String message) {
         assertThatThrownBy(() -> read(PLAIN))
-                .isInstanceOf(ImportException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageContaining(message);
     }
 }

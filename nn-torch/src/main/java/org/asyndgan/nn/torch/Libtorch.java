@@ -1,8 +1,9 @@
 package org.asyndgan.nn.torch;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.function.Supplier;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.kernel.EngineException;
 import org.asyndgan.nn.kernel.Threads;
 import org.bytedeco.javacpp.FloatPointer;
 import org.bytedeco.javacpp.Loader;
@@ -53,7 +54,7 @@ final class Libtorch {
      * Loads the native libraries.
      *
      * @param type of all numbers: float32, or float64 to compare derivatives
-     * @throws EngineException ADG-639 if there is no such device, or the natives cannot be loaded
+     * @throws CodedException ADG-639 if there is no such device, or the natives cannot be loaded
      */
     static Libtorch load(String device, ScalarType type) {
         setUnlessGiven("org.bytedeco.javacpp.maxBytes", "0");
@@ -77,8 +78,8 @@ final class Libtorch {
             }
             return new Libtorch(device, type);
         } catch (LinkageError broken) {
-            throw new EngineException(
-                    "ADG-639",
+            throw new CodedException(
+                    ErrorCode.LIBTORCH_NOT_LOADED,
                     "libtorch cannot be loaded: " + broken.getMessage() + ". It needs glibc 2.35 or later"
                             + (device.equals(CUDA) ? ", CUDA 13 and cuDNN 9" : "")
                             + "; see docs/gpu.md, or leave --engine out.",
@@ -103,9 +104,9 @@ final class Libtorch {
         }
     }
 
-    private static EngineException noGpu(LinkageError cause) {
-        return new EngineException(
-                "ADG-639",
+    private static CodedException noGpu(LinkageError cause) {
+        return new CodedException(
+                ErrorCode.LIBTORCH_NOT_LOADED,
                 "libtorch sees no CUDA device here" + (cause == null ? "" : " (" + cause.getMessage() + ")")
                         + "; leave --device cuda out to compute on the CPU, or see docs/gpu.md for what a GPU needs.",
                 cause);

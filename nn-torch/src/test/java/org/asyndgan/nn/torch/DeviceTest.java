@@ -1,11 +1,11 @@
 package org.asyndgan.nn.torch;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.nn.kernel.EngineException;
 import org.bytedeco.pytorch.global.torch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class DeviceTest {
         assumeFalse(torch.cuda_is_available(), "this machine has a CUDA device");
 
         assertThatThrownBy(() -> Engine.use("torch", "cuda"))
-                .isInstanceOf(EngineException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage("libtorch sees no CUDA device here; leave --device cuda out to compute on the CPU, or see"
                         + " docs/gpu.md for what a GPU needs. (ADG-639)");
     }

@@ -1,6 +1,6 @@
 package org.asyndgan.nn.backend;
 
-import org.asyndgan.nn.kernel.EngineException;
+import org.asyndgan.base.CodedException;
 
 /** A library that evaluates networks on one device. Thread-safe. */
 public interface Backend {
@@ -53,7 +53,7 @@ public interface Backend {
          * Loads the backend.
          *
          * @param device {@code cpu} or {@code cuda}
-         * @throws EngineException if this machine has no such device, or its libraries cannot be loaded
+         * @throws CodedException if this machine has no such device, or its libraries cannot be loaded
          */
         Backend start(String device);
     }

@@ -1,10 +1,11 @@
 package org.asyndgan.nn.backend;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
-import org.asyndgan.nn.kernel.EngineException;
 import org.asyndgan.nn.kernel.Threads;
 
 /**
@@ -40,7 +41,7 @@ public final class Engine {
      *
      * @param name of a backend
      * @param device {@code cpu} or {@code cuda}
-     * @throws EngineException ADG-638 if there is no such backend or device on this class path or machine
+     * @throws CodedException ADG-638 if there is no such backend or device on this class path or machine
      */
     public static synchronized void use(String name, String device) {
         if (!device.equals(CPU) && !device.equals(CUDA)) {
@@ -61,8 +62,8 @@ public final class Engine {
         backend = provider.start(device);
     }
 
-    private static EngineException refused(String why) {
-        return new EngineException("ADG-638", why, null);
+    private static CodedException refused(String why) {
+        return new CodedException(ErrorCode.UNKNOWN_ENGINE, why, null);
     }
 
     /** ND4J has no device option: it uses CUDA automatically if its CUDA build is on the class path. */
@@ -83,8 +84,8 @@ public final class Engine {
         try {
             ServiceLoader.load(Backend.Provider.class).forEach(provider -> found.put(provider.name(), provider));
         } catch (ServiceConfigurationError broken) {
-            throw new EngineException(
-                    "ADG-638", "An engine on the class path cannot be loaded: " + broken.getMessage() + ".", broken);
+            throw new CodedException(
+                    ErrorCode.UNKNOWN_ENGINE, "An engine on the class path cannot be loaded: " + broken.getMessage() + ".", broken);
         }
         return found;
     }

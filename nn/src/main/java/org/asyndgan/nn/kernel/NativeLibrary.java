@@ -1,5 +1,7 @@
 package org.asyndgan.nn.kernel;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,7 +147,7 @@ public final class NativeLibrary {
                 Optional<String> fault = faultOfDevice(
                         ops.getDeviceName(device), ops.getDeviceMajor(device), ops.getDeviceMinor(device));
                 if (fault.isPresent()) {
-                    throw new EngineException("ADG-611", fault.get(), null);
+                    throw new CodedException(ErrorCode.GPU_UNSUPPORTED, fault.get(), null);
                 }
             }
         }

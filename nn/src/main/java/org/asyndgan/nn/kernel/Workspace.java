@@ -1,5 +1,7 @@
 package org.asyndgan.nn.kernel;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,8 +61,8 @@ public final class Workspace implements AutoCloseable {
     /** Checks that an element count fits an array. Callers multiply in double precision to avoid overflow. */
     static int arrayLength(double elements) {
         if (elements > Integer.MAX_VALUE) {
-            throw new EngineException(
-                    "ADG-612",
+            throw new CodedException(
+                    ErrorCode.NETWORK_TOO_LARGE,
                     "A network needs an array of " + (long) elements + " elements, over the limit of "
                             + Integer.MAX_VALUE + "; use smaller batches, images or networks.",
                     null);

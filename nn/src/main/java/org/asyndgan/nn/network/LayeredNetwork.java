@@ -1,5 +1,7 @@
 package org.asyndgan.nn.network;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,7 +11,6 @@ import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.Execution;
 import org.asyndgan.nn.backend.NetworkDefinition;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
-import org.asyndgan.nn.kernel.EngineException;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 import org.asyndgan.nn.layer.Layer;
@@ -70,11 +71,11 @@ public class LayeredNetwork implements Network {
         }
     }
 
-    private EngineException noMemory(FloatTensor input, OutOfMemoryError exhausted) {
+    private CodedException noMemory(FloatTensor input, OutOfMemoryError exhausted) {
         MemoryNeed need = need(
                 declaration.parameters(), declaration.layer(), input.dim(0), input.dim(1), input.dim(2), input.dim(3));
-        return new EngineException(
-                "ADG-612",
+        return new CodedException(
+                ErrorCode.NETWORK_TOO_LARGE,
                 "No memory is left for the " + name() + " on " + input + ", which needs " + need
                         + "; use smaller batches or images, or raise -Xmx.",
                 exhausted);
@@ -144,7 +145,7 @@ public class LayeredNetwork implements Network {
     /**
      * Estimates the memory to train a network with Adam on one input shape.
      *
-     * @throws EngineException ADG-612 if a tensor is too large for an array
+     * @throws CodedException ADG-612 if a tensor is too large for an array
      */
     protected static MemoryNeed need(
             Function<ParameterVector, Layer> layer, int batch, int channels, int height, int width) {

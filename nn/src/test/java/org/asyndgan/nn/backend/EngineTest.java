@@ -1,8 +1,8 @@
 package org.asyndgan.nn.backend;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.asyndgan.nn.kernel.EngineException;
 import org.junit.jupiter.api.Test;
 
 class EngineTest {
@@ -10,7 +10,7 @@ class EngineTest {
     @Test
     void refusesABackendThatIsNotOnTheClassPath() {
         assertThatThrownBy(() -> Engine.use("torch", "cpu"))
-                .isInstanceOf(EngineException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage("There is no engine torch on the class path; engines are nd4j. Start with ./asyndgan"
                         + " --engine torch, which adds that engine, or set asyndgan.engine.backend to one of them."
                         + " (ADG-638)");
@@ -19,7 +19,7 @@ class EngineTest {
     @Test
     void refusesADeviceThatIsNone() {
         assertThatThrownBy(() -> Engine.use("nd4j", "tpu"))
-                .isInstanceOf(EngineException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage("The engine computes on cpu or cuda, not on tpu; set asyndgan.engine.device (--device)."
                         + " (ADG-638)");
     }
@@ -27,7 +27,7 @@ class EngineTest {
     @Test
     void refusesADeviceThatNd4jCannotChoose() {
         assertThatThrownBy(() -> Engine.use("nd4j", "cuda"))
-                .isInstanceOf(EngineException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessage("The engine nd4j has no device cuda to choose: a -Pcuda build uses an older GPU"
                         + " automatically. Use --engine torch for a current GPU, or leave --device out. (ADG-638)");
     }

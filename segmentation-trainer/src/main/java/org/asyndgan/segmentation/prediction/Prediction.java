@@ -1,5 +1,7 @@
 package org.asyndgan.segmentation.prediction;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,7 +31,7 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
      * Writes a mask for every image of the folder, of the image's name and size; all of them or none.
      *
      * @param progress takes the number of masks that are done, from 0, and the number of images
-     * @throws PredictionException ADG-627 if images or places are not as they should be, ADG-628 if masks cannot be written
+     * @throws CodedException ADG-627 if images or places are not as they should be, ADG-628 if masks cannot be written
      */
     public WrittenMasks run(BiConsumer<Integer, Integer> progress) {
         try (Segmenter network = Segmenter.open(weights)) {
@@ -113,9 +115,9 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    private static PredictionException notWritten(Path place, String why, Exception refused) {
-        return new PredictionException(
-                "ADG-628",
+    private static CodedException notWritten(Path place, String why, Exception refused) {
+        return new CodedException(
+                ErrorCode.PREDICTION_NOT_WRITTEN,
                 "The masks cannot be written: " + why + " (" + place
                         + "). Free space, or name a folder that you may write to with --out.",
                 refused);
@@ -126,8 +128,8 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
                 .filter(file -> Files.exists(out.resolve(kind.mask(file))))
                 .count();
         if (there > 0 && !overwrite) {
-            throw new PredictionException(
-                    "ADG-627",
+            throw new CodedException(
+                    ErrorCode.PREDICTION_INPUT_INVALID,
                     there + " of the masks are in " + out
                             + " already. Name another folder with --out, or add --overwrite to replace them.");
         }
@@ -135,8 +137,8 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
 
     private List<Path> entries() {
         if (!Files.isDirectory(images)) {
-            throw new PredictionException(
-                    "ADG-627",
+            throw new CodedException(
+                    ErrorCode.PREDICTION_INPUT_INVALID,
                     "There is no folder " + images + ". Name a folder of " + kind.words() + " files with --predict.");
         }
         try (Stream<Path> entries = Files.list(images)) {
@@ -150,8 +152,8 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
 
     private void requireSome(List<Path> files) {
         if (files.isEmpty()) {
-            throw new PredictionException(
-                    "ADG-627",
+            throw new CodedException(
+                    ErrorCode.PREDICTION_INPUT_INVALID,
                     "Folder " + images + " holds no " + kind.words()
                             + " file. Name a folder of images with --predict.");
         }
@@ -160,16 +162,16 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
     /** No mask may take the place of another or of an image. */
     private void requireOwnPlaces(List<Path> files) {
         if (isSame(out, images)) {
-            throw new PredictionException(
-                    "ADG-627",
+            throw new CodedException(
+                    ErrorCode.PREDICTION_INPUT_INVALID,
                     "The masks would be written over the images in " + images + ". Name another folder with --out.");
         }
         Map<String, Path> byMask = new HashMap<>();
         for (Path file : files) {
             Path twin = byMask.put(kind.mask(file), file);
             if (twin != null) {
-                throw new PredictionException(
-                        "ADG-627",
+                throw new CodedException(
+                        ErrorCode.PREDICTION_INPUT_INVALID,
                         "Images " + twin + " and " + file.getFileName() + " would have the same mask, "
                                 + kind.mask(file) + ". Rename one of them.");
             }
@@ -187,9 +189,9 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    private static PredictionException unreadable(Path images, Exception why) {
-        return new PredictionException(
-                "ADG-627",
+    private static CodedException unreadable(Path images, Exception why) {
+        return new CodedException(
+                ErrorCode.PREDICTION_INPUT_INVALID,
                 "Folder " + images + " cannot be read (" + FileTrouble.reason(why)
                         + "). Name a folder of images that you may read with --predict.",
                 why);

@@ -1,5 +1,7 @@
 package org.asyndgan.segmentation.prediction;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.asyndgan.base.FileTrouble;
@@ -29,7 +31,7 @@ public final class Segmenter implements AutoCloseable {
         this.prediction = new TiledPrediction(averaged, run.image().size());
     }
 
-    /** Throws a {@link PredictionException} ADG-626 unless a segmentation trainer wrote the file. */
+    /** Throws a {@link CodedException} ADG-626 unless a segmentation trainer wrote the file. */
     static Segmenter open(Path weights) {
         NetworkFile file;
         try {
@@ -48,9 +50,9 @@ public final class Segmenter implements AutoCloseable {
         }
     }
 
-    private static PredictionException unusable(Path weights, String why, Exception cause) {
-        return new PredictionException(
-                "ADG-626",
+    private static CodedException unusable(Path weights, String why, Exception cause) {
+        return new CodedException(
+                ErrorCode.WEIGHTS_INVALID,
                 "The weights " + weights + " cannot be used (" + why
                         + "). Name the network.safetensors that a segmentation trainer wrote.",
                 cause);

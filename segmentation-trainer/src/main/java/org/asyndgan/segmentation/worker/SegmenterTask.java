@@ -1,5 +1,6 @@
 package org.asyndgan.segmentation.worker;
 
+import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -150,7 +151,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
             }
         } catch (IOException e) {
             throw new WorkerException(
-                    "ADG-602",
+                    ErrorCode.TRAINER_RESULT_NOT_WRITTEN,
                     "The result of the training cannot be written to " + state + " (" + FileTrouble.reason(e)
                             + "). Free space or fix the folder's permissions, and start the trainer again.",
                     e);

@@ -1,5 +1,6 @@
 package org.asyndgan.transport.codec;
 
+import org.asyndgan.base.ErrorCode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.confluent.kafka.schemaregistry.ParsedSchema;
 import io.confluent.kafka.schemaregistry.avro.AvroSchema;
@@ -34,7 +35,6 @@ import org.asyndgan.transport.Decoded;
 import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.RegistrySettings;
 import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
 
 /**
  * Writes and reads the values of topics with the schemas of a registry. Thread-safe.
@@ -109,7 +109,7 @@ public final class SchemaRegistry implements AutoCloseable {
                 .orElse(List.of());
         if (!problems.isEmpty()) {
             throw failure(
-                    Trouble.SCHEMA_INCOMPATIBLE,
+                    ErrorCode.SCHEMA_INCOMPATIBLE,
                     "holds versions of " + subject + " that this program is not compatible with: "
                             + String.join("; ", problems)
                             + ". Use the federation's version of the program, or another registry.",
@@ -132,7 +132,7 @@ public final class SchemaRegistry implements AutoCloseable {
         byte[] bytes = serialise(topic.channel(), topic.encode(value));
         if (bytes.length > topic.maxBytes()) {
             throw new TransportException(
-                    Trouble.RECORD_TOO_LARGE,
+                    ErrorCode.RECORD_TOO_LARGE,
                     "A record for " + topic + " has " + bytes.length + " bytes, but the run file allows "
                             + topic.maxBytes() + ". This is a fault of the program; please report it.",
                     null);
@@ -229,7 +229,7 @@ public final class SchemaRegistry implements AutoCloseable {
                 return Optional.empty();
             }
             throw failure(
-                    Trouble.REGISTRY_REFUSES,
+                    ErrorCode.REGISTRY_REFUSES,
                     "refused to " + action + ": " + answer.getMessage()
                             + ". Check the URL and the kit; after an update of the program the operator repeats provision.",
                     answer);
@@ -238,7 +238,7 @@ public final class SchemaRegistry implements AutoCloseable {
 
     private TransportException notRegistered(Channel channel) {
         return failure(
-                Trouble.SCHEMA_NOT_REGISTERED,
+                ErrorCode.SCHEMA_NOT_REGISTERED,
                 "does not know this program's " + channel.schema().getName()
                         + ". Use the same version as the generator, and let the operator repeat provision with it.",
                 null);
@@ -247,20 +247,20 @@ public final class SchemaRegistry implements AutoCloseable {
     private TransportException unreachable(Exception cause) {
         String why = Faults.ofConnection(cause)
                 .orElse(cause.getMessage() + ". Check the URL (registry) and whether the registry is started.");
-        return failure(Trouble.REGISTRY_UNREACHABLE, "cannot be reached: " + why, cause);
+        return failure(ErrorCode.REGISTRY_UNREACHABLE, "cannot be reached: " + why, cause);
     }
 
     private TransportException noRegistry(Exception cause) {
         return new TransportException(
-                Trouble.REGISTRY_UNREACHABLE,
+                ErrorCode.REGISTRY_UNREACHABLE,
                 "What answers at " + settings.printedUrl()
                         + " is no schema registry; it may be the login page of a network."
                         + " Check the URL (Apicurio's ends in /apis/ccompat/v7), and log in to the network if it asks for that.",
                 cause);
     }
 
-    private TransportException failure(Trouble trouble, String what, Exception cause) {
-        return new TransportException(trouble, "The schema registry at " + settings.printedUrl() + " " + what, cause);
+    private TransportException failure(ErrorCode code, String what, Exception cause) {
+        return new TransportException(code, "The schema registry at " + settings.printedUrl() + " " + what, cause);
     }
 
     private interface Request<T> {

@@ -1,5 +1,6 @@
 package org.asyndgan.transport.link;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,7 +31,6 @@ import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
 import org.asyndgan.transport.codec.DeadLetter;
 import org.asyndgan.transport.codec.SchemaRegistry;
 import org.asyndgan.transport.codec.Topic;
@@ -134,7 +134,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
     private void requireNamed(SiteId site) {
         if (!sites.contains(site)) {
             throw new TransportException(
-                    Trouble.SITE_NOT_NAMED,
+                    ErrorCode.SITE_NOT_NAMED,
                     "Site " + site + " has taken part in run " + topics.run().name() + ", but --sites names only "
                             + sites + ". Name it there, and also with --without if the run is to go on without it.",
                     null);

@@ -1,5 +1,7 @@
 package org.asyndgan.transport.link;
 
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.CodedException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +12,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.asyndgan.core.generator.RunLog;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.LogLostException;
-import org.asyndgan.core.protocol.ReplayException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteAnswer;
@@ -18,7 +19,6 @@ import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
 import org.asyndgan.transport.codec.PositionedAnswer;
 import org.asyndgan.transport.codec.SchemaRegistry;
 import org.asyndgan.transport.codec.Topic;
@@ -61,14 +61,14 @@ public final class JournalReader implements RunLog, AutoCloseable {
         String found = "Topic " + topic.name() + " holds offsets " + start + " to " + end
                 + ", but the snapshot goes on at " + position + ".";
         if (position > end) {
-            throw new ReplayException(
-                    "ADG-307",
+            throw new CodedException(
+                    ErrorCode.LOG_BEHIND_SNAPSHOT,
                     found + " The state folder belongs to other brokers, or the topic has lost its end. Use the right"
                             + " folder, or remove its newest snapshots.");
         }
         // Every position but 0 is that of a transaction's marker, whose deletion loses nothing.
         if (start > (position == 0 ? 0 : position + 1)) {
-            throw new LogLostException("ADG-124", found);
+            throw new LogLostException(ErrorCode.RECORDS_LOST, found);
         }
         AtomicLong next = new AtomicLong(position);
         journal.scan(topic, position, end, record -> {
@@ -95,7 +95,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
         Optional<ConsumerRecord<String, byte[]>> found =
                 offset < gradientEnds.get(site) ? sites.at(topic, offset) : Optional.empty();
         var record = found.orElseThrow(() -> new LogLostException(
-                "ADG-124",
+                ErrorCode.RECORDS_LOST,
                 "Topic " + topic.name() + " no longer holds the gradient at offset " + offset
                         + ", which the journal names."));
         if (decode(topic, record).answer() instanceof SiteGradient gradient) {
@@ -112,7 +112,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
 
     private static TransportException unreadable(ConsumerRecord<String, byte[]> record, String reason) {
         return new TransportException(
-                Trouble.RECORD_UNREADABLE,
+                ErrorCode.RECORD_UNREADABLE,
                 "The record at offset " + record.offset() + " of " + record.topic() + " " + reason
                         + ", and the run cannot"
                         + " be repeated without it. Use the program version and the schema registry that wrote it.",

@@ -1,5 +1,6 @@
 package org.asyndgan.transport.link;
 
+import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,6 @@ import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
 import org.asyndgan.transport.codec.SchemaRegistry;
 import org.asyndgan.transport.codec.Topic;
 import org.asyndgan.transport.codec.Topics;
@@ -85,7 +85,7 @@ public final class RunCatalog implements AutoCloseable {
             Map<String, Object> differences = new TreeMap<>(first.values());
             differences.entrySet().removeAll(run.values().entrySet());
             throw new TransportException(
-                    Trouble.OTHER_RUN_SETTINGS,
+                    ErrorCode.OTHER_RUN_SETTINGS,
                     "Run " + run.name() + " was opened with " + differences + ", and a run's settings never change."
                             + " Start the generator with those, or with another name for --run.",
                     null);
@@ -122,7 +122,7 @@ public final class RunCatalog implements AutoCloseable {
                 + names + ". Check --run and the federation, or start the generator first.";
         return name.map(this::find)
                 .orElseGet(this::newest)
-                .orElseThrow(() -> new TransportException(Trouble.NO_SUCH_RUN, message, null));
+                .orElseThrow(() -> new TransportException(ErrorCode.NO_SUCH_RUN, message, null));
     }
 
     /** Asks the broker whether the generator has made a site's topics for a run. */

@@ -1,5 +1,6 @@
 package org.asyndgan.transport.link;
 
+import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -20,7 +21,6 @@ import org.asyndgan.core.site.SiteInbox;
 import org.asyndgan.core.site.SiteOutbox;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
 import org.asyndgan.transport.codec.DeadLetter;
 import org.asyndgan.transport.codec.PositionedAnswer;
 import org.asyndgan.transport.codec.SchemaRegistry;
@@ -83,7 +83,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         readAll(topics.masks(site), shared -> {
             if (!own.contains(shared)) {
                 throw new TransportException(
-                        Trouble.OTHER_MASKS_SHARED,
+                        ErrorCode.OTHER_MASKS_SHARED,
                         "Site " + site + " has lost or changed masks that it has shared in run "
                                 + topics.run().name()
                                 + ", so it cannot judge the images drawn from them. Restore its images and its state"
@@ -113,7 +113,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         }
         if (sessions.subList(0, sessions.size() - 1).contains(ownSession)) {
             throw new TransportException(
-                    Trouble.WORKER_FENCED,
+                    ErrorCode.WORKER_FENCED,
                     "A newer worker of site " + site + " has joined run "
                             + topics.run().name() + ", so this one ends. Run one worker for each site.",
                     null);

@@ -1,5 +1,6 @@
 package org.asyndgan.transport.log;
 
+import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -224,7 +225,7 @@ public final class LogReader implements AutoCloseable {
         long start = start(partition);
         if (offset > start) {
             throw new LogLostException(
-                    "ADG-124",
+                    ErrorCode.RECORDS_LOST,
                     "Topic " + partition.topic() + " ends before offset " + offset + ", up to which it has been read:"
                             + " it was deleted and made again, or has lost its newest records. Begin a new run.");
         }

@@ -1,5 +1,6 @@
 package org.asyndgan.transport.log;
 
+import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
 import org.asyndgan.transport.codec.Topic;
 
 /**
@@ -133,7 +133,7 @@ public final class TopicProvisioner implements AutoCloseable {
     private static void require(boolean suits, Topic<?> topic, String has, String needed) {
         if (!suits) {
             throw new TransportException(
-                    Trouble.TOPIC_UNSUITABLE,
+                    ErrorCode.TOPIC_UNSUITABLE,
                     "Topic " + topic + " has " + has + " where " + needed
                             + " is needed. Correct a setting with kafka-configs.sh --alter, or choose another name for the run.",
                     null);

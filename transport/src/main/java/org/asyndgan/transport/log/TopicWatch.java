@@ -1,5 +1,6 @@
 package org.asyndgan.transport.log;
 
+import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,7 +16,6 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
 import org.asyndgan.transport.codec.Topic;
 
 /** Notices within seconds that a topic is deleted, which Kafka's producer and consumer take for a passing fault. */
@@ -85,7 +85,7 @@ public final class TopicWatch implements AutoCloseable {
     /** ADG-106 for a topic that a run cannot do without. */
     public static TransportException missing(String topic) {
         return new TransportException(
-                Trouble.TOPIC_MISSING,
+                ErrorCode.TOPIC_MISSING,
                 "Topic " + topic
                         + " was deleted, or never belonged to the run. If its name is right, its records are lost"
                         + " and the run cannot go on: export the generator, and begin a new run with --initial-weights.",

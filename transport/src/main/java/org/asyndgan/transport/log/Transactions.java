@@ -1,5 +1,6 @@
 package org.asyndgan.transport.log;
 
+import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +22,6 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.TransportException;
-import org.asyndgan.transport.TransportException.Trouble;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,7 +117,7 @@ public final class Transactions implements AutoCloseable {
             return;
         }
         boolean commits = wasCommitted.orElseThrow(() -> new TransportException(
-                Trouble.TRANSACTION_HANGS,
+                ErrorCode.TRANSACTION_HANGS,
                 "A transaction of " + id + " hangs in " + open + ", and the broker no longer knows its outcome."
                         + " End it with kafka-transactions.sh abort, then start the generator again.",
                 null));

@@ -1,5 +1,6 @@
 package org.asyndgan.transport.link;
 
+import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.asyndgan.transport.link.TestRun.MERCY;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.core.generator.Arrival;
 import org.asyndgan.core.protocol.LogLostException;
-import org.asyndgan.core.protocol.ReplayException;
 import org.asyndgan.core.site.SiteInbox;
 import org.asyndgan.transport.codec.Topic;
 import org.asyndgan.transport.log.TopicProvisioner;
@@ -52,7 +52,7 @@ class DeletedRecordsIT {
         assertThat(run.replayed(generator, second)).isEmpty();
         assertThatThrownBy(() -> run.replayed(generator, first)).isInstanceOf(LogLostException.class);
         assertThatThrownBy(() -> run.replayed(generator, 77))
-                .isInstanceOf(ReplayException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageEndingWith("(ADG-307)");
     }
 
