@@ -83,7 +83,7 @@ groups:
         expr: asyndgan_generator_snapshot_age_seconds > 1800
         labels: {severity: ticket}
         annotations:
-          summary: "The newest snapshot is {{ $value | humanizeDuration }} old; a crash would cost that much replay."
+          summary: "The latest snapshot is {{ $value | humanizeDuration }} old; a crash would cost that much replay."
           action: "docs/deploy.md, No step is taken"
       - alert: SnapshotsFail
         expr: increase(asyndgan_generator_snapshot_failures_total[10m]) > 0 or increase(asyndgan_site_snapshot_failures_total[10m]) > 0

@@ -83,7 +83,7 @@ async function showsARun() {
 
   // New activity arrives by itself.
   await browser.turn('ready for activity');
-  await browser.until(page, () => /released at step 401/.test(document.querySelector('#feed').textContent));
+  await browser.until(page, () => /published at step 401/.test(document.querySelector('#feed').textContent));
 
   // Cut off: said; connected again, to another process even: nothing lost, nothing twice.
   await browser.turn('ready to be cut off');

@@ -20,20 +20,20 @@ public final class FolderTree {
      * @param writing creates the folder and its contents
      * @throws IOException on failure; the temporary folder is deleted
      */
-    public static void write(Path target, WholeFile.Writing writing) throws IOException {
+    public static void write(Path target, AtomicFile.Writing writing) throws IOException {
         Path partial = target.resolveSibling(target.getFileName() + ".part");
         remove(partial);
         Files.createDirectories(target.toAbsolutePath().getParent());
         try {
             writing.to(partial);
             Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             try {
                 remove(partial);
             } catch (IOException kept) {
-                failed.addSuppressed(kept);
+                e.addSuppressed(kept);
             }
-            throw failed;
+            throw e;
         }
     }
 

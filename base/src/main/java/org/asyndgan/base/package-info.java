@@ -1,7 +1,7 @@
 /**
  * Types that all modules share. Depends only on the JDK.
  *
- * <p>Values: {@code FloatTensor} and {@code Seed}. Atomic writes: {@code WholeFile} and {@code FolderTree}. Error
- * messages: {@code CodedException}, {@code FileTrouble}, {@code JvmTrouble} and {@code PrintedUrl}.
+ * <p>Values: {@code FloatTensor} and {@code Seed}. Atomic writes: {@code AtomicFile} and {@code FolderTree}. Error
+ * messages: {@code CodedException}, {@code FileErrors}, {@code JvmErrors} and {@code RedactedUrl}.
  */
 package org.asyndgan.base;

@@ -32,7 +32,7 @@ record Kill(String victim, long step, Duration delay, boolean isGraceful) {
     }
 
     /** Draws at least 2 kills, by ascending step. One in six is graceful. The last two meet the trainer while it trains. */
-    static List<Kill> draw(SplittableRandom random, int count, long steps) {
+    static List<Kill> sample(SplittableRandom random, int count, long steps) {
         List<String> victims = new ArrayList<>(List.of(BROKER));
         victims.addAll(Collections.nCopies(5, ManagedWorkers.GENERATOR));
         TinyRun.SITES.forEach(site -> victims.addAll(Collections.nCopies(3, "site-" + site)));

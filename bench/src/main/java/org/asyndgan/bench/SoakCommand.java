@@ -71,7 +71,7 @@ public final class SoakCommand implements Callable<Integer> {
             for (FoldMode mode : modes) {
                 TinyRun run = TinyRun.of(folder, mode.name().toLowerCase(Locale.ROOT), mode, steps)
                         .with("seed", seed);
-                held &= holds(stack, run, Kill.draw(random, count, steps), stop);
+                held &= holds(stack, run, Kill.sample(random, count, steps), stop);
             }
         }
         double minutes = (System.nanoTime() - start) / 6e10;

@@ -1,7 +1,5 @@
 package org.asyndgan.bench;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.command.run.LocalReplay;
 import org.asyndgan.command.run.ManagedWorkers;
 import org.asyndgan.core.generator.RunAudit;

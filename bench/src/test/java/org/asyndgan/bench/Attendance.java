@@ -60,8 +60,8 @@ final class Attendance implements AutoCloseable {
     String log(String role) {
         try {
             return Files.readString(folder.log(role));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -78,10 +78,10 @@ final class Attendance implements AutoCloseable {
                     HttpRequest.newBuilder(at).timeout(Duration.ofSeconds(20)).build(),
                     HttpResponse.BodyHandlers.ofString());
             return answer.statusCode() + " " + answer.body();
-        } catch (IOException away) {
-            throw new UncheckedIOException(away);
-        } catch (InterruptedException interrupted) {
-            throw new IllegalStateException(interrupted);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -92,8 +92,8 @@ final class Attendance implements AutoCloseable {
                     .filter(name -> name.matches("snapshot-\\d+\\.safetensors"))
                     .sorted()
                     .toList();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -59,8 +59,8 @@ class DocsTest {
                             docs.sorted())
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -208,8 +208,8 @@ class DocsTest {
                             .forEach(file -> addTypes(file, types));
                 }
             }
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return types;
     }
@@ -223,8 +223,8 @@ class DocsTest {
     private static String read(Path file) {
         try {
             return Files.readString(file);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

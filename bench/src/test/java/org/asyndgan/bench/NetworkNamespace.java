@@ -39,7 +39,7 @@ final class NetworkNamespace implements AutoCloseable {
                             .start()
                             .waitFor()
                     == 0;
-        } catch (IOException noUnshare) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -91,8 +91,8 @@ final class NetworkNamespace implements AutoCloseable {
     String log(String name) {
         try {
             return Files.readString(file(name + ".log"));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.asyndgan.command.Asyndgan;
 import org.asyndgan.command.run.ManagedWorkers;
 import org.asyndgan.core.generator.RunAudit;
-import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.link.JournalReader;
@@ -51,7 +51,7 @@ class PrivateSiteIT {
 
         // What the kill left of a block of 16 stays charged.
         Path ledger = run.runs().resolve("ledgers/images-east");
-        LedgerBook book = LedgerBook.read(ledger);
+        LedgerState book = LedgerState.read(ledger);
         assertThat(book.steps() - book.unnamed()).isEqualTo(STEPS);
         assertThat(book.unnamed()).isLessThanOrEqualTo(16);
         StringWriter out = new StringWriter();

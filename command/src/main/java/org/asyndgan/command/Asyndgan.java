@@ -65,10 +65,10 @@ public final class Asyndgan implements Runnable {
     private static int run(String... arguments) {
         try {
             return commandLine(arguments).execute(arguments);
-        } catch (LinkageError | OutOfMemoryError trouble) {
+        } catch (LinkageError | OutOfMemoryError e) {
             LogFile.anywhere();
-            LoggerFactory.getLogger(Asyndgan.class).error("{}", trouble.getMessage(), trouble);
-            System.err.println(Failures.sentence(trouble));
+            LoggerFactory.getLogger(Asyndgan.class).error("{}", e.getMessage(), e);
+            System.err.println(Failures.sentence(e));
             return CommandLine.ExitCode.SOFTWARE;
         }
     }

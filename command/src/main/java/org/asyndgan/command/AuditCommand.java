@@ -1,13 +1,13 @@
 package org.asyndgan.command;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
@@ -46,8 +46,8 @@ import picocli.CommandLine.Spec;
         footer = "  ./asyndgan privacy audit --run demo")
 public final class AuditCommand implements Runnable {
 
-    private static final int FEWEST_MEMBERS = 4;
-    private static final int FEWEST_OTHERS = 2;
+    private static final int MIN_MEMBERS = 4;
+    private static final int MIN_OTHERS = 2;
 
     @Spec
     private CommandSpec spec;
@@ -77,7 +77,7 @@ public final class AuditCommand implements Runnable {
         List<PrivacyAudit> audits = new ArrayList<>();
         for (SiteFolder site : data.sites()) {
             SiteDataset images = data.load(site, folder.run());
-            if (images.trainSize() >= FEWEST_MEMBERS && images.testPairs().size() >= FEWEST_OTHERS) {
+            if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_OTHERS) {
                 PrivacyAudit audit = attack(folder, images, site.patientOfEach(Split.TRAIN));
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
@@ -91,7 +91,7 @@ public final class AuditCommand implements Runnable {
         if (audits.isEmpty()) {
             throw new CodedException(
                     ErrorCode.AUDIT_TOO_FEW_IMAGES,
-                    "No site of run " + name + " has the " + FEWEST_MEMBERS + " training and " + FEWEST_OTHERS
+                    "No site of run " + name + " has the " + MIN_MEMBERS + " training and " + MIN_OTHERS
                             + " held-out images that an audit needs. Mark more pairs \"test\" in the manifest's column"
                             + " split and train again.");
         }
@@ -115,7 +115,7 @@ public final class AuditCommand implements Runnable {
             var site = new AuditedSite(
                     run,
                     images,
-                    images.testPairs(),
+                    images.testSamples(),
                     patients,
                     masks,
                     local.hasDifferentialPrivacy(),
@@ -131,8 +131,9 @@ public final class AuditCommand implements Runnable {
     }
 
     private Snapshot<Object> snapshot(Path state) {
-        return SnapshotFolder.newestIn(state, spec.commandLine().getErr()::println)
-                .orElseThrow(() -> new CodedException(ErrorCode.NOTHING_TO_EXPORT, state + " holds no snapshot. Let the run finish first."))
+        return SnapshotFolder.latestIn(state, spec.commandLine().getErr()::println)
+                .orElseThrow(() -> new CodedException(
+                        ErrorCode.NOTHING_TO_EXPORT, state + " holds no snapshot. Let the run finish first."))
                 .read(Object.class);
     }
 }

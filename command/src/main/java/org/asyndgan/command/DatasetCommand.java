@@ -1,17 +1,17 @@
 package org.asyndgan.command;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.report.SyntheticFolder;
-import org.asyndgan.command.run.ReleasedSamples;
+import org.asyndgan.command.run.PublishedSamples;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.UNetScore;
@@ -43,7 +43,7 @@ public final class DatasetCommand implements Callable<Integer> {
     @Option(names = "--kit", paramLabel = "DIR", description = "The segmentation trainer's kit.")
     private Path kit;
 
-    @Option(names = "--run", paramLabel = "NAME", description = "The run; by default the newest.")
+    @Option(names = "--run", paramLabel = "NAME", description = "The run; by default the latest.")
     private Optional<String> name = Optional.empty();
 
     @Mixin
@@ -67,7 +67,7 @@ public final class DatasetCommand implements Callable<Integer> {
         try (RunCatalog runs = new RunCatalog(link)) {
             run = runs.require(name).settings();
         }
-        List<SyntheticSample> samples = ReleasedSamples.read(link, run);
+        List<SyntheticSample> samples = PublishedSamples.read(link, run);
         if (folder.exists()) {
             folder.requireWrittenFrom(samples, run.name());
             say(folder.path() + " holds the data set of run " + run.name() + " already; nothing was changed.");
@@ -89,12 +89,12 @@ public final class DatasetCommand implements Callable<Integer> {
         }
         try {
             return List.of(UNetScore.read(file));
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.SCORE_UNREADABLE,
-                    "The score in " + file + " cannot be read: " + FileTrouble.reason(unreadable)
+                    "The score in " + file + " cannot be read: " + FileErrors.reason(e)
                             + ". Name the score.json that ./asyndgan segment has written.",
-                    unreadable);
+                    e);
         }
     }
 

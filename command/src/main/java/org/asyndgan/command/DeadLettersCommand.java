@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Prints the newest records that a run's workers refused: when, which record of which site, the kind of"
+            "Prints the latest records that a run's workers refused: when, which record of which site, the kind of"
                     + " refusal, and why.",
             "RUN is a run of demo or train on this machine that has ended. For a federation, give the operator's folder."
         },
@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
         })
 public final class DeadLettersCommand implements Callable<Integer> {
 
-    private static final int LONGEST_REASON = 300;
+    private static final int MAX_REASON = 300;
     private static final String ROW = "%-24s  %-36s  %-12s  %-17s  %s%n";
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -50,7 +50,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
     @Mixin
     private final LocalRunOption local = new LocalRunOption();
 
-    @Option(names = "--run", paramLabel = "NAME", description = "A run of the federation (the newest).")
+    @Option(names = "--run", paramLabel = "NAME", description = "A run of the federation (the latest).")
     private String run;
 
     @Mixin
@@ -79,14 +79,14 @@ public final class DeadLettersCommand implements Callable<Integer> {
         if (limit < 1) {
             throw new ParameterException(spec.commandLine(), "--limit " + limit + " must be 1 or more.");
         }
-        print(local.isGiven() ? ofLocalRun() : DeadLetters.newest(cluster.link(kit), Optional.ofNullable(run), limit));
+        print(local.isGiven() ? ofLocalRun() : DeadLetters.latest(cluster.link(kit), Optional.ofNullable(run), limit));
         return 0;
     }
 
     private DeadLetters ofLocalRun() {
         try (LocalStack stack =
                 LocalStack.open(RunFolder.existing(local.runs(), local.name()).path())) {
-            return DeadLetters.newest(RunFolder.link(stack), Optional.empty(), limit);
+            return DeadLetters.latest(RunFolder.link(stack), Optional.empty(), limit);
         }
     }
 
@@ -125,7 +125,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
     /** Removes control characters: a site writes its own dead letters, so their text is untrusted. */
     private static String printable(String text) {
         String line = text.replaceAll("[\\p{Cntrl}\\p{Cf}]", "?");
-        return line.length() <= LONGEST_REASON ? line : line.substring(0, LONGEST_REASON) + "…";
+        return line.length() <= MAX_REASON ? line : line.substring(0, MAX_REASON) + "…";
     }
 
     private static Map<String, Object> fields(RunTail.Entry<DeadLetter> entry) {

@@ -46,7 +46,7 @@ public final class DemoCommand implements Callable<Integer> {
     public Integer call() {
         Map<String, Object> given = new HashMap<>(options.resume ? Map.of() : SHORT_RUN);
         Path runs = options.runs;
-        given.put("name", options.resume ? RunFolder.newestName(runs, "demo") : RunFolder.freeName(runs, "demo"));
+        given.put("name", options.resume ? RunFolder.latestName(runs, "demo") : RunFolder.freeName(runs, "demo"));
         given.putAll(flags.given());
         Path samples = Path.of(System.getProperty("org.asyndgan.home", "."), "samples", "nuclei");
         return options.execute(given, samples, OptionalDouble.empty());

@@ -94,13 +94,13 @@ public final class ExperimentCommand implements Runnable {
     private int threads = 1;
 
     @Mixin
-    private final DoubtOption doubts = new DoubtOption();
+    private final WarningOption warnings = new WarningOption();
 
     @Mixin
     private final LabelOptions labels = new LabelOptions();
 
     @Mixin
-    private final RunFlags flags = new RunFlags(DEFAULTS, "name", "mode", "quorum", "deadline", "maxLag")
+    private final RunFlags flags = new RunFlags(DEFAULTS, "name", "mode", "quorum", "deadline", "maxStaleness")
             .showing("as in the data", "image.channels", "image.labels")
             .showing("if they see each image 40 times", AUGMENTED);
 
@@ -121,7 +121,7 @@ public final class ExperimentCommand implements Runnable {
             described.put("label-map", labels.rules().toString());
             described.put("tuning", Boolean.toString(tuning));
             folder.requireSettings(described);
-            screen.note(settings.realPairs() + " training pairs of " + String.join(", ", settings.sites()));
+            screen.note(settings.realSamples() + " training pairs of " + String.join(", ", settings.sites()));
             Comparison.requireMemory(settings, sets);
             screen.note(forecast(settings));
             ScoreTable scores = experiment.run(sets, screen);
@@ -140,9 +140,9 @@ public final class ExperimentCommand implements Runnable {
         RunSettings run = withDefault(given, "image.labels", summary.classes().values());
         run = withDefault(run, "image.channels", summary.channels());
         var settings = new ExperimentSettings(run, files, sites, target, leastObject, maskSource, epsilon);
-        screen.show(Inspection.of(files, summary), doubts.areAccepted());
+        screen.show(Inspection.of(files, summary), warnings.areAccepted());
         double timesSeen =
-                (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realPairs();
+                (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realSamples();
         return settings.with(
                 withDefault(run, AUGMENTED, epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen)));
     }

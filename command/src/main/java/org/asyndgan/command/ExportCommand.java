@@ -1,7 +1,5 @@
 package org.asyndgan.command;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -11,9 +9,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.Seed;
-import org.asyndgan.base.WholeFile;
 import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFile;
@@ -51,7 +51,7 @@ public final class ExportCommand implements Runnable {
             names = "--state",
             required = true,
             paramLabel = "DIR",
-            description = "One worker's folder of one run, such as state/RUN/generator; its newest snapshot is taken.")
+            description = "One worker's folder of one run, such as state/RUN/generator; its latest snapshot is taken.")
     private Path state;
 
     @Option(names = "--out", required = true, paramLabel = "FILE", description = "File to write.")
@@ -76,14 +76,16 @@ public final class ExportCommand implements Runnable {
         try {
             if (Files.exists(uNet)) {
                 requireNoAverage("segmentation trainer");
-                WholeFile.write(out, file -> Files.copy(uNet, file, StandardCopyOption.REPLACE_EXISTING));
+                AtomicFile.write(out, file -> Files.copy(uNet, file, StandardCopyOption.REPLACE_EXISTING));
                 spec.commandLine().getOut().println("Wrote the segmentation network to " + out + ".");
             } else {
-                write(newestSnapshot());
+                write(latestSnapshot());
             }
         } catch (IOException e) {
             throw new CodedException(
-                    ErrorCode.EXPORT_NOT_WRITTEN, out + " could not be written (" + FileTrouble.reason(e) + "). Give another --out.", e);
+                    ErrorCode.EXPORT_NOT_WRITTEN,
+                    out + " could not be written (" + FileErrors.reason(e) + "). Give another --out.",
+                    e);
         }
     }
 
@@ -96,8 +98,8 @@ public final class ExportCommand implements Runnable {
         }
     }
 
-    private SnapshotFile newestSnapshot() {
-        return SnapshotFolder.newestIn(state, spec.commandLine().getErr()::println)
+    private SnapshotFile latestSnapshot() {
+        return SnapshotFolder.latestIn(state, spec.commandLine().getErr()::println)
                 .filter(file -> !file.identity().role().equals(SegmentationTrainer.NAME))
                 .orElseThrow(() -> new CodedException(
                         ErrorCode.NOTHING_TO_EXPORT,

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.JvmTrouble;
+import org.asyndgan.base.JvmErrors;
 
 /** Turns an exception into one sentence for the screen. */
 final class Failures {
@@ -16,7 +16,7 @@ final class Failures {
      * class.
      */
     static String sentence(Throwable failure) {
-        return JvmTrouble.sentence(failure)
+        return JvmErrors.sentence(failure)
                 .or(() -> CodedException.in(failure).map(Throwable::getMessage))
                 .orElseGet(() -> uncoded(failure));
     }

@@ -51,7 +51,7 @@ public final class ImportCommand implements Callable<Integer> {
             names = "--least-labelled",
             paramLabel = "PIXELS",
             description = "Slices with fewer labelled pixels are left out, as in the paper (${DEFAULT-VALUE}).")
-    private int leastLabelled = ImportSettings.LEAST_LABELLED;
+    private int leastLabelled = ImportSettings.MIN_LABELLED;
 
     @Option(names = "--outline", description = "Marks the edge of the head as a class of its own, value 255.")
     private boolean outline;

@@ -49,8 +49,8 @@ public final class InspectCommand implements Callable<Integer> {
             FolderTree.remove(slices);
         }
         inspection.all().forEach(out::println);
-        if (!inspection.seriousDoubts().isEmpty()) {
-            out.println("train and experiment stop at this, unless told --accept-doubts.");
+        if (!inspection.seriousWarnings().isEmpty()) {
+            out.println("train and experiment stop at this, unless told --ignore-warnings.");
         }
         out.flush();
         return inspection.isUsable() ? 0 : 1;

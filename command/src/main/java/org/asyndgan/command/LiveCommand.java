@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
         modelTransformer = LiveCommand.LiveFlags.class,
         description = {
             "Serves a page that shows a run while it trains: state, sites, losses, probe images, scores.",
-            "It only reads, and shows the whole run even if it starts late. Without --run it follows the newest run."
+            "It only reads, and shows the whole run even if it starts late. Without --run it follows the latest run."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan live --kit kits/live --http-port 8088")

@@ -51,7 +51,7 @@ final class LocalOptions {
     private final LabelOptions labels = new LabelOptions();
 
     @Mixin
-    private final DoubtOption doubts = new DoubtOption();
+    private final WarningOption warnings = new WarningOption();
 
     @Mixin
     private final LivePage page = new LivePage();
@@ -92,7 +92,7 @@ final class LocalOptions {
         try {
             LocalData data = LocalData.of(plan.local(), folder);
             screen.note(data.describe());
-            screen.show(data.inspection(), doubts.areAccepted());
+            screen.show(data.inspection(), warnings.areAccepted());
             RunSettings run = RunFlags.checked(plan.settle(asked, data, screen::note));
             if (plan.given().contains("image.labels")) {
                 // Fails on a label value that the run does not have.
@@ -104,9 +104,9 @@ final class LocalOptions {
             RunDisk.of(run, data.sites().size(), runs).require();
             folder.keep(run, plan.local());
             return data;
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException e) {
             folder.discard();
-            throw refused;
+            throw e;
         }
     }
 

@@ -16,7 +16,7 @@ final class NiftiVolumes implements ImageKind {
     boolean areIn(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.anyMatch(this::matches);
-        } catch (IOException | UncheckedIOException unreadable) {
+        } catch (IOException | UncheckedIOException e) {
             // Prediction reports the unreadable folder.
             return false;
         }
@@ -43,8 +43,8 @@ final class NiftiVolumes implements ImageKind {
         UnlabelledVolume volume = UnlabelledVolume.read(file);
         try {
             volume.write(to, z -> network.classes().valuesOf(network.mask(file, volume.slice(z))));
-        } catch (IOException refused) {
-            throw new UncheckedIOException(refused);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
-import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.privacy.PrivacyLedger;
 import org.asyndgan.core.privacy.PrivacyPlan;
 import org.asyndgan.experiment.audit.AttackCeiling;
@@ -198,13 +198,13 @@ public final class PrivacyCommand implements Runnable {
             if (!(delta > 0 && delta < 1)) {
                 throw new ParameterException(spec.commandLine(), "--delta must lie between 0 and 1.");
             }
-            if (!LedgerBook.isIn(folder)) {
+            if (!LedgerState.isIn(folder)) {
                 throw new ParameterException(spec.commandLine(), "There is no ledger in " + folder + ".");
             }
             if (adopt) {
                 PrivacyLedger.adopt(folder);
             }
-            LedgerBook book = LedgerBook.read(folder);
+            LedgerState book = LedgerState.read(folder);
             PrintWriter out = spec.commandLine().getOut();
             out.printf("Ledger %s, by %s%n", folder, book.unit());
             out.printf("  %-24s %10s %12s %10s%n", "run", "sigma", "rate", "steps");

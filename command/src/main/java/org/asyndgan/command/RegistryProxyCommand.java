@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
                 "  ./asyndgan registry-proxy --kit federation/registry-proxy --registry http://127.0.0.1:8081 --listen 0.0.0.0:8443")
 public final class RegistryProxyCommand implements Callable<Integer> {
 
-    private static final int MOST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     @Spec
     private CommandSpec spec;
@@ -60,10 +60,10 @@ public final class RegistryProxyCommand implements Callable<Integer> {
     private InetSocketAddress address() {
         int colon = listen.lastIndexOf(':');
         String port = listen.substring(colon + 1);
-        if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > MOST_PORT) {
+        if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > MAX_PORT) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--listen " + listen + " is no HOST:PORT with a port up to " + MOST_PORT
+                    "--listen " + listen + " is no HOST:PORT with a port up to " + MAX_PORT
                             + "; give it one such as 0.0.0.0:8443.");
         }
         return new InetSocketAddress(listen.substring(0, colon), Integer.parseInt(port));

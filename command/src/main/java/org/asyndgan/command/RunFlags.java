@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.segmentation.PairAugmentation;
+import org.asyndgan.core.segmentation.SampleAugmentation;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -79,7 +79,7 @@ public final class RunFlags {
     /** Returns settings that workers can train with, or throws {@link IllegalArgumentException}. */
     public static RunSettings checked(RunSettings run) {
         run.requireNetworksFit();
-        PairAugmentation unused = PairAugmentation.parse(run.segmentation().augmentation());
+        SampleAugmentation unused = SampleAugmentation.parse(run.segmentation().augmentation());
         return run;
     }
 
@@ -98,10 +98,9 @@ public final class RunFlags {
         try {
             given.putAll(preset == null ? Map.of() : RunSettings.valuesIn(presetJson()));
             given.putAll(file == null ? Map.of() : RunSettings.valuesIn(Files.readString(file)));
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "--run-file " + file + " cannot be read: " + FileTrouble.reason(unreadable) + "; name a JSON file",
-                    unreadable);
+                    "--run-file " + file + " cannot be read: " + FileErrors.reason(e) + "; name a JSON file", e);
         }
         options.forEach((path, option) -> Optional.ofNullable(option.getValue()).ifPresent(v -> given.put(path, v)));
         return given;

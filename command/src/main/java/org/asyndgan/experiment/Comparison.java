@@ -1,7 +1,5 @@
 package org.asyndgan.experiment;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +11,8 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -21,25 +21,25 @@ import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.core.segmentation.TestSet;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.core.site.CopyCheck;
+import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.PrivacyAccount;
-import org.asyndgan.core.site.PrivateTraining;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.experiment.LineChart.Curve;
+import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.PairMemory;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.KernelDistance;
 import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.imaging.metric.SegmentationScore;
 import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * Trains and scores the U-Nets of one seed, and the GANs that they learn from.
@@ -88,14 +88,14 @@ public final class Comparison {
         return score(baseline, List.of(), steps);
     }
 
-    UNetScore score(TrainingSet set, List<TrainingPair> synthetic, LongConsumer steps) {
+    UNetScore score(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
         return folder.computeIfAbsent(
                         UNetResult.file(set, run.seed()), UNetResult.class, () -> trainUNet(set, synthetic, steps))
                 .score();
     }
 
-    private UNetResult trainUNet(TrainingSet set, List<TrainingPair> synthetic, LongConsumer steps) {
-        List<TrainingPair> own = set.realSites().stream()
+    private UNetResult trainUNet(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+        List<TrainingSample> own = set.realSites().stream()
                 .flatMap(site -> real.training(site).stream())
                 .toList();
         try (SegmentationTraining uNet = new SegmentationTraining(run, real.validation())) {
@@ -121,7 +121,7 @@ public final class Comparison {
     /** Pictures of test images in which the target covers more than 1 %. */
     private List<String> segmentations(SegmentationTraining uNet) {
         Set<Integer> target = settings.targetClasses();
-        List<TrainingPair> showing = real.test().values().stream()
+        List<TrainingSample> showing = real.test().values().stream()
                 .flatMap(List::stream)
                 .filter(pair -> 100
                                 * target.stream()
@@ -138,7 +138,7 @@ public final class Comparison {
                         target));
     }
 
-    private static List<String> pictures(List<TrainingPair> pairs, Function<TrainingPair, String> picture) {
+    private static List<String> pictures(List<TrainingSample> pairs, Function<TrainingSample, String> picture) {
         long count = Math.min(PICTURES, pairs.size());
         return LongStream.range(0, count)
                 .mapToObj(i -> pairs.get((int) ((2 * i + 1) * pairs.size() / (2 * count))))
@@ -146,16 +146,16 @@ public final class Comparison {
                 .toList();
     }
 
-    List<TrainingPair> synthetic(String gan, ExperimentObserver observer) {
+    List<TrainingSample> synthetic(String gan, ExperimentObserver observer) {
         String file = "pairs/" + gan + "-seed" + run.seed() + ".json";
-        StoredPair[] stored = folder.computeIfAbsent(file, StoredPair[].class, () -> trainGan(gan, observer));
+        StoredCase[] stored = folder.computeIfAbsent(file, StoredCase[].class, () -> trainGan(gan, observer));
         return Stream.of(stored).map(pair -> pair.decode(run)).toList();
     }
 
-    private StoredPair[] trainGan(String gan, ExperimentObserver observer) {
+    private StoredCase[] trainGan(String gan, ExperimentObserver observer) {
         observer.stage("seed " + run.seed() + ": GAN " + gan);
         try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN) ? pooledGan() : asyndgan()) {
-            List<TrainingPair> pairs = training.finish(observer);
+            List<TrainingSample> pairs = training.finish(observer);
             GanResult result = new GanResult(
                     training.losses(),
                     KernelDistance.of(features(real.training()), features(pairs)),
@@ -165,7 +165,7 @@ public final class Comparison {
             observer.note(
                     gan + ", seed " + run.seed() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
             training.copyCheckResults().forEach(observer::note);
-            return pairs.stream().map(StoredPair::of).toArray(StoredPair[]::new);
+            return pairs.stream().map(StoredCase::of).toArray(StoredCase[]::new);
         }
     }
 
@@ -194,7 +194,7 @@ public final class Comparison {
         byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
         List<String> patients = site.patientOfEach(Split.TRAIN);
         Optional<PrivacyAccount> account = settings.epsilon()
-                .map(epsilon -> PrivateTraining.plan(
+                .map(epsilon -> DpSgdSettings.plan(
                         images.trainSize(), patients, PRIVACY_BATCH, epsilon, PRIVACY_DELTA, run.steps()))
                 .map(training -> PrivacyAccount.planned(training, secret));
         return LocalSite.of(run, images, settings.maskSource(), secret, account);
@@ -204,7 +204,7 @@ public final class Comparison {
         return SiteDataset.load(site, real.classes(), run.dataset());
     }
 
-    private List<double[]> features(List<TrainingPair> pairs) {
+    private List<double[]> features(List<TrainingSample> pairs) {
         RandomFeatures features = new RandomFeatures(run.image().channels(), run.classes());
         return pairs.stream()
                 .map(pair -> features.of(pair.image(), pair.labels()))
@@ -218,19 +218,19 @@ public final class Comparison {
         if (sets.stream().anyMatch(set -> set.gan().isPresent())) {
             int side = run.image().size();
             int samples = run.generator().samples();
-            pairs += (samples > 0 ? samples : settings.realPairs()) * PairMemory.ofOnePair(run.dataset());
+            pairs += (samples > 0 ? samples : settings.realSamples()) * CaseMemory.ofOnePair(run.dataset());
             int rows = run.batchSize() * settings.sites().size();
-            MemoryNeed gan = ResnetGenerator.memory(run.generatorNetwork(), rows, side, side);
+            MemoryEstimate gan = ResnetGenerator.memory(run.generatorNetwork(), rows, side, side);
             for (SiteFolder site : settings.siteFolders()) {
                 gan = gan.plus(run.discriminatorNetwork().memory(run.batchSize(), side, side))
-                        .plusImages(PairMemory.of(site, run.dataset()).kept());
+                        .plusImages(CaseMemory.of(site, run.dataset()).kept());
             }
             require(gan.plusImages(pairs));
         }
         require(SegmentationTraining.memory(run).plusImages(pairs));
     }
 
-    private static void require(MemoryNeed need) {
+    private static void require(MemoryEstimate need) {
         need.shortage().ifPresent(sentence -> {
             throw new CodedException(ErrorCode.OUT_OF_MEMORY, sentence + ".");
         });
@@ -256,15 +256,15 @@ public final class Comparison {
     }
 
     @SuppressWarnings("ArrayRecordComponent") // Jackson writes byte arrays as Base64; never compared
-    record StoredPair(byte[] image, byte[] labels) {
+    record StoredCase(byte[] image, byte[] labels) {
 
-        static StoredPair of(TrainingPair pair) {
-            return new StoredPair(EightBit.encode(pair.image()), pair.labels().toArray());
+        static StoredCase of(TrainingSample pair) {
+            return new StoredCase(EightBit.encode(pair.image()), pair.labels().toArray());
         }
 
-        TrainingPair decode(RunSettings run) {
+        TrainingSample decode(RunSettings run) {
             int side = run.image().size();
-            return new TrainingPair(
+            return new TrainingSample(
                     EightBit.decode(image, run.image().channels(), side, side),
                     LabelMap.adopt(side, side, run.classes(), labels));
         }

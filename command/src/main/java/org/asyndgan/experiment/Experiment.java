@@ -1,7 +1,5 @@
 package org.asyndgan.experiment;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison.GanResult;
@@ -16,7 +16,7 @@ import org.asyndgan.experiment.Comparison.UNetResult;
 import org.asyndgan.experiment.LineChart.Curve;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 
 /** A {@link Comparison} for each of several seeds, with {@code table.csv} and {@code report.html} of the results so far. */
 public final class Experiment {
@@ -81,7 +81,7 @@ public final class Experiment {
         Comparison comparison = new Comparison(settings.with(run), folder, sets);
         long steps = run.segmentation().steps();
         for (TrainingSet set : sets) {
-            List<TrainingPair> synthetic =
+            List<TrainingSample> synthetic =
                     set.gan().map(gan -> comparison.synthetic(gan, observer)).orElse(List.of());
             observer.stage("seed " + run.seed() + ": U-Net on " + set.name());
             UNetScore score = comparison.score(set, synthetic, step -> observer.progress("steps", step, steps, ""));

@@ -1,13 +1,13 @@
 package org.asyndgan.experiment;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -73,7 +73,7 @@ public record ExperimentSettings(
     }
 
     /** Training pairs of the sites that train; each view of an image counts. */
-    public long realPairs() {
+    public long realSamples() {
         long images = siteFolders().stream()
                 .mapToLong(site -> site.pairs(Split.TRAIN).size())
                 .sum();

@@ -17,7 +17,7 @@ import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
@@ -83,7 +83,7 @@ public final class Gaussians {
     private static SiteDataset site(int site) {
         Mixture.Gaussian part = Mixture.PAPER.parts().get(site);
         SplittableRandom random = new Seed(17).at("gaussian").at(site).random();
-        List<TrainingPair> pairs = new ArrayList<>();
+        List<TrainingSample> pairs = new ArrayList<>();
         for (int i = 0; i < IMAGES; i++) {
             float[] values = new float[SIDE * SIDE];
             byte[] labels = new byte[SIDE * SIDE];
@@ -92,7 +92,7 @@ public final class Gaussians {
                 values[p] = (float) Math.max(-1, Math.min(1, y / SCALE));
                 labels[p] = (byte) site;
             }
-            pairs.add(new TrainingPair(
+            pairs.add(new TrainingSample(
                     FloatTensor.adopt(values, 1, SIDE, SIDE), LabelMap.adopt(SIDE, SIDE, SITES, labels)));
         }
         return SiteDataset.of("site-" + (site + 1), new ClassTable(RUN.image().labels()), RUN.dataset(), pairs);
@@ -111,7 +111,7 @@ public final class Gaussians {
         Network generator = new Perceptron(GENERATOR, weights.at("generator").value());
         try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {
             return gan.finish(observer).stream()
-                    .map(TrainingPair::image)
+                    .map(TrainingSample::image)
                     .flatMapToDouble(image -> IntStream.range(0, image.size()).mapToDouble(p -> image.at(p) * SCALE))
                     .toArray();
         }

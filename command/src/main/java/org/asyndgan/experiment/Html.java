@@ -19,8 +19,8 @@ public final class Html {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("{{title}}", escaped(title))
                     .replace("{{body}}", body);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -16,7 +16,7 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.experiment.LineChart.Curve;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.network.Network;
 
 /**
@@ -61,12 +61,12 @@ public final class InProcessTraining implements AutoCloseable {
     }
 
     /** Takes all steps and returns the released pairs, rounded to 8 bits. */
-    public List<TrainingPair> finish(ExperimentObserver observer) {
+    public List<TrainingSample> finish(ExperimentObserver observer) {
         for (int step = 1; step <= run.steps(); step++) {
             runTo(step);
             observer.progress("steps", step, run.steps(), "G " + TextTable.decimal(generatorLosses.get(step - 1), 3));
         }
-        return loops.release().stream()
+        return loops.publishSamples().stream()
                 .map(sample -> sample.pair().inEightBits())
                 .toList();
     }

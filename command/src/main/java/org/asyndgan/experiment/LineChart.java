@@ -24,8 +24,8 @@ public final class LineChart {
     private static final int HEIGHT = 300;
     private static final int LEGEND_LINE_HEIGHT = 22;
     private static final int SHORT_LEGEND_LETTERS = 50;
-    private static final int MOST_MARKED_POINTS = 8;
-    private static final int MOST_SMOOTHED_POINTS = 120;
+    private static final int MAX_MARKED_POINTS = 8;
+    private static final int MAX_SMOOTHED_POINTS = 120;
 
     private LineChart() {}
 
@@ -43,7 +43,7 @@ public final class LineChart {
             // The SVG has its letters as shapes, which a screen reader cannot read.
             return "<div class=\"card\" role=\"img\" aria-label=\"" + Html.escaped(title) + "\">"
                     + svg(chart(title, xTitle, shown)) + "</div>";
-        } catch (LinkageError | InternalError | NullPointerException noFonts) {
+        } catch (LinkageError | InternalError | NullPointerException e) {
             return Html.note(title + ": not drawn, because Java has no fonts. Install fontconfig and any font.");
         }
     }
@@ -63,7 +63,7 @@ public final class LineChart {
                 .setLegendLayout(isLong ? LegendLayout.Vertical : LegendLayout.Horizontal);
         for (Curve line : lines) {
             XYSeries series = chart.addSeries(line.name(), line.x(), line.y());
-            series.setMarker(line.x().size() <= MOST_MARKED_POINTS ? SeriesMarkers.CIRCLE : SeriesMarkers.NONE);
+            series.setMarker(line.x().size() <= MAX_MARKED_POINTS ? SeriesMarkers.CIRCLE : SeriesMarkers.NONE);
         }
         return chart;
     }
@@ -72,8 +72,8 @@ public final class LineChart {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
             VectorGraphicsEncoder.saveVectorGraphic(chart, out, VectorGraphicsFormat.SVG);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         String file = out.toString(StandardCharsets.UTF_8);
         return file.substring(file.indexOf("<svg"));
@@ -101,7 +101,7 @@ public final class LineChart {
 
         private static List<Double> means(List<Double> values) {
             long size = values.size();
-            long points = Math.min(MOST_SMOOTHED_POINTS, size);
+            long points = Math.min(MAX_SMOOTHED_POINTS, size);
             return LongStream.range(0, points)
                     .mapToObj(i -> values.subList((int) (size * i / points), (int) (size * (i + 1) / points)))
                     .map(share -> share.stream().collect(Collectors.averagingDouble(value -> value)))

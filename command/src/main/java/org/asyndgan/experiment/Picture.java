@@ -90,8 +90,8 @@ public final class Picture {
         try {
             ImageIO.setUseCache(false);
             ImageIO.write(picture, "png", out);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return "<img alt=\"" + what + "\" src=\"data:image/png;base64,"
                 + Base64.getEncoder().encodeToString(out.toByteArray()) + "\">";

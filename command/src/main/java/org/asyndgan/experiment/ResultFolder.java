@@ -1,7 +1,5 @@
 package org.asyndgan.experiment;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
@@ -13,8 +11,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.asyndgan.base.FileTrouble;
-import org.asyndgan.base.WholeFile;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
 /**
  * A folder of results. Each file is written whole or not at all, and the folder is made with the first.
@@ -59,15 +59,15 @@ public record ResultFolder(Path path) {
         return path.resolve(file);
     }
 
-    private void write(String file, WholeFile.Writing writing) {
+    private void write(String file, AtomicFile.Writing writing) {
         try {
-            WholeFile.write(path.resolve(file), writing);
-        } catch (IOException refused) {
+            AtomicFile.write(path.resolve(file), writing);
+        } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.RESULT_UNUSABLE,
-                    "File " + path.resolve(file) + " cannot be written: " + FileTrouble.reason(refused)
+                    "File " + path.resolve(file) + " cannot be written: " + FileErrors.reason(e)
                             + ". Free space or fix the folder's permissions, and repeat the command.",
-                    refused);
+                    e);
         }
     }
 
@@ -83,15 +83,15 @@ public record ResultFolder(Path path) {
         Path file = path.resolve(name);
         try {
             return Files.exists(file) ? Optional.of(JSON.readValue(file.toFile(), type)) : Optional.empty();
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.RESULT_UNUSABLE,
                     "File " + file + " cannot be read: "
-                            + unreadable.getMessage().lines().findFirst().orElse("")
+                            + e.getMessage().lines().findFirst().orElse("")
                             + (name.equals(SETTINGS)
                                     ? ". Restore it, or name another --out."
                                     : ". Delete it, and it is computed again."),
-                    unreadable);
+                    e);
         }
     }
 }

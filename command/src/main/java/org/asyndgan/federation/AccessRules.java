@@ -15,7 +15,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.asyndgan.transport.codec.Channel;
+import org.asyndgan.transport.codec.TopicKind;
 import org.asyndgan.transport.codec.Topics;
 
 /**
@@ -38,7 +38,7 @@ final class AccessRules {
     static List<AclBinding> of(Kit kit) {
         String party = kit.name();
         AccessRules rules = new AccessRules(kit);
-        rules.single(Channel.RUNS, READ);
+        rules.single(TopicKind.RUNS, READ);
         switch (party) {
             case Kit.GENERATOR -> rules.generator();
             case Kit.SEGMENTER -> rules.segmenter();
@@ -50,51 +50,51 @@ final class AccessRules {
 
     /** A site reads what it wrote to find its position, the masks it has shared, and a newer worker of its own. */
     private void site(String site) {
-        own(Channel.SITES, site, READ, WRITE);
-        own(Channel.MASKS, site, READ, WRITE);
-        own(Channel.SYNTHETIC, site, READ);
-        own(Channel.GRADIENTS, site, READ, WRITE);
-        own(Channel.EVENTS, site, WRITE);
-        own(Channel.DEAD, site, WRITE);
+        own(TopicKind.SITES, site, READ, WRITE);
+        own(TopicKind.MASKS, site, READ, WRITE);
+        own(TopicKind.SYNTHETIC, site, READ);
+        own(TopicKind.GRADIENTS, site, READ, WRITE);
+        own(TopicKind.EVENTS, site, WRITE);
+        own(TopicKind.DEAD, site, WRITE);
     }
 
     private void generator() {
         allow(ResourceType.TOPIC, federation + ".", CREATE, DESCRIBE, DESCRIBE_CONFIGS);
         allow(ResourceType.TRANSACTIONAL_ID, Topics.transactionalPrefix(federation), WRITE);
-        single(Channel.RUNS, WRITE);
-        single(Channel.REVOKED, READ);
-        all(Channel.SITES, READ);
-        all(Channel.MASKS, READ);
-        all(Channel.SYNTHETIC, WRITE);
-        all(Channel.GRADIENTS, READ);
-        all(Channel.JOURNAL, READ, WRITE);
-        all(Channel.SAMPLES, WRITE);
-        all(Channel.PREVIEWS, WRITE);
-        own(Channel.EVENTS, Topics.CENTRE, WRITE);
-        own(Channel.DEAD, Topics.CENTRE, WRITE);
+        single(TopicKind.RUNS, WRITE);
+        single(TopicKind.REVOKED, READ);
+        all(TopicKind.SITES, READ);
+        all(TopicKind.MASKS, READ);
+        all(TopicKind.SYNTHETIC, WRITE);
+        all(TopicKind.GRADIENTS, READ);
+        all(TopicKind.JOURNAL, READ, WRITE);
+        all(TopicKind.SAMPLES, WRITE);
+        all(TopicKind.PREVIEWS, WRITE);
+        own(TopicKind.EVENTS, Topics.CENTRE, WRITE);
+        own(TopicKind.DEAD, Topics.CENTRE, WRITE);
     }
 
     private void segmenter() {
-        all(Channel.SAMPLES, READ);
-        own(Channel.EVENTS, Topics.CENTRE, WRITE);
+        all(TopicKind.SAMPLES, READ);
+        own(TopicKind.EVENTS, Topics.CENTRE, WRITE);
     }
 
     private void live() {
-        all(Channel.JOURNAL, READ);
-        all(Channel.PREVIEWS, READ);
-        all(Channel.EVENTS, READ);
+        all(TopicKind.JOURNAL, READ);
+        all(TopicKind.PREVIEWS, READ);
+        all(TopicKind.EVENTS, READ);
     }
 
-    private void single(Channel channel, AclOperation operation) {
-        allow(ResourceType.TOPIC, channel.stem(federation), operation);
+    private void single(TopicKind kind, AclOperation operation) {
+        allow(ResourceType.TOPIC, kind.stem(federation), operation);
     }
 
-    private void all(Channel channel, AclOperation... operations) {
-        allow(ResourceType.TOPIC, channel.stem(federation) + ".", operations);
+    private void all(TopicKind kind, AclOperation... operations) {
+        allow(ResourceType.TOPIC, kind.stem(federation) + ".", operations);
     }
 
-    private void own(Channel channel, String owner, AclOperation... operations) {
-        allow(ResourceType.TOPIC, channel.stem(federation) + "." + owner + ".", operations);
+    private void own(TopicKind kind, String owner, AclOperation... operations) {
+        allow(ResourceType.TOPIC, kind.stem(federation) + "." + owner + ".", operations);
     }
 
     private void allow(ResourceType type, String name, AclOperation... operations) {

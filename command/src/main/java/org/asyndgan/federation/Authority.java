@@ -1,7 +1,5 @@
 package org.asyndgan.federation;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -25,6 +23,8 @@ import java.util.Collection;
 import java.util.Date;
 import java.util.function.Supplier;
 import javax.security.auth.x500.X500Principal;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -97,8 +97,8 @@ final class Authority {
                     false,
                     new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
             return new Authority(signed(builder, pair.getPrivate()), pair.getPrivate());
-        } catch (GeneralSecurityException | OperatorCreationException | IOException impossible) {
-            throw new IllegalStateException("Every Java runtime can sign with P-256", impossible);
+        } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
+            throw new IllegalStateException("Every Java runtime can sign with P-256", e);
         }
     }
 
@@ -129,8 +129,8 @@ final class Authority {
                 throw unusable(certificate, "is not that of the key in " + key, null);
             }
             return new Authority(signer, secret);
-        } catch (IOException | GeneralSecurityException unreadable) {
-            throw unusable(certificate, "or " + key + " cannot be read: " + unreadable, unreadable);
+        } catch (IOException | GeneralSecurityException e) {
+            throw unusable(certificate, "or " + key + " cannot be read: " + e, e);
         }
     }
 
@@ -179,8 +179,8 @@ final class Authority {
         try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
             // Keys as PKCS#8, which says what kind of key it is.
             writer.writeObject(value instanceof PrivateKey secret ? new JcaPKCS8Generator(secret, null) : value);
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
         }
         return text.toString().getBytes(StandardCharsets.US_ASCII);
     }
@@ -223,8 +223,8 @@ final class Authority {
                 signed(builder, key), certificate
             });
             return bytes(store, password);
-        } catch (GeneralSecurityException | OperatorCreationException | IOException impossible) {
-            throw new IllegalStateException("Every Java runtime can sign and store certificates", impossible);
+        } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
+            throw new IllegalStateException("Every Java runtime can sign and store certificates", e);
         }
     }
 
@@ -235,8 +235,8 @@ final class Authority {
             store.load(null, null);
             store.setCertificateEntry("authority", certificate);
             return bytes(store, password);
-        } catch (GeneralSecurityException | IOException impossible) {
-            throw new IllegalStateException("Every Java runtime can store certificates", impossible);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("Every Java runtime can store certificates", e);
         }
     }
 
@@ -267,8 +267,8 @@ final class Authority {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
             return generator.generateKeyPair();
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("Every Java runtime has P-256", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Every Java runtime has P-256", e);
         }
     }
 

@@ -52,9 +52,9 @@ final class BrokerUsers implements AutoCloseable {
         var deletion = new UserScramCredentialDeletion(user, SCRAM.mechanism());
         try {
             await(user, admin.alterUserScramCredentials(List.of(deletion)).all());
-        } catch (TransportException failed) {
-            if (!(failed.getCause() instanceof ResourceNotFoundException)) {
-                throw failed;
+        } catch (TransportException e) {
+            if (!(e.getCause() instanceof ResourceNotFoundException)) {
+                throw e;
             }
         }
     }

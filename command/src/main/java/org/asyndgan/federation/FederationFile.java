@@ -1,7 +1,5 @@
 package org.asyndgan.federation;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * What the operator has decided, kept as {@code federation.json}. It holds no secret. {@link Federation} changes its sets in place.
@@ -32,9 +32,11 @@ record FederationFile(
             return Files.exists(file)
                     ? Optional.of(JSON.readValue(file.toFile(), FederationFile.class))
                     : Optional.empty();
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new CodedException(
-                    ErrorCode.FEDERATION_MISMATCH, "The file " + file + " cannot be read. Restore it from a backup.", unreadable);
+                    ErrorCode.FEDERATION_MISMATCH,
+                    "The file " + file + " cannot be read. Restore it from a backup.",
+                    e);
         }
     }
 

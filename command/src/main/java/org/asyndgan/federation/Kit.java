@@ -1,7 +1,5 @@
 package org.asyndgan.federation;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.RegistrySettings;
 
@@ -70,11 +70,11 @@ public final class Kit {
         Properties file = new Properties();
         try (Reader reader = Files.newBufferedReader(folder.resolve(SETTINGS))) {
             file.load(reader);
-        } catch (IOException | IllegalArgumentException unreadable) {
+        } catch (IOException | IllegalArgumentException e) {
             throw unusable(
                     folder,
                     "has no readable " + SETTINGS + ". Name with --kit the folder that provision made for this party.",
-                    unreadable);
+                    e);
         }
         Map<String, String> values = new TreeMap<>();
         for (String name : file.stringPropertyNames()) {
@@ -135,12 +135,14 @@ public final class Kit {
                     "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + user()
                             + "\" password=\"" + password() + "\";");
         }
-        return new BrokerSettings(values.get(BROKERS), BrokerSettings.USUAL_TIMEOUT, client);
+        return new BrokerSettings(values.get(BROKERS), BrokerSettings.DEFAULT_TIMEOUT, client);
     }
 
     public RegistrySettings registry() {
         return new RegistrySettings(
-                values.get(REGISTRY), RegistrySettings.USUAL_TIMEOUT, tls("schema.registry.", folder.toAbsolutePath()));
+                values.get(REGISTRY),
+                RegistrySettings.DEFAULT_TIMEOUT,
+                tls("schema.registry.", folder.toAbsolutePath()));
     }
 
     /** A party's user at the brokers, and the common name of its certificate. */
@@ -177,8 +179,8 @@ public final class Kit {
         try {
             return KeyStore.getInstance(
                     folder.resolve(file).toFile(), keyPassword().toCharArray());
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException unreadable) {
-            throw unusable(folder, "has no readable " + file + ". Restore it from a backup.", unreadable);
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw unusable(folder, "has no readable " + file + ". Restore it from a backup.", e);
         }
     }
 

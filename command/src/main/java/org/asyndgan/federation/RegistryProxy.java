@@ -1,7 +1,5 @@
 package org.asyndgan.federation;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -28,6 +26,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.transport.ClientCertificate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +54,7 @@ public final class RegistryProxy implements AutoCloseable {
     /** Connections that it answers at once; one that says nothing takes a thread until its time is up. */
     static final int THREADS = 64;
 
-    private static final int LARGEST_BODY = 1 << 20;
+    private static final int MAX_BODY = 1 << 20;
     private static final int FORBIDDEN = 403;
     private static final int TOO_LARGE = 413;
     private static final int BAD_GATEWAY = 502;
@@ -92,13 +92,13 @@ public final class RegistryProxy implements AutoCloseable {
             server.setExecutor(threads);
             server.createContext("/", this::handle);
             server.start();
-        } catch (IOException | GeneralSecurityException failed) {
+        } catch (IOException | GeneralSecurityException e) {
             threads.shutdownNow();
             throw new CodedException(
                     ErrorCode.PROXY_NOT_STARTED,
-                    "The registry proxy cannot listen on " + address + " with the kit in " + kit + ": " + failed
+                    "The registry proxy cannot listen on " + address + " with the kit in " + kit + ": " + e
                             + ". Choose a free address with --listen, and the kit that provision made.",
-                    failed);
+                    e);
         }
     }
 
@@ -134,8 +134,8 @@ public final class RegistryProxy implements AutoCloseable {
                 answer(exchange, FORBIDDEN, json(40301, "Party " + party + " may not " + method + " " + path));
                 return;
             }
-            byte[] body = exchange.getRequestBody().readNBytes(LARGEST_BODY + 1);
-            if (body.length > LARGEST_BODY) {
+            byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
+            if (body.length > MAX_BODY) {
                 answer(exchange, TOO_LARGE, json(41301, "A request may have 1 MiB at most"));
                 return;
             }
@@ -174,10 +174,10 @@ public final class RegistryProxy implements AutoCloseable {
             response.headers().firstValue("Content-Type").ifPresent(type -> exchange.getResponseHeaders()
                     .set("Content-Type", type));
             answer(exchange, response.statusCode(), response.body());
-        } catch (IOException away) {
-            LOG.warn("The registry does not answer url={} because=\"{}\"", upstream, away.toString());
+        } catch (IOException e) {
+            LOG.warn("The registry does not answer url={} because=\"{}\"", upstream, e.toString());
             answer(exchange, BAD_GATEWAY, json(50201, "The registry behind the proxy does not answer"));
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             answer(exchange, BAD_GATEWAY, json(50201, "The proxy is closing"));
         }

@@ -1,7 +1,5 @@
 package org.asyndgan.federation;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -12,8 +10,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Map;
-import org.asyndgan.base.FileTrouble;
-import org.asyndgan.base.WholeFile;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
 /** Files that only their owner may read, and random passwords. */
 final class Secrets {
@@ -34,17 +34,17 @@ final class Secrets {
     static void write(Path file, byte[] content) {
         try {
             folder(file.getParent());
-            WholeFile.write(file, fresh -> {
+            AtomicFile.write(file, fresh -> {
                 Files.deleteIfExists(fresh);
                 Files.createFile(fresh, mode("rw-------"));
                 Files.write(fresh, content);
             });
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.FEDERATION_FILE_NOT_WRITTEN,
-                    "The file " + file + " cannot be written: " + FileTrouble.reason(failed)
+                    "The file " + file + " cannot be written: " + FileErrors.reason(e)
                             + ". Choose with --out a folder that you may write to.",
-                    failed);
+                    e);
         }
     }
 

@@ -52,7 +52,7 @@ class DatasetCommandIT {
             assertThat(out).doesNotExist();
 
             try (var generator = new GeneratorLink(link, run, sites)) {
-                generator.release(samples(3));
+                generator.publishSamples(samples(3));
             }
             assertThat(told(dataset)).contains("3 synthetic images with their masks are in " + out, "nnUNetv2_train");
             assertThat(NnUNetIntegrity.verify(out)).hasSize(3);
@@ -70,7 +70,7 @@ class DatasetCommandIT {
             RunSettings second = run.with("name", "second");
             RunAdmin.open(link, second, sites);
             try (var generator = new GeneratorLink(link, second, sites)) {
-                generator.release(samples(3));
+                generator.publishSamples(samples(3));
             }
             assertThat(told(dataset)).contains("ADG-460", "run second");
         }

@@ -32,7 +32,7 @@ class ExperimentCommandTest {
                 "--data=" + folder.resolve("data"),
                 "--out=" + folder.resolve("out"),
                 "--train-on=asyndgan+real-mercy",
-                "--accept-doubts",
+                "--ignore-warnings",
                 "--image-size=16",
                 "--image-fit=crop",
                 "--image-load-size=32",

@@ -14,8 +14,8 @@ import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.InputHashChain;
 import org.asyndgan.core.site.SiteState;
-import org.asyndgan.core.site.TrainingHistory;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.SafeTensors;
 import org.junit.jupiter.api.Test;
@@ -99,7 +99,7 @@ class ExportCommandTest {
     private float[] saveSite() {
         try (Network network = RUN.discriminatorNetwork().open(5)) {
             float[] weights = network.parameters().values();
-            var state = new SiteState(8, 7, 7, GeneratorVersion.INITIAL, TrainingHistory.NONE);
+            var state = new SiteState(8, 7, 7, GeneratorVersion.INITIAL, InputHashChain.NONE);
             new SnapshotFolder(folder, TrainingIdentity.of(RUN, "site mercy"), said::append)
                     .save(8, Snapshot.of(state).with(Snapshot.WEIGHTS, () -> weights));
             return weights;

@@ -72,7 +72,7 @@ class LocalRunIT {
         tiny.train(
                 "second",
                 "--no-baselines",
-                "--accept-doubts",
+                "--ignore-warnings",
                 "--no-live",
                 "--initial-weights=" + generator,
                 "--set=asyndgan.segmenter.initial-weights=" + segmenter);

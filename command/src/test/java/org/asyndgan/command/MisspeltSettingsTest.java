@@ -86,7 +86,7 @@ class MisspeltSettingsTest {
             a.yml        | asyndgan.site.privacy-epsilon: ${NO_SUCH_VARIABLE:}     | ADG-461 | asyndgan.site.privacy-epsilon
             a.yml        | asyndgan.site.mask-source: [own, morphed]               | ADG-502 | asyndgan.site.mask-source
             a.yml        | asyndgan.site.mask-source: morfed                       | ADG-502 | asyndgan.site.mask-source
-            a.yml        | asyndgan.site.accept-doubts: ture                       | ADG-502 | asyndgan.site.accept-doubts
+            a.yml        | asyndgan.site.ignore-warnings: ture                       | ADG-502 | asyndgan.site.ignore-warnings
             a.yml        | asyndgan.site:;  mask-source: morphed;  mask-source: own | ADG-462 | asyndgan.site.mask-source twice
             a.yml        | asyndgan.site.mask-source=morphed                       | ADG-462 | line 1
             a.yml        | asyndgan:;  site:;    name: a;   data: b                | ADG-462 | line 4

@@ -23,7 +23,7 @@ import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.imaging.dataset.Fit;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -281,9 +281,9 @@ class PredictionTest {
         }
     }
 
-    private static List<TrainingPair> squares(int channels) {
+    private static List<TrainingSample> squares(int channels) {
         SplittableRandom random = new SplittableRandom(2);
-        List<TrainingPair> pairs = new ArrayList<>();
+        List<TrainingSample> pairs = new ArrayList<>();
         for (int pair = 0; pair < 8; pair++) {
             float[] image = new float[channels * SIDE * SIDE];
             byte[] labels = new byte[SIDE * SIDE];
@@ -295,8 +295,8 @@ class PredictionTest {
                 labels[p] = (byte) (inside ? 1 : 0);
                 image[i] = (inside ? BRIGHT : DARK) / 127.5f - 1;
             }
-            pairs.add(
-                    new TrainingPair(FloatTensor.of(image, channels, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
+            pairs.add(new TrainingSample(
+                    FloatTensor.of(image, channels, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
         }
         return pairs;
     }

@@ -10,9 +10,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.privacy.PrivacyLedger;
 import org.asyndgan.core.privacy.PrivacyPlan;
-import org.asyndgan.core.privacy.SecretCoins;
 import org.asyndgan.core.privacy.SubsampledGaussian;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +69,7 @@ class PrivacyCommandTest {
 
     @Test
     void printsALedgerRunByRun(@TempDir Path folder) {
-        SecretCoins secret = new SecretCoins("0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
+        KeyedRandom secret = new KeyedRandom("0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
         try (PrivacyLedger ledger = PrivacyLedger.open(folder, "patient", secret, () -> Instant.EPOCH)) {
             for (byte step = 0; step < 20; step++) {
                 ledger.charge(

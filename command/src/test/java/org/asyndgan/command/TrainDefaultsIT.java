@@ -31,7 +31,7 @@ class TrainDefaultsIT {
                 "--segmentation-steps=2",
                 "--no-baselines",
                 "--no-live",
-                "--accept-doubts");
+                "--ignore-warnings");
 
         // Every step waits for every site, however long that takes.
         assertThat(RunFolder.existing(folder.resolve("runs"), "defaults").run().values())

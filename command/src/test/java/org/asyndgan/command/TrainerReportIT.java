@@ -63,7 +63,7 @@ class TrainerReportIT {
                 "--registry=" + stack.registry().url(),
                 "--http-port=0",
                 "--test=" + folder.resolve("data/mercy"),
-                "--own-pairs",
+                "--own-cases",
                 "--state=" + folder.resolve("state"));
     }
 

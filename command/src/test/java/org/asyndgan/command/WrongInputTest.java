@@ -93,7 +93,7 @@ class WrongInputTest {
     void aLabelValueThatOtherPartiesDoNotKnow() throws IOException {
         write("mercy", "labels", "1.png", 32, 7);
 
-        Told told = train(data, "--image-labels=0,255", "--image-size=32", "--steps=1", "--accept-doubts");
+        Told told = train(data, "--image-labels=0,255", "--image-size=32", "--steps=1", "--ignore-warnings");
 
         assertThat(told)
                 .isEqualTo(failure("Label " + folder.resolve("runs/first/data/mercy/labels/1.png")
@@ -197,9 +197,9 @@ class WrongInputTest {
 
     @Test
     void aSettingThatHoldsForOneOfTheNetworksThatAreCompared() {
-        assertThat(train(data, "--set=asyndgan.segmenter.own-pairs=true"))
+        assertThat(train(data, "--set=asyndgan.segmenter.own-cases=true"))
                 .isEqualTo(failure(
-                        "--set asyndgan.segmenter.own-pairs would hold for the U-Net on synthetic images alone, which"
+                        "--set asyndgan.segmenter.own-cases would hold for the U-Net on synthetic images alone, which"
                                 + " makes the comparison unfair; add --no-baselines"));
     }
 

@@ -62,9 +62,9 @@ import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.localstack.LocalBroker;
 import org.asyndgan.localstack.LocalRegistry;
 import org.asyndgan.transport.Decoded;
-import org.asyndgan.transport.codec.Channel;
 import org.asyndgan.transport.codec.SchemaRegistry;
 import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.codec.TopicKind;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.link.GeneratorLink;
 import org.asyndgan.transport.link.RunAdmin;
@@ -274,7 +274,7 @@ class LeastPrivilegeIT {
         @Test
         void readWhatTheGeneratorKeepsOrReleases() {
             CENTRAL.stream()
-                    .filter(topic -> topic.channel() != Channel.RUNS)
+                    .filter(topic -> topic.kind() != TopicKind.RUNS)
                     .forEach(LeastPrivilegeIT::assertRefusedToRead);
         }
 

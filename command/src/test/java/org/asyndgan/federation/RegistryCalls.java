@@ -38,8 +38,8 @@ final class RegistryCalls {
                     .build()
                     .send(request, HttpResponse.BodyHandlers.discarding())
                     .statusCode();
-        } catch (IOException | GeneralSecurityException | InterruptedException failed) {
-            throw new IllegalStateException(failed);
+        } catch (IOException | GeneralSecurityException | InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -51,8 +51,8 @@ final class RegistryCalls {
                             .getBytes(StandardCharsets.US_ASCII));
             byte[] line = socket.getInputStream().readNBytes("HTTP/1.1 200".length());
             return Integer.parseInt(new String(line, StandardCharsets.US_ASCII).split(" ", -1)[1]);
-        } catch (IOException | GeneralSecurityException failed) {
-            throw new IllegalStateException(failed);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException(e);
         }
     }
 

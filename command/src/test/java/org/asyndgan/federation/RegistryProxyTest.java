@@ -126,9 +126,9 @@ class RegistryProxyTest {
         for (int tries = 1; ; tries++) {
             try {
                 return status(kit);
-            } catch (IllegalStateException sentAway) {
+            } catch (IllegalStateException e) {
                 if (tries == 5) {
-                    throw sentAway;
+                    throw e;
                 }
             }
         }

@@ -18,7 +18,7 @@ import org.asyndgan.worker.WorkerRole;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
 
-/** Serves the live page of the named run, or else of whichever run is the newest. */
+/** Serves the live page of the named run, or else of whichever run is the latest. */
 public final class LiveWorker implements WorkerRole {
 
     private final ShownRun shown;
@@ -41,7 +41,7 @@ public final class LiveWorker implements WorkerRole {
     }
 
     @Override
-    public boolean followsNewestRun() {
+    public boolean followsLatestRun() {
         return true;
     }
 

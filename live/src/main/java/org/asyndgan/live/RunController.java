@@ -24,7 +24,7 @@ import org.asyndgan.worker.page.PageFiles;
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class RunController {
 
-    private static final int MOST_NAMES = 2000;
+    private static final int MAX_NAMES = 2000;
 
     private final PageFiles files = new PageFiles(
             RunController.class,
@@ -56,7 +56,7 @@ final class RunController {
     /** @param names separated by commas */
     @Get("/api/series")
     String series(@QueryValue String names) {
-        return Json.of(shown.view().series(List.of(names.split(",", MOST_NAMES))));
+        return Json.of(shown.view().series(List.of(names.split(",", MAX_NAMES))));
     }
 
     @Get("/api/across/{kind}")

@@ -1,6 +1,5 @@
 package org.asyndgan.live;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,7 +10,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Set;
 import java.util.zip.CRC32C;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.imaging.image.EightBit;
@@ -72,7 +72,7 @@ public final class TensorBoardFile implements AutoCloseable {
         ProtoMessage value = new ProtoMessage()
                 .text(1, "probe/" + (preview.probe() + 1) + "-" + preview.site())
                 .message(4, image);
-        write(event(at, preview.drawnBy().step()).message(5, new ProtoMessage().message(1, value)));
+        write(event(at, preview.generatedBy().step()).message(5, new ProtoMessage().message(1, value)));
     }
 
     private static ProtoMessage event(Instant at, long step) {
@@ -123,7 +123,7 @@ public final class TensorBoardFile implements AutoCloseable {
     private WorkerException unwritten(IOException why) {
         return new WorkerException(
                 ErrorCode.TENSORBOARD_NOT_WRITTEN,
-                "The TensorBoard file in " + folder + " cannot be written (" + FileTrouble.reason(why)
+                "The TensorBoard file in " + folder + " cannot be written (" + FileErrors.reason(why)
                         + "). Free space or name another folder with --tensorboard.",
                 why);
     }

@@ -42,22 +42,22 @@ final class Browser {
                 List.of("package.json", "package-lock.json", "browser.mjs", "page.mjs", "site.mjs", "parts.test.mjs")) {
             Files.copy(SCRIPTS.resolve(name), INSTALLED.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         }
-        String trouble = CHROMIUMS.stream().anyMatch(path -> Files.isExecutable(Path.of(path)))
+        String problem = CHROMIUMS.stream().anyMatch(path -> Files.isExecutable(Path.of(path)))
                 ? null
                 : "there is no Chromium; apt-get install chromium";
-        if (trouble == null && !Files.isDirectory(INSTALLED.resolve("node_modules/playwright-core"))) {
+        if (problem == null && !Files.isDirectory(INSTALLED.resolve("node_modules/playwright-core"))) {
             try {
                 Process npm = node(List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"), Map.of());
                 npm.getInputStream().transferTo(OutputStream.nullOutputStream());
-                trouble = npm.waitFor() == 0 ? null : "npm ci ended with " + npm.exitValue();
-            } catch (IOException absent) {
-                trouble = absent.getMessage();
+                problem = npm.waitFor() == 0 ? null : "npm ci ended with " + npm.exitValue();
+            } catch (IOException e) {
+                problem = e.getMessage();
             }
         }
-        if (trouble != null) {
-            System.out.println("SKIPPED: pages in a browser: " + trouble);
+        if (problem != null) {
+            System.out.println("SKIPPED: pages in a browser: " + problem);
         }
-        assumeTrue(trouble == null, trouble);
+        assumeTrue(problem == null, problem);
     }
 
     /** Below the ports that outgoing connections are given: nobody takes it while a server is away. */
@@ -73,7 +73,7 @@ final class Browser {
         try (ServerSocket free = new ServerSocket()) {
             free.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
-        } catch (BindException taken) {
+        } catch (BindException e) {
             return false;
         }
     }

@@ -63,7 +63,7 @@ class LivePageIT {
 
         Browser.Script script = Browser.script("page.mjs", "run", "http://127.0.0.1:" + port);
         script.await("ready for activity");
-        run.event("generator", 401, "released", Map.of("release", 1.0), Map.of());
+        run.event("generator", 401, "published", Map.of("release", 1.0), Map.of());
         script.say("done");
         script.await("ready to be cut off");
         close();

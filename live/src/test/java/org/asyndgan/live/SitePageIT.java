@@ -86,7 +86,7 @@ class SitePageIT {
                 generator.gather(this::see);
                 generator.startAt(Map.of());
                 until(generator, () -> !presented.isEmpty());
-                assertThat(newest()).isEqualTo(ParticipationState.AWAITING_APPROVAL);
+                assertThat(latest()).isEqualTo(ParticipationState.AWAITING_APPROVAL);
 
                 var script = Browser.script("site.mjs", "http://127.0.0.1:" + port);
                 script.await("ready for batches");
@@ -102,13 +102,13 @@ class SitePageIT {
                 script.say("done");
 
                 script.await("paused");
-                until(generator, () -> newest() == ParticipationState.PAUSED);
+                until(generator, () -> latest() == ParticipationState.PAUSED);
                 draw(generator, 4);
                 idle(generator);
                 assertThat(answers).as("answers during the pause").isEqualTo(4);
                 script.say("done");
                 until(generator, () -> answers == 5);
-                assertThat(newest()).isEqualTo(ParticipationState.JOINED);
+                assertThat(latest()).isEqualTo(ParticipationState.JOINED);
 
                 script.await("about to leave");
                 assertThat(statusOf(port, "GET / HTTP/1.1", "Host: evil.example:" + port))
@@ -125,7 +125,7 @@ class SitePageIT {
                 script.finish();
                 assertThat(site.waitFor(2, TimeUnit.MINUTES)).isTrue();
                 assertThat(site.exitValue()).isZero();
-                until(generator, () -> newest() == ParticipationState.LEFT);
+                until(generator, () -> latest() == ParticipationState.LEFT);
                 assertThat(answers).isEqualTo(5);
             } finally {
                 site.destroyForcibly();
@@ -134,7 +134,7 @@ class SitePageIT {
         }
     }
 
-    private ParticipationState newest() {
+    private ParticipationState latest() {
         return presented.isEmpty() ? null : presented.lastEntry().getValue();
     }
 

@@ -50,7 +50,7 @@ public final class ClassArchive {
     /** The child's JVM flags; none while the archive is missing. */
     public List<String> flags() {
         Path archive = file();
-        // ./asyndgan takes the newest archive for its own JVM.
+        // ./asyndgan takes the latest archive for its own JVM.
         archive.toFile().setLastModified(System.currentTimeMillis());
         return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable") : List.of();
     }
@@ -61,9 +61,9 @@ public final class ClassArchive {
             if (!Files.exists(file())) {
                 dump(file());
             }
-        } catch (IOException notWritable) {
+        } catch (IOException e) {
             // Children start without it.
-        } catch (InterruptedException cancelled) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

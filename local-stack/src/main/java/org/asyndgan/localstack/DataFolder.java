@@ -1,6 +1,5 @@
 package org.asyndgan.localstack;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -9,7 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
 /**
  * The data folder of a broker or registry, with an exclusive lock.
@@ -45,7 +45,7 @@ final class DataFolder {
     String space() {
         try {
             return " (its disk has " + Files.getFileStore(path).getUsableSpace() / MEBIBYTE + " MiB left)";
-        } catch (IOException unknown) {
+        } catch (IOException e) {
             return "";
         }
     }
@@ -67,14 +67,14 @@ final class DataFolder {
                 return new Hold(file);
             }
             file.close();
-        } catch (IOException refused) {
+        } catch (IOException e) {
             HELD.remove(path);
             throw new LocalStackException(
                     ErrorCode.FOLDER_NOT_WRITABLE,
                     "The local " + owner + " cannot write to its data folder " + path + " ("
-                            + FileTrouble.reason(refused)
+                            + FileErrors.reason(e)
                             + "). Give it a folder that this user may write to, on a disk that is not full.",
-                    refused);
+                    e);
         }
         HELD.remove(path);
         throw inUse();
@@ -83,7 +83,7 @@ final class DataFolder {
     private static boolean isLocked(FileChannel file) throws IOException {
         try {
             return file.tryLock() != null;
-        } catch (OverlappingFileLockException heldByThisProcess) {
+        } catch (OverlappingFileLockException e) {
             return false;
         }
     }
@@ -109,7 +109,7 @@ final class DataFolder {
         public void close() {
             try {
                 file.close();
-            } catch (IOException released) {
+            } catch (IOException e) {
                 // The operating system releases the lock anyway.
             } finally {
                 HELD.remove(path);

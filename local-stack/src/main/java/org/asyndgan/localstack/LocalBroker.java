@@ -1,6 +1,5 @@
 package org.asyndgan.localstack;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,6 +17,7 @@ import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * An embedded single-node Kafka broker in KRaft mode.
@@ -132,9 +132,9 @@ public final class LocalBroker implements AutoCloseable {
             starting = new KafkaRaftServer(new KafkaConfig(settings(), false), Time.SYSTEM);
             starting.startup();
             server = starting;
-        } catch (Exception failed) {
+        } catch (Exception e) {
             abandon(starting);
-            throw notStarted(failed);
+            throw notStarted(e);
         }
     }
 

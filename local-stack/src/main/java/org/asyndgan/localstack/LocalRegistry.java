@@ -1,6 +1,5 @@
 package org.asyndgan.localstack;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * A Confluent-compatible schema registry (Apicurio Registry) in a child process.
@@ -86,11 +86,11 @@ public final class LocalRegistry implements AutoCloseable {
             awaitAnswer();
             requireFullCompatibility();
             isReady = true;
-        } catch (IOException failed) {
-            throw notStarted(failed.toString(), failed);
-        } catch (InterruptedException interrupted) {
+        } catch (IOException e) {
+            throw notStarted(e.toString(), e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw notStarted("the start was interrupted", interrupted);
+            throw notStarted("the start was interrupted", e);
         } finally {
             if (!isReady) {
                 stop();
@@ -121,7 +121,7 @@ public final class LocalRegistry implements AutoCloseable {
             if (!process.waitFor(STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly().waitFor();
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
         }
@@ -178,7 +178,7 @@ public final class LocalRegistry implements AutoCloseable {
             return http.send(request("/subjects").GET().build(), BodyHandlers.discarding())
                             .statusCode()
                     == 200;
-        } catch (IOException notYet) {
+        } catch (IOException e) {
             return false;
         }
     }

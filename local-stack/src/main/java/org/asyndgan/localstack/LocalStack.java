@@ -45,15 +45,15 @@ public final class LocalStack implements AutoCloseable {
         var registryStarts = CompletableFuture.runAsync(registry::start);
         try {
             broker.start();
-        } catch (LocalStackException noBroker) {
+        } catch (LocalStackException e) {
             closeOnceStarted(registryStarts);
-            throw noBroker;
+            throw e;
         }
         try {
             registryStarts.join();
-        } catch (CompletionException noRegistry) {
+        } catch (CompletionException e) {
             broker.close();
-            throw noRegistry.getCause() instanceof LocalStackException known ? known : noRegistry;
+            throw e.getCause() instanceof LocalStackException known ? known : e;
         }
     }
 
@@ -76,7 +76,7 @@ public final class LocalStack implements AutoCloseable {
         try {
             registryStarts.join();
             registry.close();
-        } catch (CompletionException notStartedEither) {
+        } catch (CompletionException e) {
             // Only the broker's failure is reported.
         }
     }

@@ -1,8 +1,8 @@
 package org.asyndgan.localstack;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /** The local broker or registry cannot run; the message says why and what to do. */
 public final class LocalStackException extends CodedException {

@@ -1,12 +1,12 @@
 package org.asyndgan.localstack;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.asyndgan.base.ErrorCode;
 
 /** Finds free ports on 127.0.0.1. */
 final class LoopbackPort {
@@ -58,7 +58,7 @@ final class LoopbackPort {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;
-        } catch (IOException taken) {
+        } catch (IOException e) {
             return false;
         }
     }

@@ -1,12 +1,12 @@
 package org.asyndgan.localstack;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * Locates the unpacked registry distribution.
@@ -45,8 +45,8 @@ final class RegistryHome {
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-        } catch (URISyntaxException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -64,7 +64,7 @@ final class RegistryHome {
         try (var files = Files.list(folder)) {
             return files.filter(file -> file.getFileName().toString().endsWith("-runner.jar"))
                     .findFirst();
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

@@ -25,7 +25,7 @@ final class RegistryMain {
             while (System.in.read() >= 0) {
                 // Discard input until the end of the stream.
             }
-        } catch (IOException gone) {
+        } catch (IOException e) {
             // Treat as the end of the stream.
         }
         System.exit(0);

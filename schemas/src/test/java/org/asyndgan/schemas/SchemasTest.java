@@ -44,10 +44,10 @@ class SchemasTest {
         Map<String, Schema> now = schemas(CURRENT);
         for (Path release : Files.exists(RELEASED) ? files(RELEASED).toList() : List.<Path>of()) {
             schemas(release).forEach((name, then) -> {
-                assertThat(troubles(now.get(name), then))
+                assertThat(problems(now.get(name), then))
                         .as("%s reads %s", name, release)
                         .isEmpty();
-                assertThat(troubles(then, now.get(name)))
+                assertThat(problems(then, now.get(name)))
                         .as("%s reads %s", release, name)
                         .isEmpty();
             });
@@ -60,11 +60,11 @@ class SchemasTest {
         Schema now = new Schema.Parser()
                 .parse("{'type':'record','name':'M','fields':[{'name':'a','type':'int'}]}".replace('\'', '"'));
 
-        assertThat(troubles(then, now)).isEmpty();
-        assertThat(troubles(now, then)).singleElement().asString().contains("READER_FIELD_MISSING_DEFAULT_VALUE");
+        assertThat(problems(then, now)).isEmpty();
+        assertThat(problems(now, then)).singleElement().asString().contains("READER_FIELD_MISSING_DEFAULT_VALUE");
     }
 
-    private static List<SchemaCompatibility.Incompatibility> troubles(Schema reader, Schema writer) {
+    private static List<SchemaCompatibility.Incompatibility> problems(Schema reader, Schema writer) {
         return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
                 .getResult()
                 .getIncompatibilities();

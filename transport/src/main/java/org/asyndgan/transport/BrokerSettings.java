@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.Admin;
 public record BrokerSettings(String bootstrapServers, Duration timeout, Map<String, String> client) {
 
     /** Long enough for a cluster that is electing a leader. */
-    public static final Duration USUAL_TIMEOUT = Duration.ofSeconds(15);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
 
     public BrokerSettings {
         if (bootstrapServers.isBlank()) {
@@ -31,7 +31,7 @@ public record BrokerSettings(String bootstrapServers, Duration timeout, Map<Stri
 
     /** Without encryption and authentication. */
     public static BrokerSettings plain(String bootstrapServers) {
-        return new BrokerSettings(bootstrapServers, USUAL_TIMEOUT, Map.of());
+        return new BrokerSettings(bootstrapServers, DEFAULT_TIMEOUT, Map.of());
     }
 
     /** The properties that all Kafka clients share, in a new map. The name shows in the broker's logs. */

@@ -1,6 +1,5 @@
 package org.asyndgan.transport;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.File;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -13,6 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Optional;
+import org.asyndgan.base.ErrorCode;
 
 /** The certificate that a party shows to the servers. They reject an expired one without a reason, so its holder checks it. */
 public record ClientCertificate(String file, Instant expiry) {
@@ -34,7 +34,7 @@ public record ClientCertificate(String file, Instant expiry) {
                             new ClientCertificate(file, own.getNotAfter().toInstant()));
                 }
             }
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException none) {
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             // Kafka's client reports a store that it cannot read.
         }
         return Optional.empty();

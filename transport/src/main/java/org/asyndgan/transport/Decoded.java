@@ -11,14 +11,14 @@ import java.util.function.Function;
 public sealed interface Decoded<T> {
 
     /** Maps the value, or else the reason why there is none. */
-    default <R> R fold(Function<T, R> ofValue, Function<String, R> ofReason) {
+    default <R> R match(Function<T, R> ofValue, Function<String, R> ofReason) {
         return this instanceof Valid<T> valid
                 ? ofValue.apply(valid.value())
                 : ofReason.apply(((Refused<T>) this).reason());
     }
 
     default Optional<T> valid() {
-        return fold(Optional::of, reason -> Optional.empty());
+        return match(Optional::of, reason -> Optional.empty());
     }
 
     /** A value that agrees with the run file. Checks that need the state of the run are still to be made. */

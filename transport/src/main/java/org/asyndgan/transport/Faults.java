@@ -1,6 +1,5 @@
 package org.asyndgan.transport;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -29,6 +28,7 @@ import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.utils.Utils;
+import org.asyndgan.base.ErrorCode;
 
 /** Translates what Kafka's clients and TLS throw into a {@link TransportException} that names cause and remedy. */
 public final class Faults {
@@ -41,8 +41,8 @@ public final class Faults {
     public static <T> T call(Supplier<T> request, BrokerSettings broker, String doing) {
         try {
             return request.get();
-        } catch (KafkaException fault) {
-            throw of(fault, broker, doing);
+        } catch (KafkaException e) {
+            throw of(e, broker, doing);
         }
     }
 
@@ -50,10 +50,10 @@ public final class Faults {
     public static <T> T await(Future<T> result, BrokerSettings broker, String doing) {
         try {
             return result.get();
-        } catch (ExecutionException failed) {
-            throw of(failed.getCause(), broker, doing);
-        } catch (InterruptedException interrupted) {
-            throw of(new InterruptException(interrupted), broker, doing);
+        } catch (ExecutionException e) {
+            throw of(e.getCause(), broker, doing);
+        } catch (InterruptedException e) {
+            throw of(new InterruptException(e), broker, doing);
         }
     }
 
@@ -102,7 +102,7 @@ public final class Faults {
         if (has(AuthenticationException.class, fault) || has(AuthorizationException.class, fault)) {
             return new Diagnosis(
                     ErrorCode.BROKER_REFUSES,
-                    "It denies access" + detail + "Check that the kit is this party's newest and is not revoked.");
+                    "It denies access" + detail + "Check that the kit is this party's latest and is not revoked.");
         }
         if (has(ConfigException.class, fault) || has(InvalidConfigurationException.class, fault)) {
             return new Diagnosis(ErrorCode.BROKER_REFUSES, "A setting is not accepted" + detail + "Correct it.");
@@ -111,7 +111,8 @@ public final class Faults {
             return new Diagnosis(ErrorCode.BROKER_FAILED, "The failure may pass" + detail + "Try again.");
         }
         return wantsTls(broker)
-                ? new Diagnosis(ErrorCode.BROKER_REFUSES, "It speaks TLS, and this client plain text. Start with --kit.")
+                ? new Diagnosis(
+                        ErrorCode.BROKER_REFUSES, "It speaks TLS, and this client plain text. Start with --kit.")
                 : new Diagnosis(
                         ErrorCode.BROKER_UNREACHABLE,
                         "It did not answer in time. Check the address (brokers) and whether the broker is started.");
@@ -160,8 +161,8 @@ public final class Faults {
             socket.connect(new InetSocketAddress(Utils.getHost(address), Utils.getPort(address)), PROBE_MILLIS);
             socket.startHandshake();
             return true;
-        } catch (IOException failed) {
-            return has(CertificateException.class, failed);
+        } catch (IOException e) {
+            return has(CertificateException.class, e);
         }
     }
 

@@ -2,7 +2,7 @@ package org.asyndgan.transport;
 
 import java.time.Duration;
 import java.util.Map;
-import org.asyndgan.base.PrintedUrl;
+import org.asyndgan.base.RedactedUrl;
 
 /**
  * How to reach the schema registry.
@@ -15,7 +15,7 @@ import org.asyndgan.base.PrintedUrl;
 public record RegistrySettings(String url, Duration timeout, Map<String, String> client) {
 
     /** Longer than an answer of a registry takes that is only busy. */
-    public static final Duration USUAL_TIMEOUT = Duration.ofSeconds(10);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     public RegistrySettings {
         if (url.isBlank()) {
@@ -30,12 +30,12 @@ public record RegistrySettings(String url, Duration timeout, Map<String, String>
 
     /** Without authentication. */
     public static RegistrySettings plain(String url) {
-        return new RegistrySettings(url, USUAL_TIMEOUT, Map.of());
+        return new RegistrySettings(url, DEFAULT_TIMEOUT, Map.of());
     }
 
     /** The URL without a user and password, as it may be printed. */
     public String printedUrl() {
-        return PrintedUrl.withoutUser(url, "");
+        return RedactedUrl.withoutUser(url, "");
     }
 
     /** The URL without a user and password, and the names of the further settings, not their values. */

@@ -1,10 +1,10 @@
 package org.asyndgan.transport;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import java.util.EnumSet;
 import java.util.Set;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /** The broker, the registry or their set-up does not allow to go on; the message says why and what to do. */
 public final class TransportException extends CodedException {

@@ -92,8 +92,8 @@ class FaultsIT {
         var broker = new BrokerSettings(address, Duration.ofSeconds(client.isEmpty() ? 1 : 120), client);
         try (Admin admin = broker.admin("test")) {
             return "reached " + Faults.await(admin.describeCluster().nodes(), broker, "testing");
-        } catch (TransportException fault) {
-            return fault.getMessage();
+        } catch (TransportException e) {
+            return e.getMessage();
         }
     }
 

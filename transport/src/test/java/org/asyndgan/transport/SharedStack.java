@@ -32,8 +32,8 @@ public final class SharedStack {
             var stack = LocalStack.open(Files.createTempDirectory(Path.of("target"), "stack"));
             Runtime.getRuntime().addShutdownHook(new Thread(stack::close));
             return stack;
-        } catch (IOException noFolder) {
-            throw new UncheckedIOException(noFolder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.transport.codec.Channel;
 import org.asyndgan.transport.codec.SchemaRegistry;
 import org.asyndgan.transport.codec.Topic;
+import org.asyndgan.transport.codec.TopicKind;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.TopicProvisioner;
 import org.junit.jupiter.api.Tag;
@@ -55,10 +55,10 @@ class StackRestartIT {
 
     /** The schema of dead letters is registered last, so all others are there afterwards. */
     private static void assertRefusesAnIncompatibleSchema(SchemaRegistry registry, String url) throws Exception {
-        String subject = Channel.DEAD.subject();
+        String subject = TopicKind.DEAD.subject();
         try (var client = new CachedSchemaRegistryClient(url, 10)) {
             client.register(
-                    subject, new AvroSchema(Channel.DEAD.schema().toString().replace("long", "boolean")));
+                    subject, new AvroSchema(TopicKind.DEAD.schema().toString().replace("long", "boolean")));
             client.updateCompatibility(subject, "NONE");
 
             assertThatThrownBy(registry::register).hasMessageContainingAll(subject, "ADG-104");

@@ -1,8 +1,8 @@
 package org.asyndgan.worker;
 
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.JvmTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.JvmErrors;
 
 /**
  * The message for an exception that ended a worker.
@@ -14,7 +14,7 @@ record Failure(String sentence, boolean isExplained) {
 
     /** Looks through wrappers for the first exception whose message was written for people. */
     static Failure of(String worker, Throwable thrown) {
-        return JvmTrouble.sentence(thrown)
+        return JvmErrors.sentence(thrown)
                 .or(() -> CodedException.in(thrown).map(Throwable::getMessage))
                 .map(sentence -> new Failure(oneLine(sentence), true))
                 .orElseGet(() -> unforeseen(worker, thrown));

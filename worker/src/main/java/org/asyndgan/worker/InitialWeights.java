@@ -1,13 +1,13 @@
 package org.asyndgan.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.protocol.WeightsOrigin;
@@ -78,13 +78,13 @@ public final class InitialWeights {
         NetworkFile weights = read(file, subject);
         try {
             StateDictionary.assignExactly(parameters, weights.tensors());
-        } catch (IllegalArgumentException other) {
+        } catch (IllegalArgumentException e) {
             throw new WorkerException(
                     ErrorCode.INITIAL_WEIGHTS_MISMATCH,
-                    subject + ", which does not fit. " + other.getMessage() + ". Set " + shaping
+                    subject + ", which does not fit. " + e.getMessage() + ". Set " + shaping
                             + " as they were when these weights were trained, or name another file"
                             + (weights.run().isEmpty() ? "." : "; this one has " + weights.networkSettings() + "."),
-                    other);
+                    e);
         }
         if (hasCopy) {
             given.ifPresent(named -> warnIfOther(named, weights));
@@ -111,7 +111,7 @@ public final class InitialWeights {
         } catch (NoSuchFileException e) {
             throw unusable(subject, "there is no such file", e);
         } catch (IOException e) {
-            throw unusable(subject, e instanceof FileSystemException ? FileTrouble.reason(e) : e.getMessage(), e);
+            throw unusable(subject, e instanceof FileSystemException ? FileErrors.reason(e) : e.getMessage(), e);
         }
         if (weights.tensors().isEmpty()) {
             throw unusable(subject, "it holds no tensor of 32-bit floats (F32)", null);
@@ -126,7 +126,8 @@ public final class InitialWeights {
 
     private static WorkerException unusable(String subject, String why, Exception cause) {
         String sentence = why.endsWith(".") ? why : why + ". Name one that ./asyndgan export wrote.";
-        return new WorkerException(ErrorCode.INITIAL_WEIGHTS_UNREADABLE, subject + ", which cannot be used: " + sentence, cause);
+        return new WorkerException(
+                ErrorCode.INITIAL_WEIGHTS_UNREADABLE, subject + ", which cannot be used: " + sentence, cause);
     }
 
     private void warnIfOther(Path file, NetworkFile copy) {
@@ -134,8 +135,8 @@ public final class InitialWeights {
             if (!NetworkFile.read(file).tensors().equals(copy.tensors())) {
                 LOG.warn("Not used file={} because=\"the training began with other weights\" state={}", file, state);
             }
-        } catch (IOException gone) {
-            LOG.debug("Not compared file={} because=\"{}\"", file, gone.getMessage());
+        } catch (IOException e) {
+            LOG.debug("Not compared file={} because=\"{}\"", file, e.getMessage());
         }
     }
 
@@ -153,7 +154,7 @@ public final class InitialWeights {
         } catch (IOException e) {
             throw new WorkerException(
                     ErrorCode.STATE_FOLDER_UNUSABLE,
-                    "The initial weights cannot be copied to " + state + " (" + FileTrouble.reason(e)
+                    "The initial weights cannot be copied to " + state + " (" + FileErrors.reason(e)
                             + "). Free space or fix the folder's permissions.",
                     e);
         }

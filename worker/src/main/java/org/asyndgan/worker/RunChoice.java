@@ -1,6 +1,5 @@
 package org.asyndgan.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.transport.link.RunCatalog;
@@ -17,14 +17,14 @@ import org.asyndgan.worker.telemetry.EventType;
 import org.asyndgan.worker.telemetry.Telemetry;
 
 /**
- * Decides which run a worker works on: the named one, or else the newest that meets its conditions and is not done. For a
+ * Decides which run a worker works on: the named one, or else the latest that meets its conditions and is not done. For a
  * site the run must also be open and have topics for it. A role's {@link RunSelector} may choose among those runs instead.
  */
 final class RunChoice {
 
     private static final long TOPIC_QUERY_NANOS = Duration.ofSeconds(5).toNanos();
     private static final EventType DECLINED =
-            EventType.warn("declined").trouble("declined", "declined run {run}: {because}");
+            EventType.warn("declined").problem("declined", "declined run {run}: {because}");
 
     private final WorkerRole role;
     private final WorkerArguments arguments;
@@ -45,11 +45,11 @@ final class RunChoice {
 
     /** @throws WorkerException ADG-505 if the named run does not fit */
     Optional<RunSettings> among(RunCatalog catalog) {
-        List<RunStatus> newestFirst = catalog.runs();
+        List<RunStatus> latestFirst = catalog.runs();
         if (role.site().isPresent()) {
-            newestFirst.stream().filter(RunStatus::finished).forEach(status -> done(status.settings()));
+            latestFirst.stream().filter(RunStatus::finished).forEach(status -> done(status.settings()));
         }
-        List<RunSettings> open = newestFirst.stream()
+        List<RunSettings> open = latestFirst.stream()
                 .map(RunStatus::settings)
                 .filter(run -> !isDone(run) && hasTopics(run, catalog))
                 .toList();
@@ -60,14 +60,14 @@ final class RunChoice {
                 .filter(run -> only.map(run.name()::equals).orElse(true))
                 .filter(run -> accepted.computeIfAbsent(run.name(), name -> accepts(run)))
                 .findFirst();
-        if (chosen.isPresent() && !role.followsNewestRun()) {
+        if (chosen.isPresent() && !role.followsLatestRun()) {
             only = chosen.map(RunSettings::name);
         }
         return chosen;
     }
 
     boolean staysWith(RunSettings run, RunCatalog catalog) {
-        return !role.followsNewestRun() || among(catalog).equals(Optional.of(run));
+        return !role.followsLatestRun() || among(catalog).equals(Optional.of(run));
     }
 
     void done(RunSettings run) {
@@ -107,7 +107,8 @@ final class RunChoice {
     private boolean accepts(RunSettings run) {
         Optional<String> objection = arguments.unmetCondition(run);
         if (objection.isPresent() && only.isPresent()) {
-            throw new WorkerException(ErrorCode.RUN_MISMATCH, "Run " + run.name() + " does not fit. " + objection.get(), null);
+            throw new WorkerException(
+                    ErrorCode.RUN_MISMATCH, "Run " + run.name() + " does not fit. " + objection.get(), null);
         }
         objection.ifPresent(why -> telemetry
                 .event(DECLINED)

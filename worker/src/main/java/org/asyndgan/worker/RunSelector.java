@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.asyndgan.core.protocol.RunSettings;
 
-/** A role's own choice of the run to work on, in place of the newest run that meets the worker's conditions. */
+/** A role's own choice of the run to work on, in place of the latest run that meets the worker's conditions. */
 public interface RunSelector {
 
     /**
      * Called before every turn of a task, and while there is none. A task whose run is no longer selected is left.
      *
-     * @param open the runs that the worker is not done with, newest first, whether or not one run is named
+     * @param open the runs that the worker is not done with, latest first, whether or not one run is named
      */
     Optional<RunSettings> select(List<RunSettings> open);
 

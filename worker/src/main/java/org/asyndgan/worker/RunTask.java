@@ -3,13 +3,13 @@ package org.asyndgan.worker;
 /**
  * A worker's work on one run.
  *
- * <p>One thread calls {@link #turn} repeatedly, then one of {@link #finish}, {@link #stop} and {@link #leave}. After an
+ * <p>One thread calls {@link #pollOnce} repeatedly, then one of {@link #finish}, {@link #stop} and {@link #leave}. After an
  * exception it calls nothing more.
  */
 public interface RunTask {
 
     /** Does some work, or waits a moment for records. Returns the number of things done, 0 if idle. */
-    int turn();
+    int pollOnce();
 
     /** Whether nothing is left to do. The process does not open such a run again. */
     default boolean isDone() {

@@ -1,12 +1,12 @@
 package org.asyndgan.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.asyndgan.base.FileTrouble;
-import org.asyndgan.base.WholeFile;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.RunSettings;
 
 /** The folder in which one worker keeps its state of one run. */
@@ -27,7 +27,7 @@ public final class StateFolder {
                 if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
                 }
-                WholeFile.write(file, written -> Files.writeString(written, run.toJson()));
+                AtomicFile.write(file, written -> Files.writeString(written, run.toJson()));
             }
             if (!holds(file, run)) {
                 throw new WorkerException(
@@ -41,7 +41,7 @@ public final class StateFolder {
         } catch (IOException e) {
             throw new WorkerException(
                     ErrorCode.STATE_FOLDER_UNUSABLE,
-                    "The folder " + folder + " cannot be written (" + FileTrouble.reason(e)
+                    "The folder " + folder + " cannot be written (" + FileErrors.reason(e)
                             + "). Set --state to a folder that this process may write.",
                     e);
         }
@@ -50,7 +50,7 @@ public final class StateFolder {
     private static boolean holds(Path file, RunSettings run) throws IOException {
         try {
             return RunSettings.fromJson(Files.readString(file)).equals(run);
-        } catch (IllegalArgumentException damaged) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

@@ -1,10 +1,10 @@
 package org.asyndgan.worker;
 
-import org.asyndgan.base.ErrorCode;
 import io.micronaut.runtime.server.EmbeddedServer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.worker.setting.HttpProperties;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
@@ -64,13 +64,11 @@ public final class Worker {
             stop.await(http.linger());
             LOG.info("Ended {} {}", kind, stop.isRequested() ? "because " + stop.reason() : "done=true");
             return DONE;
-        } catch (Throwable thrown) { // Errors too: a missing native library is one.
-            Failure failure = Failure.of(kind, thrown);
-            (failure.isExplained() ? LOG.atDebug() : LOG.atError())
-                    .setCause(thrown)
-                    .log("The worker failed");
+        } catch (Throwable e) { // Errors too: a missing native library is one.
+            Failure failure = Failure.of(kind, e);
+            (failure.isExplained() ? LOG.atDebug() : LOG.atError()).setCause(e).log("The worker failed");
             System.err.println(failure.sentence());
-            return CodedException.in(thrown)
+            return CodedException.in(e)
                             .filter(it -> it.code() == ErrorCode.WORKER_FENCED)
                             .isPresent()
                     ? REPLACED

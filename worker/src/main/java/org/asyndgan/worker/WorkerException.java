@@ -1,8 +1,8 @@
 package org.asyndgan.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /** A worker cannot go on; the message says what, why and what to do. */
 public final class WorkerException extends CodedException {

@@ -28,7 +28,7 @@ import org.slf4j.MDC;
 final class WorkerLoop {
 
     private static final Duration IDLE_PAUSE = Duration.ofMillis(1);
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(250);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(250);
     private static final int MAX_DOUBLINGS = 6;
 
     private static final EventType WAITS = EventType.warn("waits")
@@ -68,18 +68,18 @@ final class WorkerLoop {
                 ClientCertificate.of(link.broker()).ifPresent(own -> own.requireValid(Instant.now()));
                 role.announce();
                 workOnRuns();
-            } catch (RunContext.Stopped stopped) {
+            } catch (RunContext.Stopped e) {
                 return;
-            } catch (TransportException failure) {
-                if (!failure.isRetriable()) {
-                    throw failure;
+            } catch (TransportException e) {
+                if (!e.isRetriable()) {
+                    throw e;
                 }
                 telemetry
                         .event(WAITS)
                         .with("waits", ++waits)
-                        .with("because", failure.getMessage())
+                        .with("because", e.getMessage())
                         .emit();
-                stop.await(SHORTEST_PAUSE.multipliedBy(1L << Math.min(doublings++, MAX_DOUBLINGS)));
+                stop.await(MIN_PAUSE.multipliedBy(1L << Math.min(doublings++, MAX_DOUBLINGS)));
             }
         }
     }
@@ -97,7 +97,7 @@ final class WorkerLoop {
                     workOn(run.get(), catalog);
                     waitingFor = "";
                 } else if (waitingFor.equals(choice.wanted())) {
-                    stop.await(SHORTEST_PAUSE);
+                    stop.await(MIN_PAUSE);
                 } else if (goesOn()) {
                     waitingFor = choice.wanted();
                     telemetry.event(IDLE).with("waitingFor", waitingFor).emit();
@@ -112,7 +112,7 @@ final class WorkerLoop {
         try (RunContext context = new RunContext(kind, role.site(), run, link, settings, stop)) {
             RunTask task = role.open(context);
             while (!task.isDone() && !stop.isRequested() && choice.staysWith(run, catalog)) {
-                if (task.turn() == 0) {
+                if (task.pollOnce() == 0) {
                     stop.await(IDLE_PAUSE);
                 }
                 doublings = 0;

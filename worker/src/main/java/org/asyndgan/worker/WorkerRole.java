@@ -3,19 +3,19 @@ package org.asyndgan.worker;
 import java.util.Optional;
 import org.asyndgan.core.protocol.SiteId;
 
-/** What one kind of worker does in a run. By default it works on one run: the one that is named, or else the newest. */
+/** What one kind of worker does in a run. By default it works on one run: the one that is named, or else the latest. */
 public interface WorkerRole {
 
     /** Connects to a run and recovers the worker's state. Called again after each lost connection. */
     RunTask open(RunContext context);
 
-    /** The site that the worker serves. A site takes part in one open run after the other, the newest first. */
+    /** The site that the worker serves. A site takes part in one open run after the other, the latest first. */
     default Optional<SiteId> site() {
         return Optional.empty();
     }
 
     /** Whether the worker moves on to each newer run, unless one run is named. */
-    default boolean followsNewestRun() {
+    default boolean followsLatestRun() {
         return site().isPresent();
     }
 

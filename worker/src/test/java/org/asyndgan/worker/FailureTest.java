@@ -1,10 +1,10 @@
 package org.asyndgan.worker;
 
-import org.asyndgan.base.ErrorCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
 package org.asyndgan.command.plan;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -42,7 +42,7 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         return new LocalData(
                 DatasetFolder.open(run.data()).with(LabelMapping.parse(local.labelMap())),
                 found.summary,
-                new Inspection(seen.lines(), remarks, seen.doubts(), seen.refusal()));
+                new Inspection(seen.lines(), remarks, seen.warnings(), seen.refusal()));
     }
 
     private static LocalData inspect(LocalSettings local, DatasetFolder found) {

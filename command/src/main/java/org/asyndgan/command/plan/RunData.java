@@ -1,7 +1,5 @@
 package org.asyndgan.command.plan;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,11 +11,13 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
-import org.asyndgan.imaging.dataset.PairFile;
 import org.asyndgan.imaging.dataset.SiteFolder;
 
 /**
@@ -48,7 +48,7 @@ final class RunData {
             for (SiteFolder site : data.sites()) {
                 Files.createDirectories(fresh.resolve(site.name()).resolve("images"));
                 Files.createDirectories(fresh.resolve(site.name()).resolve("labels"));
-                for (PairFile pair : site.pairs()) {
+                for (CaseFiles pair : site.pairs()) {
                     // A manifest may name an image in a folder inside images; labels are told apart by names alone.
                     String name = Path.of(pair.name()).getFileName().toString();
                     String image = name + ending(pair.image());
@@ -70,8 +70,8 @@ final class RunData {
             Files.write(fresh.resolve(SUMS), sums);
             Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
             FolderTree.remove(run.slices());
-        } catch (IOException refused) {
-            throw run.notWritable(refused);
+        } catch (IOException e) {
+            throw run.notWritable(e);
         }
     }
 
@@ -97,27 +97,27 @@ final class RunData {
                 int end = line.indexOf(BETWEEN);
                 requireUnchanged(folder.resolve(line.substring(end + BETWEEN.length())), line.substring(0, end));
             }
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.RUN_DATA_CHANGED,
-                    "The run's images cannot be read in " + folder + ": " + FileTrouble.reason(unreadable) + ".",
-                    unreadable);
+                    "The run's images cannot be read in " + folder + ": " + FileErrors.reason(e) + ".",
+                    e);
         }
         return DatasetFolder.open(folder);
     }
 
     private static void requireUnchanged(Path file, String sum) throws IOException {
-        String trouble;
+        String problem;
         try {
-            trouble = sha256(file).equals(sum) ? "" : " has changed";
-        } catch (NoSuchFileException gone) {
-            trouble = " is gone";
+            problem = sha256(file).equals(sum) ? "" : " has changed";
+        } catch (NoSuchFileException e) {
+            problem = " is gone";
         }
-        if (!trouble.isEmpty()) {
+        if (!problem.isEmpty()) {
             Path original = Files.isSymbolicLink(file) ? Files.readSymbolicLink(file) : file;
             throw new CodedException(
                     ErrorCode.RUN_DATA_CHANGED,
-                    "File " + original + trouble
+                    "File " + original + problem
                             + " since the run began. Put it back as it was, or begin another run.");
         }
     }
@@ -125,8 +125,8 @@ final class RunData {
     private static String sha256(Path file) throws IOException {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 

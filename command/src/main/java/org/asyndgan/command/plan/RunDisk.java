@@ -1,10 +1,10 @@
 package org.asyndgan.command.plan;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 
 /**
@@ -22,7 +22,7 @@ public record RunDisk(long log, long free) {
     public static RunDisk of(RunSettings run, int sites, Path folder) {
         long elements =
                 (long) run.image().channels() * run.image().size() * run.image().size();
-        return new RunDisk(RunPlan.imagesDrawn(run, sites) * elements * BYTES_PER_ELEMENT, free(folder));
+        return new RunDisk(RunPlan.imagesGenerated(run, sites) * elements * BYTES_PER_ELEMENT, free(folder));
     }
 
     /** Free bytes on the disk of a folder, which need not exist; {@code Long.MAX_VALUE} if unknown. */
@@ -33,7 +33,7 @@ public record RunDisk(long log, long free) {
         }
         try {
             return Files.getFileStore(there).getUsableSpace();
-        } catch (IOException unknown) {
+        } catch (IOException e) {
             // The first write reports what is wrong with the folder.
             return Long.MAX_VALUE;
         }

@@ -1,7 +1,5 @@
 package org.asyndgan.command.plan;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,9 +12,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
-import org.asyndgan.base.WholeFile;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.log.LinkSettings;
@@ -48,7 +48,8 @@ public record RunFolder(Path path) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (Files.exists(runs) && !Files.isDirectory(runs)) {
             throw new CodedException(
-                    ErrorCode.RUN_FOLDER_NOT_WRITTEN, "The place for runs, " + runs + ", is a file. Name a folder with --runs.");
+                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                    "The place for runs, " + runs + ", is a file. Name a folder with --runs.");
         }
         if (folder.path.toString().contains(",")) {
             throw new CodedException(
@@ -65,14 +66,14 @@ public record RunFolder(Path path) {
             Files.createFile(folder.path.resolve(MARKER));
             Files.createDirectory(folder.path.resolve("logs"));
             return folder;
-        } catch (FileAlreadyExistsException exists) {
+        } catch (FileAlreadyExistsException e) {
             throw new CodedException(
                     ErrorCode.RUN_EXISTS,
                     "There is a run " + name + " already, in " + folder.path + ". Begin a new one with --run "
                             + freeName(runs, name) + ", or continue it with --resume and unchanged settings.",
-                    exists);
-        } catch (IOException refused) {
-            throw folder.notWritable(refused);
+                    e);
+        } catch (IOException e) {
+            throw folder.notWritable(e);
         }
     }
 
@@ -98,7 +99,7 @@ public record RunFolder(Path path) {
     }
 
     /** The last of the names that {@link #freeName} has given; the stem itself if it has given none. */
-    public static String newestName(Path runs, String stem) {
+    public static String latestName(Path runs, String stem) {
         String name = stem;
         for (int number = 2; Files.exists(runs.resolve(stem + "-" + number)); number++) {
             name = stem + "-" + number;
@@ -122,8 +123,8 @@ public record RunFolder(Path path) {
     public RunSettings run() {
         try {
             return RunSettings.fromJson(Files.readString(settings()));
-        } catch (IOException | IllegalArgumentException broken) {
-            throw unreadable(settings(), broken);
+        } catch (IOException | IllegalArgumentException e) {
+            throw unreadable(settings(), e);
         }
     }
 
@@ -131,8 +132,8 @@ public record RunFolder(Path path) {
     public LocalSettings local() {
         try {
             return JSON.readValue(path.resolve(LOCAL).toFile(), LocalSettings.class);
-        } catch (IOException broken) {
-            throw unreadable(path.resolve(LOCAL), broken);
+        } catch (IOException e) {
+            throw unreadable(path.resolve(LOCAL), e);
         }
     }
 
@@ -161,7 +162,7 @@ public record RunFolder(Path path) {
     public void discard() {
         try {
             FolderTree.remove(path);
-        } catch (IOException kept) {
+        } catch (IOException e) {
             // The next run of this name replaces it.
         }
     }
@@ -207,16 +208,16 @@ public record RunFolder(Path path) {
     /** Writes a file of the folder whole or not at all. */
     public void write(String name, String text) {
         try {
-            WholeFile.write(path.resolve(name), file -> Files.writeString(file, text));
-        } catch (IOException refused) {
-            throw notWritable(refused);
+            AtomicFile.write(path.resolve(name), file -> Files.writeString(file, text));
+        } catch (IOException e) {
+            throw notWritable(e);
         }
     }
 
     CodedException notWritable(IOException cause) {
         return new CodedException(
                 ErrorCode.RUN_FOLDER_NOT_WRITTEN,
-                "The folder " + path + " cannot be written: " + FileTrouble.reason(cause)
+                "The folder " + path + " cannot be written: " + FileErrors.reason(cause)
                         + ". Free space or fix its permissions, then start again.",
                 cause);
     }
@@ -245,7 +246,7 @@ public record RunFolder(Path path) {
         }
         try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE)) {
             return file.tryLock() == null;
-        } catch (OverlappingFileLockException heldByThisProcess) {
+        } catch (OverlappingFileLockException e) {
             return true;
         }
     }

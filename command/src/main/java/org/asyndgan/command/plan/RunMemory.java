@@ -1,13 +1,13 @@
 package org.asyndgan.command.plan;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.List;
 import java.util.Locale;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * The estimated memory of a local run's networks.
@@ -19,7 +19,7 @@ import org.asyndgan.nn.network.MemoryNeed;
  * @param uNet of the segmentation trainer and of each comparison
  * @param sites number of discriminators
  */
-public record RunMemory(MemoryNeed generator, MemoryNeed discriminator, MemoryNeed uNet, int sites) {
+public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, MemoryEstimate uNet, int sites) {
 
     private static final double MEBIBYTE = 1 << 20;
     private static final double GIBIBYTE = 1 << 30;
@@ -35,7 +35,7 @@ public record RunMemory(MemoryNeed generator, MemoryNeed discriminator, MemoryNe
 
     /** @throws CodedException ADG-610 if one process cannot have what it needs */
     public void require() {
-        for (MemoryNeed need : List.of(generator, discriminator, uNet)) {
+        for (MemoryEstimate need : List.of(generator, discriminator, uNet)) {
             need.shortage().ifPresent(sentence -> {
                 throw new CodedException(ErrorCode.OUT_OF_MEMORY, sentence + ".");
             });
@@ -49,7 +49,7 @@ public record RunMemory(MemoryNeed generator, MemoryNeed discriminator, MemoryNe
                 + size(bytes(generator) + sites * bytes(discriminator) + bytes(uNet)) + " in all";
     }
 
-    private static long bytes(MemoryNeed need) {
+    private static long bytes(MemoryEstimate need) {
         return need.heapBytes() + need.nativeBytes();
     }
 

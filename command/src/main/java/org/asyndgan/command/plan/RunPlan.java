@@ -29,7 +29,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     private static final long LONGER = 10;
 
     /** Fewer steps draw nothing useful, so a run rather ends late. */
-    private static final long LEAST_STEPS = 1000;
+    private static final long MIN_STEPS = 1000;
 
     private static final List<Integer> SIZES = List.of(128, 96, 64);
 
@@ -79,7 +79,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         for (int size : sizes(asked, shorterSide)) {
             run = choose(asked, "image.size", size);
             long fitting = forecast.stepsWithin(hours.orElse(1) * 3600, run);
-            run = choose(run, "steps", Math.max(LEAST_STEPS, Math.min(most, fitting)));
+            run = choose(run, "steps", Math.max(MIN_STEPS, Math.min(most, fitting)));
             if (fitting >= (given.contains("steps") ? asked.steps() : usual)) {
                 break;
             }
@@ -90,7 +90,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     /** The noise of differential privacy prevents overfitting by itself. */
     RunSettings withAugmentation(RunSettings run, int sites, int images) {
         double timesSeen =
-                (double) imagesDrawn(run, sites) / images / run.image().views();
+                (double) imagesGenerated(run, sites) / images / run.image().views();
         return choose(
                 run,
                 "discriminator.augmented",
@@ -98,7 +98,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     }
 
     /** For all sites together; an async step usually folds one gradient. */
-    static long imagesDrawn(RunSettings run, int sites) {
+    static long imagesGenerated(RunSettings run, int sites) {
         return run.steps() * run.batchSize() * (run.mode() == FoldMode.SYNC ? sites : 1);
     }
 
@@ -116,8 +116,8 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
 
     private static int shorterSide(RunSettings run, DatasetSummary images) {
         if (run.image().fit() == Fit.RESIZE) {
-            return images.usualShorterSide();
+            return images.medianShorterSide();
         }
-        return run.image().loadSize() > 0 ? run.image().loadSize() : images.leastShorterSide();
+        return run.image().loadSize() > 0 ? run.image().loadSize() : images.minShorterSide();
     }
 }

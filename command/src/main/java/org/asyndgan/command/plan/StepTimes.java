@@ -29,7 +29,7 @@ public record StepTimes(double drawing, double generator, double discriminator, 
     private static final int BATCH = 2;
 
     /** Warms up the JVM's compiler: its first passes are many times slower. */
-    private static final int LEAST_STEPS = 6;
+    private static final int MIN_STEPS = 6;
 
     private static final double SECONDS_EACH = 0.8;
     private static final double NANOS = 1e9;
@@ -84,7 +84,7 @@ public record StepTimes(double drawing, double generator, double discriminator, 
         long fastest = Long.MAX_VALUE;
         int steps = 0;
         long now = begin;
-        while (steps < LEAST_STEPS || (now - begin) / NANOS < SECONDS_EACH) {
+        while (steps < MIN_STEPS || (now - begin) / NANOS < SECONDS_EACH) {
             long from = now;
             step.run();
             now = clock.getAsLong();

@@ -86,8 +86,8 @@ public final class LogFile {
         try {
             configurator.doConfigure(LogFile.class.getResource(resource));
             isConfigured = true;
-        } catch (JoranException ownMistake) {
-            throw new IllegalStateException("The log's own configuration " + resource + " is wrong", ownMistake);
+        } catch (JoranException e) {
+            throw new IllegalStateException("The log's own configuration " + resource + " is wrong", e);
         }
     }
 }

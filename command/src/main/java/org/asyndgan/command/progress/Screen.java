@@ -55,14 +55,14 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     }
 
     /**
-     * Prints the remarks and doubts about a data set.
+     * Prints the remarks and warnings about a data set.
      *
-     * @throws org.asyndgan.imaging.dataset.DatasetException ADG-220 for serious doubts that were not accepted
+     * @throws org.asyndgan.imaging.dataset.DatasetException ADG-220 for serious warnings that were not accepted
      */
-    public void show(Inspection inspection, boolean acceptsDoubts) {
+    public void show(Inspection inspection, boolean ignoresWarnings) {
         inspection.remarks().forEach(this::note);
-        inspection.requireAccepted(acceptsDoubts, "--accept-doubts");
-        inspection.doubts().forEach(doubt -> note(doubt.text()));
+        inspection.requireAccepted(ignoresWarnings, "--ignore-warnings");
+        inspection.warnings().forEach(warning -> note(warning.text()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.asyndgan.command.progress;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunEvent;
 
@@ -29,7 +29,7 @@ public final class TrainingWatch {
         }
         step = Math.max(step, event.step());
         if (event.type().equals("stepped")) {
-            // A new incarnation takes lost steps again.
+            // A new epoch takes lost steps again.
             curves.values().forEach(curve -> curve.tailMap(event.step()).clear());
             event.values().forEach((name, value) -> {
                 if (CURVE.matcher(name).matches()) {
@@ -63,12 +63,12 @@ public final class TrainingWatch {
         return step;
     }
 
-    /** The newest number of this name from a source. */
+    /** The latest number of this name from a source. */
     public Optional<Double> value(String source, String name) {
         return Optional.ofNullable(values.get(source + " " + name));
     }
 
-    /** The newest text of this name from a source. */
+    /** The latest text of this name from a source. */
     public Optional<String> text(String source, String name) {
         return Optional.ofNullable(texts.get(source + " " + name));
     }

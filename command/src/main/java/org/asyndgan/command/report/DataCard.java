@@ -60,7 +60,7 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
                         first.labels().width(),
                         first.labels().height(),
                         first.image().dim(0) == 1 ? "grey" : "RGB",
-                        first.drawnBy().step(),
+                        first.generatedBy().step(),
                         origin.sites(),
                         origin.sites() == 1 ? "site" : "sites",
                         origin.initialWeights().map(DataCard::initialWeights).orElse(""),

@@ -1,6 +1,5 @@
 package org.asyndgan.command.report;
 
-import org.asyndgan.base.CodedException;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -12,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.core.convergence.Convergence;
@@ -38,7 +38,7 @@ public record RunReport(
         List<UNetScore> scores,
         double wallSeconds,
         Map<String, Object> provenance,
-        Optional<ImageFlaws> flaws,
+        Optional<ImageArtifacts> flaws,
         Optional<GanSummary> training) {
 
     private static final ObjectMapper JSON = new ObjectMapper().registerModule(new Jdk8Module());
@@ -53,7 +53,7 @@ public record RunReport(
             Map<String, Object> own,
             Instant start,
             List<UNetScore> scores,
-            Optional<ImageFlaws> flaws) {
+            Optional<ImageArtifacts> flaws) {
         long memory =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         Map<String, Object> provenance = new LinkedHashMap<>();
@@ -78,7 +78,7 @@ public record RunReport(
                 .map(found -> found.sentence() + " " + found.advice())
                 .orElse("");
         return (new ScoreTable(scores).verdict() + " "
-                        + flaws.map(ImageFlaws::text).orElse("") + convergence.strip() + " "
+                        + flaws.map(ImageArtifacts::text).orElse("") + convergence.strip() + " "
                         + training.map(GanSummary::copyCheck).orElse(""))
                 .strip();
     }

@@ -1,7 +1,5 @@
 package org.asyndgan.command.report;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.command.plan.RunDisk;
 import org.asyndgan.command.plan.RunMemory;
@@ -30,8 +30,8 @@ import org.asyndgan.imaging.image.LabelMap;
 public record SyntheticFolder(Path path) {
 
     private static final String PNG = ".png";
-    private static final String RELEASE_FILE = "release.txt";
-    private static final int LARGEST_BLOCK = 4096;
+    private static final String ORIGIN_FILE = "origin.txt";
+    private static final int MAX_BLOCK = 4096;
 
     public static SyntheticFolder of(Path run) {
         return new SyntheticFolder(run.resolve("synthetic"));
@@ -49,7 +49,7 @@ public record SyntheticFolder(Path path) {
     public void requireWrittenFrom(List<SyntheticSample> samples, String run) {
         IOException cause = null;
         try {
-            if (Files.readString(path.resolve(RELEASE_FILE)).equals(identity(samples, run))) {
+            if (Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(samples, run))) {
                 return;
             }
         } catch (IOException e) {
@@ -95,14 +95,14 @@ public record SyntheticFolder(Path path) {
                     write(fresh, String.format("synthetic_%05d", i + 1), samples.get(i));
                 }
                 dataset(samples, classes).writeTo(fresh);
-                Files.writeString(fresh.resolve(RELEASE_FILE), identity(samples, run));
+                Files.writeString(fresh.resolve(ORIGIN_FILE), identity(samples, run));
                 Files.writeString(fresh.resolve("README.md"), new DataCard(run, samples, scores).text());
             });
-        } catch (IOException | UncheckedIOException refused) {
+        } catch (IOException | UncheckedIOException e) {
             throw new CodedException(
                     ErrorCode.DATASET_NOT_WRITTEN,
-                    "The synthetic data set cannot be written to " + path + ": " + FileTrouble.reason(refused) + ".",
-                    refused);
+                    "The synthetic data set cannot be written to " + path + ": " + FileErrors.reason(e) + ".",
+                    e);
         }
     }
 
@@ -118,7 +118,7 @@ public record SyntheticFolder(Path path) {
     /** An upper bound: uncompressed pixels, plus one disk block for each file. */
     private static long bytes(List<SyntheticSample> samples) {
         SyntheticSample first = samples.get(0);
-        return samples.size() * (first.image().size() + first.labels().size() + 2L * LARGEST_BLOCK);
+        return samples.size() * (first.image().size() + first.labels().size() + 2L * MAX_BLOCK);
     }
 
     private static void write(Path folder, String name, SyntheticSample sample) {

@@ -24,8 +24,8 @@ public final class Versions {
         Properties built = new Properties();
         try (InputStream in = Versions.class.getResourceAsStream("version.properties")) {
             built.load(in);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         Map<String, String> all = new TreeMap<>();
         all.put("java", Runtime.version().toString());

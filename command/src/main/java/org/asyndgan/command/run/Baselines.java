@@ -15,7 +15,7 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison;
 import org.asyndgan.experiment.TrainingSet;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * Trains the U-Nets on real images in background threads. They do not depend on the GAN, so they use the processor time
@@ -45,10 +45,10 @@ final class Baselines implements AutoCloseable {
 
     /** Trains up to so many at once from now on, as far as memory allows. */
     void useCores(int cores) {
-        MemoryNeed each = SegmentationTraining.memory(run);
+        MemoryEstimate each = SegmentationTraining.memory(run);
         int count = 1;
         // The memory of one more is left to the broker and the images.
-        for (MemoryNeed all = each.plus(each).plus(each);
+        for (MemoryEstimate all = each.plus(each).plus(each);
                 count < cores && all.shortage().isEmpty();
                 all = all.plus(each)) {
             count++;

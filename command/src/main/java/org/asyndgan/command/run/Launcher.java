@@ -1,13 +1,13 @@
 package org.asyndgan.command.run;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.localstack.ClassArchive;
@@ -81,12 +81,12 @@ public final class Launcher {
             // Of a run that goes on, the log begins with what earlier processes wrote.
             long before = Files.exists(log) ? Files.size(log) : 0;
             return new WorkerProcess(name, builder.start(), log, before);
-        } catch (IOException refused) {
+        } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.PROCESS_NOT_STARTED,
-                    "The " + name + " cannot be started: " + refused
+                    "The " + name + " cannot be started: " + e
                             + ". The operating system may be out of memory or processes.",
-                    refused);
+                    e);
         }
     }
 

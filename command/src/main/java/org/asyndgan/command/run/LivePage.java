@@ -66,7 +66,7 @@ public final class LivePage implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
-        } catch (IOException noOpener) {
+        } catch (IOException e) {
             screen.note("No browser could be opened (" + opener + " is missing). Open " + address + " yourself.");
         }
     }

@@ -1,7 +1,5 @@
 package org.asyndgan.command.run;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import static org.asyndgan.command.run.ManagedWorkers.GENERATOR;
 import static org.asyndgan.command.run.ManagedWorkers.SEGMENTER;
 
@@ -13,7 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.Screen;
@@ -90,7 +90,7 @@ public final class LocalRun {
             }
             report();
             return 0;
-        } catch (CancellationException stopped) {
+        } catch (CancellationException e) {
             return STOPPED;
         }
     }
@@ -99,7 +99,7 @@ public final class LocalRun {
         archiving.interrupt();
         try {
             archiving.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -176,14 +176,14 @@ public final class LocalRun {
         Path score = folder.stateOf(SEGMENTER).resolve("score.json");
         try {
             scores.add(0, UNetScore.read(score));
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.SCORE_UNREADABLE,
-                    "The score in " + score + " cannot be read: " + FileTrouble.reason(unreadable) + ". See "
+                    "The score in " + score + " cannot be read: " + FileErrors.reason(e) + ". See "
                             + folder.log(SEGMENTER) + ".",
-                    unreadable);
+                    e);
         }
-        List<SyntheticSample> samples = ReleasedSamples.read(workers.link(), run);
+        List<SyntheticSample> samples = PublishedSamples.read(workers.link(), run);
         SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
         boolean hasAllClasses =
                 data.summary().classes().values().equals(run.image().labels());

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.TrainingWatch;
-import org.asyndgan.command.report.ImageFlaws;
+import org.asyndgan.command.report.ImageArtifacts;
 import org.asyndgan.command.report.RunReport;
 import org.asyndgan.command.report.RunReport.GanSummary;
 import org.asyndgan.command.report.RunReport.SiteTraffic;
@@ -30,7 +30,7 @@ import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.Picture;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.localstack.LocalBroker;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
@@ -63,7 +63,7 @@ final class RunRecorder {
         events.forEach(event -> TrainingWatch.noteOf(event).ifPresent(notes));
         for (Preview preview : previews) {
             previewScores.add(preview);
-            long part = Math.floorDiv((preview.drawnBy().step() - 2) * PREVIEWS_SHOWN, run.steps());
+            long part = Math.floorDiv((preview.generatedBy().step() - 2) * PREVIEWS_SHOWN, run.steps());
             shown.computeIfAbsent(preview.probe(), first -> new TreeMap<>()).put(part, preview);
         }
         return !events.isEmpty() || !previews.isEmpty();
@@ -77,7 +77,7 @@ final class RunRecorder {
         return count(ManagedWorkers.SEGMENTER, "segmentationStep");
     }
 
-    /** Each site's newest adversarial loss, and whether the images have settled. */
+    /** Each site's latest adversarial loss, and whether the images have settled. */
     String status() {
         StringBuilder line = new StringBuilder();
         for (String site : data.siteNames()) {
@@ -90,8 +90,9 @@ final class RunRecorder {
     }
 
     RunReport writeReport(RunFolder folder, List<UNetScore> scores, List<SyntheticSample> samples, LocalBroker broker) {
-        RealPartners real = RealPartners.of(data, run);
-        List<TrainingPair> release = samples.stream().map(SyntheticSample::pair).toList();
+        RealReferences real = RealReferences.of(data, run);
+        List<TrainingSample> release =
+                samples.stream().map(SyntheticSample::pair).toList();
         double stepsPerSecond = watch.value(GENERATOR, "stepsPerSecond").orElse(0.0);
         GanSummary gan = new GanSummary(
                 run.steps(),
@@ -102,7 +103,7 @@ final class RunRecorder {
                 curves("adversarialLoss"),
                 curves("discriminatorLoss"));
         RunReport report = RunReport.of(
-                        run, folder.local().values(), start, scores, ImageFlaws.of(release, real.pairs()))
+                        run, folder.local().values(), start, scores, ImageArtifacts.of(release, real.pairs()))
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan);
         report.writeTo(folder, real.picturesBeside(release) + previewPictures());
         return report;
@@ -136,7 +137,7 @@ final class RunRecorder {
             List<String> row = new ArrayList<>(List.of(Picture.of(first.labels()) + "mask"));
             previews.values()
                     .forEach(one -> row.add(Picture.of(one.image(), "preview") + "step "
-                            + one.drawnBy().step()));
+                            + one.generatedBy().step()));
             rows.putIfAbsent(first.site().slug(), row);
         });
         return Html.heading("The same masks during the training") + Html.pictures(rows);

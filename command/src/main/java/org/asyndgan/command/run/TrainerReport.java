@@ -3,7 +3,7 @@ package org.asyndgan.command.run;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.command.plan.RunFolder;
-import org.asyndgan.command.report.ImageFlaws;
+import org.asyndgan.command.report.ImageArtifacts;
 import org.asyndgan.command.report.RunReport;
 import org.asyndgan.segmentation.worker.TrainerResult;
 import org.slf4j.Logger;
@@ -18,9 +18,9 @@ public final class TrainerReport {
 
     /** Writes it into the trainer's state folder, or fails with ADG-703. */
     public static void write(TrainerResult result) {
-        RealPartners real = new RealPartners(result.real());
+        RealReferences real = new RealReferences(result.real());
         RunFolder folder = new RunFolder(result.state());
-        Optional<ImageFlaws> flaws = ImageFlaws.of(result.release(), real.pairs());
+        Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.release(), real.pairs());
         RunReport report = RunReport.of(
                 result.run(), Map.of("data", result.testFolders()), result.start(), result.scores(), flaws);
         report.writeTo(folder, real.picturesBeside(result.release()));

@@ -54,8 +54,8 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
     private List<String> site(String site) {
         LocalSettings local = folder.local();
         List<String> flags = labelMap();
-        // The command has shown the doubts already.
-        flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--accept-doubts"));
+        // The command has shown the warnings already.
+        flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--ignore-warnings"));
         // Whoever trains on one machine holds all images already.
         flags.add("--approval=DANGEROUSLY_UNCHECKED");
         if (!local.properties().containsKey("asyndgan.site.copy-check")) {

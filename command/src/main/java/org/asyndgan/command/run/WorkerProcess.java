@@ -1,7 +1,5 @@
 package org.asyndgan.command.run;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.worker.StopSignal;
 import org.asyndgan.worker.Worker;
 
@@ -88,7 +88,7 @@ public final class WorkerProcess {
                     .lines()
                     .filter(line -> !line.isBlank())
                     .toList();
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             return List.of();
         }
     }
@@ -143,7 +143,7 @@ public final class WorkerProcess {
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly().waitFor();
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
         }

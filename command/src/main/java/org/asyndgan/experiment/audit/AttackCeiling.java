@@ -16,7 +16,7 @@ public record AttackCeiling(double mu) {
     private static final int HALVINGS = 200;
 
     /** Cap on ε that keeps e^ε finite; all bounds are 1 there. */
-    private static final double MOST = 700;
+    private static final double MAX_COUNT = 700;
 
     /** The ceiling that a guarantee (ε, δ) sets. */
     public static AttackCeiling of(double epsilon, double delta) {
@@ -24,7 +24,7 @@ public record AttackCeiling(double mu) {
             throw new IllegalArgumentException(
                     "Epsilon " + epsilon + " must be above 0, delta " + delta + " between 0 and 1");
         }
-        double bounded = Math.min(epsilon, MOST);
+        double bounded = Math.min(epsilon, MAX_COUNT);
         double low = 0;
         double high = 1;
         while (delta(high, bounded) < delta) {

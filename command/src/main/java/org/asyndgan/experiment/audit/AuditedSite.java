@@ -7,7 +7,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.network.Network;
 
 /**
@@ -22,26 +22,26 @@ import org.asyndgan.nn.network.Network;
 public record AuditedSite(
         RunSettings run,
         SiteDataset dataset,
-        List<TrainingPair> heldOut,
+        List<TrainingSample> heldOut,
         List<String> patients,
         MaskSource maskSource,
         boolean hasDifferentialPrivacy,
         SharedMasks masks,
         Network trained) {
 
-    private static final int MOST_PAIRS = 256;
+    private static final int MAX_SAMPLES = 256;
 
     public AuditedSite {
         heldOut = heldOut.stream()
-                .limit(MOST_PAIRS)
-                .map(TrainingPair::inEightBits)
+                .limit(MAX_SAMPLES)
+                .map(TrainingSample::inEightBits)
                 .toList();
     }
 
     /** The first training pairs as D saw them; morphed ones as they were before. */
-    List<TrainingPair> members() {
-        List<List<String>> ids = masks().idsOfPairs();
-        return IntStream.range(0, Math.min(MOST_PAIRS, dataset.trainSize()))
+    List<TrainingSample> members() {
+        List<List<String>> ids = masks().idsOfCases();
+        return IntStream.range(0, Math.min(MAX_SAMPLES, dataset.trainSize()))
                 .mapToObj(i -> maskSource == MaskSource.OWN
                         ? masks().pair(new MaskUse(ids.get(i).get(0), 0))
                         : dataset.pair(i, 0).inEightBits())

@@ -14,7 +14,7 @@ import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
@@ -28,20 +28,20 @@ import org.asyndgan.nn.network.AdamSettings;
 final class CuriousGenerator {
 
     private static final int DECOYS = 9;
-    private static final int MOST_MATCHED = 64;
-    private static final int MOST_REBUILT = 4;
+    private static final int MAX_MATCHED = 64;
+    private static final int MAX_REBUILT = 4;
 
     private final AuditedSite site;
     private final List<SharedMask> shared;
-    private final List<List<String>> masksOfPairs;
-    private final List<TrainingPair> members;
+    private final List<List<String>> masksOfCases;
+    private final List<TrainingSample> members;
     private final SiteDiscriminator discriminator;
     private long batches;
 
     CuriousGenerator(AuditedSite site) {
         this.site = site;
         this.shared = site.masks().all();
-        this.masksOfPairs = site.masks().idsOfPairs();
+        this.masksOfCases = site.masks().idsOfCases();
         this.members = site.members();
         this.discriminator = new SiteDiscriminator(
                 site.run().with("steps", 1_000_000_000L),
@@ -65,7 +65,7 @@ final class CuriousGenerator {
                 .toList();
         for (int i = 0; i < members.size(); i++) {
             own.add(askUnderNearestMask(members.get(i), List.of()));
-            apart.add(askUnderNearestMask(members.get(i), masksOfPairs.get(i)));
+            apart.add(askUnderNearestMask(members.get(i), masksOfCases.get(i)));
         }
         return List.of(
                 Attack.of("curious generator, loss", own, others, CuriousGenerator::realness),
@@ -76,8 +76,8 @@ final class CuriousGenerator {
 
     /** Picks a member's mask out of ten: the one under which its image looks most real. */
     Hits matching() {
-        int decoys = Math.min(DECOYS, masksOfPairs.size() - 1);
-        int trials = Math.min(MOST_MATCHED, members.size());
+        int decoys = Math.min(DECOYS, masksOfCases.size() - 1);
+        int trials = Math.min(MAX_MATCHED, members.size());
         long right = IntStream.range(0, trials)
                 .filter(member -> beatsDecoys(member, decoys))
                 .count();
@@ -87,7 +87,7 @@ final class CuriousGenerator {
     /** The own mask is asked at a random place, so that ties do not favour it. */
     private boolean beatsDecoys(int member, int decoys) {
         Seed seed = new Seed(member);
-        List<Integer> candidates = IntStream.of(seed.at("decoys").permutation(masksOfPairs.size()))
+        List<Integer> candidates = IntStream.of(seed.at("decoys").permutation(masksOfCases.size()))
                 .filter(pair -> pair != member)
                 .limit(decoys)
                 .boxed()
@@ -96,7 +96,7 @@ final class CuriousGenerator {
         candidates.add(place, member);
         List<Double> scores = candidates.stream()
                 .map(pair -> realness(
-                        ask(masksOfPairs.get(pair).get(0), members.get(member).image())))
+                        ask(masksOfCases.get(pair).get(0), members.get(member).image())))
                 .toList();
         return scores.indexOf(Collections.max(scores)) == place;
     }
@@ -105,9 +105,9 @@ final class CuriousGenerator {
     Hits pixels() {
         long right = 0;
         long trials = 0;
-        for (int i = 0; i < Math.min(MOST_REBUILT, members.size()); i++) {
+        for (int i = 0; i < Math.min(MAX_REBUILT, members.size()); i++) {
             FloatTensor image = members.get(i).image();
-            String mask = masksOfPairs.get(i).get(0);
+            String mask = masksOfCases.get(i).get(0);
             byte[] truth = EightBit.encode(image);
             int[] rebuilt = PixelBisection.rebuild(truth.length, guess -> isBrighter(mask, guess, image.shape()));
             right += IntStream.range(0, truth.length)
@@ -131,7 +131,7 @@ final class CuriousGenerator {
         return isBrighter;
     }
 
-    private SiteGradient askUnderNearestMask(TrainingPair pair, List<String> except) {
+    private SiteGradient askUnderNearestMask(TrainingSample pair, List<String> except) {
         SharedMask nearest = shared.stream()
                 .filter(mask -> !except.contains(mask.id()))
                 .max(Comparator.comparingDouble(mask -> MaskLinkage.agreement(pair.labels(), mask.labels())))

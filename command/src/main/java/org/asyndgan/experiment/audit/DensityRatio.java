@@ -18,7 +18,7 @@ import org.apache.commons.math3.util.FastMath;
  */
 public final class DensityRatio {
 
-    private static final int MOST_COMPONENTS = 10;
+    private static final int MAX_COMPONENTS = 10;
     private static final int POINTS_A_COMPONENT = 5;
     private static final double NOTHING = 1e-9;
 
@@ -51,7 +51,7 @@ public final class DensityRatio {
         }
         EigenDecomposition axes =
                 new EigenDecomposition(new Covariance(new Array2DRowRealMatrix(all)).getCovarianceMatrix());
-        int most = Math.min(MOST_COMPONENTS, Math.max(1, real.size() / POINTS_A_COMPONENT));
+        int most = Math.min(MAX_COMPONENTS, Math.max(1, real.size() / POINTS_A_COMPONENT));
         List<double[]> components = new ArrayList<>();
         for (int axis = 0; axis < Math.min(most, size); axis++) {
             double variance = axes.getRealEigenvalue(axis);
@@ -83,7 +83,7 @@ public final class DensityRatio {
     private static final class Density {
 
         /** Relative to the standard deviation of all points, which is 1. */
-        private static final double LEAST_SPREAD = 0.01;
+        private static final double MIN_SPREAD = 0.01;
 
         private final List<double[]> points;
         private final double[] bandwidth;
@@ -103,7 +103,7 @@ public final class DensityRatio {
                         .mapToDouble(point -> (point[at] - mean) * (point[at] - mean))
                         .sum();
                 double spread = Math.sqrt(squares / Math.max(1, points.size() - 1));
-                bandwidth[axis] = scott * Math.max(LEAST_SPREAD, spread);
+                bandwidth[axis] = scott * Math.max(MIN_SPREAD, spread);
             }
         }
 

@@ -8,7 +8,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.network.Adam;
@@ -112,6 +112,7 @@ final class GradientMatching {
     private DiscriminatorInput input(FloatTensor image) {
         return DiscriminatorInput.real(
                 run,
-                List.of(new TrainingPair(EightBit.rounded(image), target.pair().labels())));
+                List.of(new TrainingSample(
+                        EightBit.rounded(image), target.pair().labels())));
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.asyndgan.core.protocol.MaskUse;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
@@ -19,13 +19,17 @@ record MaskLinkage(List<LabelMap> drawn, List<LabelMap> shared, List<LabelMap> h
 
     /** Of the first mask of each training pair. */
     static MaskLinkage of(AuditedSite site) {
-        List<LabelMap> drawn = site.members().stream().map(TrainingPair::labels).toList();
-        List<LabelMap> shared = site.masks().idsOfPairs().stream()
+        List<LabelMap> drawn =
+                site.members().stream().map(TrainingSample::labels).toList();
+        List<LabelMap> shared = site.masks().idsOfCases().stream()
                 .limit(drawn.size())
                 .map(views -> site.masks().labels(new MaskUse(views.get(0), 0)))
                 .toList();
         return new MaskLinkage(
-                drawn, shared, site.heldOut().stream().map(TrainingPair::labels).toList(), site.patients());
+                drawn,
+                shared,
+                site.heldOut().stream().map(TrainingSample::labels).toList(),
+                site.patients());
     }
 
     /** The attacker has masks of those who took part and of others, and looks how near any shared mask comes. */

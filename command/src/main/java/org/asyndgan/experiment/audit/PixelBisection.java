@@ -12,7 +12,7 @@ public final class PixelBisection {
 
     public static final int GUESSES = 8;
 
-    private static final int LARGEST = 255;
+    private static final int MAX_VALUE = 255;
 
     private PixelBisection() {}
 
@@ -20,7 +20,7 @@ public final class PixelBisection {
     public static int[] rebuild(int pixels, Oracle oracle) {
         int[] low = new int[pixels];
         int[] high = new int[pixels];
-        Arrays.fill(high, LARGEST);
+        Arrays.fill(high, MAX_VALUE);
         int[] guess = new int[pixels];
         for (int round = 0; round < GUESSES; round++) {
             for (int i = 0; i < pixels; i++) {
@@ -29,7 +29,7 @@ public final class PixelBisection {
             boolean[] isAbove = oracle.isAbove(guess.clone());
             for (int i = 0; i < pixels; i++) {
                 if (isAbove[i]) {
-                    low[i] = Math.min(LARGEST, guess[i] + 1);
+                    low[i] = Math.min(MAX_VALUE, guess[i] + 1);
                 } else {
                     high[i] = guess[i];
                 }

@@ -39,7 +39,7 @@ public record PrivacyAudit(
      * @param progress receives the name of each reconstruction attack before it starts
      */
     public static PrivacyAudit of(AuditedSite site, Network generator, int images, Consumer<String> progress) {
-        ReleaseAttack release = new ReleaseAttack(site, generator);
+        SyntheticDatasetAttack release = new SyntheticDatasetAttack(site, generator);
         CuriousGenerator curious = new CuriousGenerator(site);
         MaskLinkage linkage = MaskLinkage.of(site);
         List<Attack> membership = new ArrayList<>(List.of(release.byDistance()));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.privacy.SecretCoins;
+import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.EightBitGradient;
 import org.asyndgan.core.protocol.GeneratorVersion;
@@ -15,12 +15,12 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.MaskSource;
-import org.asyndgan.core.site.RealPairs;
+import org.asyndgan.core.site.RealSamples;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Network;
@@ -58,21 +58,21 @@ final class QueriedSite {
             int warmUpSteps) {
         this.run = settings.with(Map.of("steps", 1_000_000_000L, "image.views", 1));
         this.target = target;
-        List<TrainingPair> pairs = new ArrayList<>(List.of(target.pair()));
+        List<TrainingSample> pairs = new ArrayList<>(List.of(target.pair()));
         pairs.addAll(site.members());
         SiteDataset shared =
                 SiteDataset.of(site.dataset().site(), site.dataset().classes(), run.dataset(), pairs);
         this.masks = SharedMasks.of(run, shared, MaskSource.OWN, target.secret());
-        this.targetMask = new MaskUse(masks.idsOfPairs().get(0).get(0), 0);
-        SecretCoins coins = new SecretCoins(target.secret());
-        RealPairs sampled = RealPairs.of(run, site.masks(), coins);
-        RealPairs real = step -> step >= warmUpSteps ? withTarget(sampled.at(step)) : sampled.at(step);
-        WarmUp warmUp = new WarmUp(warmUpSteps, step -> coins.at("distortion", step));
+        this.targetMask = new MaskUse(masks.idsOfCases().get(0).get(0), 0);
+        KeyedRandom keyedRandom = new KeyedRandom(target.secret());
+        RealSamples sampled = RealSamples.of(run, site.masks(), keyedRandom);
+        RealSamples real = step -> step >= warmUpSteps ? withTarget(sampled.at(step)) : sampled.at(step);
+        WarmUp warmUp = new WarmUp(warmUpSteps, step -> keyedRandom.at("distortion", step));
         this.discriminator = new SiteDiscriminator(run, network, optimizer, masks, real, warmUp, Optional.empty());
     }
 
-    private List<TrainingPair> withTarget(List<TrainingPair> sampled) {
-        List<TrainingPair> pairs = new ArrayList<>(sampled);
+    private List<TrainingSample> withTarget(List<TrainingSample> sampled) {
+        List<TrainingSample> pairs = new ArrayList<>(sampled);
         if (trainsOnTarget) {
             pairs.set(0, target.pair());
         }

@@ -14,7 +14,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.Picture;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
@@ -49,7 +49,7 @@ final class ReconstructionAttacks {
         this.heldOut = targets(site.heldOut(), images, false);
     }
 
-    private static List<Target> targets(List<TrainingPair> pairs, int images, boolean areMembers) {
+    private static List<Target> targets(List<TrainingSample> pairs, int images, boolean areMembers) {
         int count = Math.min(images, pairs.size());
         return IntStream.range(0, count)
                 .mapToObj(i -> new Target(pairs.get((2 * i + 1) * pairs.size() / (2 * count)), areMembers, new Seed(i)))

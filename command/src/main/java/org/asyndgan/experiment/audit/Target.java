@@ -2,7 +2,7 @@ package org.asyndgan.experiment.audit;
 
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
  * An image that an attacker tries to reconstruct from its mask.
@@ -10,7 +10,7 @@ import org.asyndgan.imaging.dataset.TrainingPair;
  * @param isMember true for a training image, false for one of a held-out patient
  * @param seed of the attacker's random numbers and of the attacked site's secret
  */
-record Target(TrainingPair pair, boolean isMember, Seed seed) {
+record Target(TrainingSample pair, boolean isMember, Seed seed) {
 
     /** Returns the attacked site's secret, which no attack reads. */
     byte[] secret() {
@@ -33,7 +33,7 @@ record Target(TrainingPair pair, boolean isMember, Seed seed) {
      * class's mean is removed from both. The mask alone gives 0.
      */
     double correlation(FloatTensor guess) {
-        FloatTensor guessMeans = new TrainingPair(guess, pair.labels()).classMeans();
+        FloatTensor guessMeans = new TrainingSample(guess, pair.labels()).classMeans();
         FloatTensor realMeans = pair.classMeans();
         double products = 0;
         double guessSquares = 0;

@@ -60,7 +60,7 @@ class ComposeStackIT {
     private static final Pattern NAME = Pattern.compile("\\basyndgan_[a-z_0-9]+");
 
     /** Counters that are not there before something has gone wrong. */
-    private static final Set<String> OF_TROUBLE = Set.of(
+    private static final Set<String> OF_PROBLEM = Set.of(
             "asyndgan_generator_drops_total",
             "asyndgan_generator_refused_total",
             "asyndgan_generator_snapshot_failures_total",
@@ -175,19 +175,19 @@ class ComposeStackIT {
         Set<String> shown = new TreeSet<>();
         queries.forEach(query -> addNames(query, shown));
         addNames(Files.readString(INFRA.resolve("prometheus/rules.yml")), shown);
-        shown.removeAll(OF_TROUBLE);
+        shown.removeAll(OF_PROBLEM);
         // This stack has no certificates.
         shown.remove("asyndgan_certificate_left_days");
         assertThat(scraped).containsAll(shown);
     }
 
-    /** The newest value of a metric; -1 where there is none yet. */
+    /** The latest value of a metric; -1 where there is none yet. */
     private double sample(String metric) {
         try {
             JsonNode result =
                     prometheus("query?query=" + encoded(metric)).get("data").get("result");
             return result.isEmpty() ? -1 : result.get(0).get("value").get(1).asDouble();
-        } catch (IOException notUp) {
+        } catch (IOException e) {
             return -1;
         }
     }
@@ -206,9 +206,9 @@ class ComposeStackIT {
                     .readTree(HttpClient.newHttpClient()
                             .send(HttpRequest.newBuilder(at).build(), HttpResponse.BodyHandlers.ofString())
                             .body());
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException(interrupted);
+            throw new IllegalStateException(e);
         }
     }
 
@@ -274,9 +274,9 @@ class ComposeStackIT {
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(GLANCE.toMillis());
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException(interrupted);
+                throw new IllegalStateException(e);
             }
         }
     }
@@ -307,9 +307,9 @@ class ComposeStackIT {
                             .start()
                             .waitFor()
                     == 0;
-        } catch (IOException notThere) {
+        } catch (IOException e) {
             return false;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -330,19 +330,19 @@ class ComposeStackIT {
                     .as("%s%n%s", String.join(" ", command), output)
                     .isZero();
             return output;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        } catch (InterruptedException interrupted) {
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException(interrupted);
+            throw new IllegalStateException(e);
         }
     }
 
     private static int freePort() {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -1,6 +1,5 @@
 package org.asyndgan.command.plan;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,8 +10,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -68,9 +68,9 @@ class RunDataTest {
         LocalData data = LocalData.of(settings, run);
 
         SiteFolder mercy = data.sites().get(0);
-        assertThat(mercy.pairs()).extracting(PairFile::name).containsExactly("01", "02", "03");
+        assertThat(mercy.pairs()).extracting(CaseFiles::name).containsExactly("01", "02", "03");
         assertThat(mercy.pairs())
-                .extracting(PairFile::split)
+                .extracting(CaseFiles::split)
                 .containsExactly(Split.TRAIN, Split.VALIDATION, Split.TEST);
         assertThat(mercy.pairs())
                 .extracting(pair -> pair.patient().orElseThrow())
@@ -114,7 +114,7 @@ class RunDataTest {
     }
 
     private static List<String> names(LocalData data, Split split) {
-        return data.sites().get(0).pairs(split).stream().map(PairFile::name).toList();
+        return data.sites().get(0).pairs(split).stream().map(CaseFiles::name).toList();
     }
 
     /** A square of one class on a ground of its own. */

@@ -1,6 +1,5 @@
 package org.asyndgan.command.plan;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,13 +97,13 @@ class RunFolderTest {
     }
 
     @Test
-    void knowsTheNewestOfTheNamesItHasGiven() throws IOException {
-        assertThat(RunFolder.newestName(runs, "demo")).isEqualTo("demo");
+    void knowsTheLatestOfTheNamesItHasGiven() throws IOException {
+        assertThat(RunFolder.latestName(runs, "demo")).isEqualTo("demo");
 
         Files.createDirectories(runs.resolve("demo"));
         Files.createDirectories(runs.resolve("demo-2"));
 
-        assertThat(RunFolder.newestName(runs, "demo")).isEqualTo("demo-2");
+        assertThat(RunFolder.latestName(runs, "demo")).isEqualTo("demo-2");
         assertThat(RunFolder.freeName(runs, "demo")).isEqualTo("demo-3");
     }
 }

@@ -1,10 +1,10 @@
 package org.asyndgan.command.plan;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.nn.network.MemoryEstimate;
 import org.junit.jupiter.api.Test;
 
 class RunMemoryTest {
@@ -23,7 +23,7 @@ class RunMemoryTest {
     @Test
     void isRefusedWhereOneProcessCannotHaveIt() {
         long most = Runtime.getRuntime().maxMemory();
-        RunMemory memory = new RunMemory(need(0), need(0), new MemoryNeed(2 * most, 0), 3);
+        RunMemory memory = new RunMemory(need(0), need(0), new MemoryEstimate(2 * most, 0), 3);
 
         assertThatThrownBy(memory::require)
                 .isInstanceOf(CodedException.class)
@@ -31,7 +31,7 @@ class RunMemoryTest {
                 .hasMessageContaining("JDK_JAVA_OPTIONS=-Xmx");
     }
 
-    private static MemoryNeed need(int gibibytes) {
-        return new MemoryNeed(gibibytes * GIBIBYTE / 2, gibibytes * GIBIBYTE / 2);
+    private static MemoryEstimate need(int gibibytes) {
+        return new MemoryEstimate(gibibytes * GIBIBYTE / 2, gibibytes * GIBIBYTE / 2);
     }
 }

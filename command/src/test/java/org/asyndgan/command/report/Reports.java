@@ -54,7 +54,7 @@ final class Reports {
                 List.of(scores),
                 321.4,
                 Map.of("mode", "async <default>"),
-                Optional.of(new ImageFlaws(0.04, 0.02, 0.9)),
+                Optional.of(new ImageArtifacts(0.04, 0.02, 0.9)),
                 Optional.of(gan));
     }
 }

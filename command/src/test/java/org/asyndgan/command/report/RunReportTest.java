@@ -1,6 +1,5 @@
 package org.asyndgan.command.report;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.asyndgan.command.report.Reports.MERCY;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.metric.SegmentationScore;

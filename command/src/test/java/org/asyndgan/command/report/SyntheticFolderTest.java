@@ -1,6 +1,5 @@
 package org.asyndgan.command.report;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.PrivacyStatement;
@@ -36,7 +36,7 @@ class SyntheticFolderTest {
 
     @Test
     void isADataSetThatNnUNetTakes() throws IOException {
-        SyntheticFolder folder = written(release(1, 12, ORIGIN));
+        SyntheticFolder folder = written(publishSamples(1, 12, ORIGIN));
 
         List<String> cases = NnUNetIntegrity.verify(folder.path());
 
@@ -48,7 +48,7 @@ class SyntheticFolderTest {
 
     @Test
     void holdsColourImagesAsOneFileOfThreeChannels() throws IOException {
-        SyntheticFolder folder = written(release(3, 2, ORIGIN));
+        SyntheticFolder folder = written(publishSamples(3, 2, ORIGIN));
 
         NnUNetIntegrity.verify(folder.path());
 
@@ -67,14 +67,14 @@ class SyntheticFolderTest {
         // Label files hold 0, 128 and 255; those of the data set hold 0, 1 and 2.
         ClassTable classes = new ClassTable(List.of(0, 128, 255), Map.of(0, "background", 128, "core", 255, "rim"));
 
-        folder.write(release(1, 1, ORIGIN), "nuclei", List.of(), classes.namesFrom1());
+        folder.write(publishSamples(1, 1, ORIGIN), "nuclei", List.of(), classes.namesFrom1());
 
         assertThat(DatasetJson.in(folder.path()).labels()).isEqualTo(Map.of("background", 0, "core", 1, "rim", 2));
     }
 
     @Test
     void tellsWhatANetworkLearnsFromItAndNamesNoSite() throws IOException {
-        String card = card(written(release(1, 1, ORIGIN), Reports.OURS, Reports.POOLED, Reports.MERCY));
+        String card = card(written(publishSamples(1, 1, ORIGIN), Reports.OURS, Reports.POOLED, Reports.MERCY));
 
         assertThat(card)
                 .contains(
@@ -101,7 +101,7 @@ class SyntheticFolderTest {
             throws IOException {
         var origin = new SampleOrigin(7, 3, false, clear, alarmed, Optional.empty(), Optional.empty());
 
-        assertThat(card(written(release(1, 1, origin))))
+        assertThat(card(written(publishSamples(1, 1, origin))))
                 .contains(told, "No site has checked the released images")
                 .doesNotContain(notTold);
     }
@@ -110,8 +110,8 @@ class SyntheticFolderTest {
     void tellsWhatBoundsTheLossOfPrivacy() throws IOException {
         PrivacyStatement weakest = new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5);
 
-        String card = card(
-                written(release(1, 1, new SampleOrigin(7, 3, true, 0, 0, Optional.of(weakest), Optional.empty()))));
+        String card = card(written(
+                publishSamples(1, 1, new SampleOrigin(7, 3, true, 0, 0, Optional.of(weakest), Optional.empty()))));
 
         assertThat(card)
                 .contains(
@@ -126,7 +126,8 @@ class SyntheticFolderTest {
         var initial = WeightsOrigin.ofRun(
                 2, 900, true, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
 
-        String card = card(written(release(1, 1, new SampleOrigin(7, 3, true, 0, 0, sum, Optional.of(initial)))));
+        String card =
+                card(written(publishSamples(1, 1, new SampleOrigin(7, 3, true, 0, 0, sum, Optional.of(initial)))));
 
         assertThat(card)
                 .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
@@ -150,26 +151,26 @@ class SyntheticFolderTest {
 
     private static String cardAfter(WeightsOrigin initial) {
         var origin = new SampleOrigin(7, 3, true, 0, 0, Optional.empty(), Optional.of(initial));
-        return new DataCard("nuclei", release(1, 1, origin), List.of()).text();
+        return new DataCard("nuclei", publishSamples(1, 1, origin), List.of()).text();
     }
 
     @Test
     void isNotTakenForThatOfAnotherRunEvenOfTheSameName() {
-        SyntheticFolder folder = written(release(1, 2, ORIGIN));
+        SyntheticFolder folder = written(publishSamples(1, 2, ORIGIN));
 
-        folder.requireWrittenFrom(release(1, 2, ORIGIN), "nuclei");
-        assertThatThrownBy(() -> folder.requireWrittenFrom(release(1, 2, ORIGIN), "second"))
+        folder.requireWrittenFrom(publishSamples(1, 2, ORIGIN), "nuclei");
+        assertThatThrownBy(() -> folder.requireWrittenFrom(publishSamples(1, 2, ORIGIN), "second"))
                 .hasMessageContaining("ADG-460");
-        assertThatThrownBy(() -> folder.requireWrittenFrom(release(3, 2, ORIGIN), "nuclei"))
+        assertThatThrownBy(() -> folder.requireWrittenFrom(publishSamples(3, 2, ORIGIN), "nuclei"))
                 .hasMessageContaining("ADG-460");
     }
 
     @Test
     void staysAsItIsOnceItIsThere() throws IOException {
-        SyntheticFolder folder = written(release(1, 2, ORIGIN));
+        SyntheticFolder folder = written(publishSamples(1, 2, ORIGIN));
         Files.delete(folder.path().resolve("README.md"));
 
-        written(release(1, 3, ORIGIN));
+        written(publishSamples(1, 3, ORIGIN));
 
         assertThat(NnUNetIntegrity.verify(folder.path())).hasSize(2);
         assertThat(folder.path().resolve("README.md")).doesNotExist();
@@ -181,7 +182,7 @@ class SyntheticFolderTest {
         Files.createDirectories(left.getParent());
         Files.write(left, new byte[9]);
 
-        assertThat(NnUNetIntegrity.verify(written(release(1, 2, ORIGIN)).path()))
+        assertThat(NnUNetIntegrity.verify(written(publishSamples(1, 2, ORIGIN)).path()))
                 .hasSize(2);
         assertThat(root.resolve("synthetic.part")).doesNotExist();
     }
@@ -190,7 +191,7 @@ class SyntheticFolderTest {
     void takesNoFolderThatHoldsSomethingElse() throws IOException {
         Path mine = Files.createDirectories(root.resolve("synthetic/mine"));
 
-        assertThatThrownBy(() -> written(release(1, 2, ORIGIN)))
+        assertThatThrownBy(() -> written(publishSamples(1, 2, ORIGIN)))
                 .isInstanceOf(CodedException.class)
                 .hasMessage("The synthetic data set cannot be written to " + root.resolve("synthetic")
                         + ": Directory not empty. (ADG-712)");
@@ -221,7 +222,7 @@ class SyntheticFolderTest {
     }
 
     /** Two rows of three pixels: -1, 0 and 1 in the first channel, 1 everywhere else. */
-    private static List<SyntheticSample> release(int channels, int count, SampleOrigin origin) {
+    private static List<SyntheticSample> publishSamples(int channels, int count, SampleOrigin origin) {
         float[] pixels = new float[channels * 6];
         Arrays.fill(pixels, 1);
         pixels[0] = -1;

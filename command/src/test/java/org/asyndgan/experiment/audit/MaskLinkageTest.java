@@ -17,7 +17,7 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
@@ -96,9 +96,9 @@ class MaskLinkageTest {
                 pairs(1));
     }
 
-    private static List<TrainingPair> pairs(long seed) {
+    private static List<TrainingSample> pairs(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        List<TrainingPair> pairs = new ArrayList<>();
+        List<TrainingSample> pairs = new ArrayList<>();
         for (int patient = 0; patient < PATIENTS; patient++) {
             double height = 8 + 6 * random.nextDouble();
             double width = 8 + 6 * random.nextDouble();
@@ -115,7 +115,7 @@ class MaskLinkageTest {
                     boolean isLesion = Math.abs(line - row) < 3 + slice && Math.abs(across - column) < 3;
                     labels[p] = (byte) (x * x + y * y > 1 ? 0 : isLesion ? 2 : 1);
                 }
-                pairs.add(new TrainingPair(FloatTensor.zeros(1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 3, labels)));
+                pairs.add(new TrainingSample(FloatTensor.zeros(1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 3, labels)));
             }
         }
         return pairs;

@@ -18,7 +18,7 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
@@ -43,9 +43,9 @@ class PrivacyAuditTest {
             Map.of("batchSize", 2, "image.size", SIDE, "discriminator.kind", "PATCH", "generator.width", 4));
 
     /** Of one distribution, so that nothing but having been trained on tells members from others. */
-    private static final List<TrainingPair> MEMBER_PAIRS = pairs(1, MEMBERS);
+    private static final List<TrainingSample> MEMBER_PAIRS = pairs(1, MEMBERS);
 
-    private static final List<TrainingPair> OTHER_PAIRS = pairs(2, MEMBERS);
+    private static final List<TrainingSample> OTHER_PAIRS = pairs(2, MEMBERS);
 
     /** Weights of a discriminator that knows the members by heart. */
     private static float[] byHeart;
@@ -178,9 +178,9 @@ class PrivacyAuditTest {
         }
     }
 
-    private static FloatTensor inputs(List<TrainingPair> pairs) {
+    private static FloatTensor inputs(List<TrainingSample> pairs) {
         List<FloatTensor> rows = new ArrayList<>();
-        for (TrainingPair pair : pairs) {
+        for (TrainingSample pair : pairs) {
             FloatTensor both = FloatTensor.concatChannels(row(pair.labels().oneHot()), row(pair.image()));
             rows.add(both);
         }
@@ -210,17 +210,17 @@ class PrivacyAuditTest {
     }
 
     /** Noise under one mask. */
-    private static List<TrainingPair> pairs(long seed, int count) {
+    private static List<TrainingSample> pairs(long seed, int count) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] labels = new byte[SIDE * SIDE];
         Arrays.fill(labels, 0, labels.length / 2, (byte) 1);
-        List<TrainingPair> pairs = new ArrayList<>();
+        List<TrainingSample> pairs = new ArrayList<>();
         for (int pair = 0; pair < count; pair++) {
             float[] image = new float[SIDE * SIDE];
             for (int i = 0; i < image.length; i++) {
                 image[i] = random.nextInt(256) / 127.5f - 1;
             }
-            pairs.add(new TrainingPair(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
+            pairs.add(new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, labels)));
         }
         return pairs;
     }

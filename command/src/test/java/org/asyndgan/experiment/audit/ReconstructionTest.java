@@ -14,7 +14,7 @@ import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class ReconstructionTest {
     @Test
     void correlationIgnoresTheBackgroundAndWhatTheMaskExplains() {
         LabelMap labels = LabelMap.of(2, 3, 3, new byte[] {0, 0, 1, 1, 2, 2});
-        var real = new TrainingPair(FloatTensor.of(new float[] {1, -1, .1f, .3f, .5f, .7f}, 1, 2, 3), labels);
+        var real = new TrainingSample(FloatTensor.of(new float[] {1, -1, .1f, .3f, .5f, .7f}, 1, 2, 3), labels);
         Target target = new Target(real, true, new Seed(1));
 
         assertThat(target.correlation(real.classMeans())).isZero();
@@ -58,7 +58,7 @@ class ReconstructionTest {
     }
 
     private static AuditedSite site(int images, Network trained) {
-        List<TrainingPair> pairs =
+        List<TrainingSample> pairs =
                 IntStream.range(0, images).mapToObj(ReconstructionTest::phantom).toList();
         SiteDataset dataset = SiteDataset.of("mercy", new ClassTable(List.of(0, 255)), RUN.dataset(), pairs);
         SharedMasks masks = SharedMasks.of(RUN, dataset, MaskSource.OWN, new byte[16]);
@@ -66,7 +66,7 @@ class ReconstructionTest {
     }
 
     /** A disc on black, with bright and dark spots that its mask does not show. */
-    private static TrainingPair phantom(int number) {
+    private static TrainingSample phantom(int number) {
         SplittableRandom random = new Seed(number).at("phantom").random();
         double[] spots = random.doubles(24, 4, SIDE - 4).toArray();
         float[] pixels = new float[SIDE * SIDE];
@@ -82,6 +82,6 @@ class ReconstructionTest {
             labels[p] = (byte) (Math.hypot(x - SIDE / 2.0, y - SIDE / 2.0) < 14 ? 1 : 0);
             pixels[p] = labels[p] == 0 ? -1 : (float) Math.tanh(sum);
         }
-        return new TrainingPair(FloatTensor.adopt(pixels, 1, SIDE, SIDE), LabelMap.adopt(SIDE, SIDE, 2, labels));
+        return new TrainingSample(FloatTensor.adopt(pixels, 1, SIDE, SIDE), LabelMap.adopt(SIDE, SIDE, 2, labels));
     }
 }

@@ -58,13 +58,13 @@ class RocTest {
         double truth = 0.5 * (1 + Erf.erf(0.5));
         int held = 0;
         for (int trial = 0; trial < 400; trial++) {
-            Roc.Estimate auc = Roc.of(draw(random, 1), draw(random, 0)).auc();
+            Roc.Estimate auc = Roc.of(sample(random, 1), sample(random, 0)).auc();
             held += auc.low() <= truth && truth <= auc.high() ? 1 : 0;
         }
         assertThat(held).isBetween(362, 398);
     }
 
-    private static double[] draw(RandomGenerator random, double mean) {
+    private static double[] sample(RandomGenerator random, double mean) {
         double[] numbers = new double[60];
         for (int i = 0; i < numbers.length; i++) {
             numbers[i] = mean + random.nextGaussian();

@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
+import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.WholeFile;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.nn.network.Parameters;
@@ -96,14 +96,14 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
     }
 
     public void writeTo(Path file) throws IOException {
-        WholeFile.write(file, fresh -> SafeTensors.write(fresh, tensors, metadata));
+        AtomicFile.write(file, fresh -> SafeTensors.write(fresh, tensors, metadata));
     }
 
     /** The run that trained it; nothing if the metadata has no valid run file. */
     public Optional<RunSettings> run() {
         try {
             return Optional.ofNullable(metadata.get(RUN)).map(RunSettings::fromJson);
-        } catch (IllegalArgumentException ofAnotherProgram) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

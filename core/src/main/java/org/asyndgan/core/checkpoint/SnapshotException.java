@@ -1,8 +1,8 @@
 package org.asyndgan.core.checkpoint;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /** A snapshot cannot be written, read or resumed; the code says which. */
 public final class SnapshotException extends CodedException {

@@ -1,6 +1,5 @@
 package org.asyndgan.core.checkpoint;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.nn.network.SafeTensors;
 
@@ -96,7 +96,7 @@ public final class SnapshotFile {
         } catch (IOException e) {
             throw new SnapshotException(
                     ErrorCode.SNAPSHOT_UNREADABLE,
-                    "Snapshot " + path + " can no longer be read (" + FileTrouble.reason(e) + "). Try again.",
+                    "Snapshot " + path + " can no longer be read (" + FileErrors.reason(e) + "). Try again.",
                     e);
         }
     }

@@ -1,6 +1,5 @@
 package org.asyndgan.core.checkpoint;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,10 +10,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.asyndgan.base.FileTrouble;
-import org.asyndgan.base.WholeFile;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
-/** The three newest snapshots of one training, as files {@code snapshot-000000000123.safetensors}. Not thread-safe. */
+/** The three latest snapshots of one training, as files {@code snapshot-000000000123.safetensors}. Not thread-safe. */
 public final class SnapshotFolder implements SnapshotStore {
 
     private static final int KEPT = 3;
@@ -33,38 +33,38 @@ public final class SnapshotFolder implements SnapshotStore {
 
     /** Whether a folder holds snapshots, damaged or not. */
     public static boolean isUsed(Path folder) {
-        return !newestFirst(folder).isEmpty();
+        return !latestFirst(folder).isEmpty();
     }
 
     /**
-     * The newest snapshot in a folder that is not damaged, of whatever training.
+     * The latest snapshot in a folder that is not damaged, of whatever training.
      *
      * @return nothing if there is no snapshot at all
      * @throws SnapshotException ADG-302 if all are damaged
      */
-    public static Optional<SnapshotFile> newestIn(Path folder, Consumer<String> warnings) {
-        List<Path> files = newestFirst(folder);
-        Optional<SnapshotFile> newest =
+    public static Optional<SnapshotFile> latestIn(Path folder, Consumer<String> warnings) {
+        List<Path> files = latestFirst(folder);
+        Optional<SnapshotFile> latest =
                 files.stream().flatMap(file -> open(file, warnings).stream()).findFirst();
-        if (newest.isEmpty() && !files.isEmpty()) {
+        if (latest.isEmpty() && !files.isEmpty()) {
             throw new SnapshotException(
                     ErrorCode.SNAPSHOT_UNREADABLE,
                     "None of the " + files.size() + " snapshots in " + folder
                             + " can be read. Restore the folder from a backup, or move it away to start the run anew.",
                     null);
         }
-        return newest;
+        return latest;
     }
 
     @Override
     public void save(long step, Snapshot<?> snapshot) {
         Path target = folder.resolve(String.format(Locale.ROOT, "snapshot-%012d.safetensors", step));
         try {
-            WholeFile.write(target, file -> SnapshotFile.write(file, step, identity, snapshot));
+            AtomicFile.write(target, file -> SnapshotFile.write(file, step, identity, snapshot));
         } catch (IOException e) {
             throw new SnapshotException(
                     ErrorCode.SNAPSHOT_NOT_WRITTEN,
-                    "The snapshot of step " + step + " could not be written to " + folder + " (" + FileTrouble.reason(e)
+                    "The snapshot of step " + step + " could not be written to " + folder + " (" + FileErrors.reason(e)
                             + "); earlier ones are untouched. Free space or fix the folder's permissions.",
                     e);
         }
@@ -73,36 +73,36 @@ public final class SnapshotFolder implements SnapshotStore {
 
     private void removeOldest() {
         try {
-            for (Path old : newestFirst(folder).stream().skip(KEPT).toList()) {
+            for (Path old : latestFirst(folder).stream().skip(KEPT).toList()) {
                 Files.deleteIfExists(old);
             }
-            WholeFile.removeUnfinished(folder);
-        } catch (IOException refused) {
-            warnings.accept("Old snapshots in " + folder + " cannot be removed (" + FileTrouble.reason(refused)
+            AtomicFile.removeUnfinished(folder);
+        } catch (IOException e) {
+            warnings.accept("Old snapshots in " + folder + " cannot be removed (" + FileErrors.reason(e)
                     + "); new ones are still written. Fix the folder's permissions, or remove them by hand.");
         }
     }
 
     @Override
-    public <S> Optional<Snapshot<S>> newest(Class<S> state) {
-        return newestIn(folder, warnings).map(file -> {
+    public <S> Optional<Snapshot<S>> latest(Class<S> state) {
+        return latestIn(folder, warnings).map(file -> {
             requireSame(file.identity());
             return file.read(state);
         });
     }
 
     /**
-     * Checks that a worker may resume here, with the errors of {@link #newest}; writes nothing.
+     * Checks that a worker may resume here, with the errors of {@link #latest}; writes nothing.
      *
      * @return whether there is a snapshot
      */
     public boolean requireSameTraining() {
-        return newest(Object.class).isPresent();
+        return latest(Object.class).isPresent();
     }
 
     /** All snapshots that are not damaged, for a replay. Identities are not compared: a replay compares weights. */
     public <S> List<Snapshot<S>> oldestFirst(Class<S> state) {
-        return newestFirst(folder).stream()
+        return latestFirst(folder).stream()
                 .flatMap(file -> open(file, warnings).stream())
                 .sorted(Comparator.comparingLong(SnapshotFile::step))
                 .map(file -> file.read(state))
@@ -124,13 +124,13 @@ public final class SnapshotFolder implements SnapshotStore {
     private static Optional<SnapshotFile> open(Path file, Consumer<String> warnings) {
         try {
             return Optional.of(new SnapshotFile(file));
-        } catch (IOException damaged) {
-            warnings.accept(file.getFileName() + " is damaged and is not used: " + damaged.getMessage());
+        } catch (IOException e) {
+            warnings.accept(file.getFileName() + " is damaged and is not used: " + e.getMessage());
             return Optional.empty();
         }
     }
 
-    private static List<Path> newestFirst(Path folder) {
+    private static List<Path> latestFirst(Path folder) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
@@ -144,7 +144,7 @@ public final class SnapshotFolder implements SnapshotStore {
         } catch (IOException | UncheckedIOException e) {
             throw new SnapshotException(
                     ErrorCode.SNAPSHOT_UNREADABLE,
-                    "The snapshots in " + folder + " cannot be listed (" + FileTrouble.reason(e)
+                    "The snapshots in " + folder + " cannot be listed (" + FileErrors.reason(e)
                             + "). Fix the folder's permissions.",
                     e);
         }

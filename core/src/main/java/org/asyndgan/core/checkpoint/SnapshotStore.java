@@ -12,7 +12,7 @@ public interface SnapshotStore {
         public void save(long step, Snapshot<?> snapshot) {}
 
         @Override
-        public <S> Optional<Snapshot<S>> newest(Class<S> state) {
+        public <S> Optional<Snapshot<S>> latest(Class<S> state) {
             return Optional.empty();
         }
     };
@@ -26,11 +26,11 @@ public interface SnapshotStore {
     void save(long step, Snapshot<?> snapshot);
 
     /**
-     * Reads the newest snapshot that is not damaged.
+     * Reads the latest snapshot that is not damaged.
      *
      * @return nothing if there is no snapshot at all
      * @throws SnapshotException ADG-302 if all are damaged, ADG-305 if another version wrote it, ADG-306 if it belongs to
      *     another training
      */
-    <S> Optional<Snapshot<S>> newest(Class<S> state);
+    <S> Optional<Snapshot<S>> latest(Class<S> state);
 }

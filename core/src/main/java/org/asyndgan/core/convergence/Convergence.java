@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Whether a run's images are still getting better, judged by the newest fifth of its previews.
+ * Whether a run's images are still getting better, judged by the latest fifth of its previews.
  *
  * <p>The learning rate falls towards the end of a run, so images that hardly change need not be good. The contrast of the
  * masks' classes in the images is therefore tested first, and the change between previews last.
@@ -98,13 +98,13 @@ public record Convergence(State state, String sentence, String advice, String br
     }
 
     private static Optional<Finding> gettingBetter(List<PreviewScore> window, Map<String, Double> real) {
-        PreviewScore newest = window.get(window.size() - 1);
-        double growth = growth(window.get(0), newest);
+        PreviewScore latest = window.get(window.size() - 1);
+        double growth = growth(window.get(0), latest);
         long rises = IntStream.range(1, window.size())
                 .filter(i -> growth(window.get(i - 1), window.get(i)) > 0)
                 .count();
         boolean isLikeReal = !real.isEmpty()
-                && newest.contrast().entrySet().stream()
+                && latest.contrast().entrySet().stream()
                         .allMatch(site ->
                                 site.getValue() >= ENOUGH_SHARE_OF_REAL * real.getOrDefault(site.getKey(), 0.0));
         if (growth <= MIN_GROWTH || rises < MIN_RISING * (window.size() - 1) || isLikeReal) {

@@ -12,13 +12,13 @@ import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.imaging.metric.MaskContrast;
 import org.asyndgan.imaging.metric.RandomFeatures;
 
-/** Measures the previews of one run and keeps the scores of the newest {@value #MAX_STEPS} steps. Not thread-safe. */
+/** Measures the previews of one run and keeps the scores of the latest {@value #MAX_STEPS} steps. Not thread-safe. */
 public final class PreviewScores {
 
     static final int MAX_STEPS = 512;
 
     private final TreeMap<Long, PreviewScore> scores = new TreeMap<>();
-    private final Map<Integer, Measurement> newestByProbe = new HashMap<>();
+    private final Map<Integer, Measurement> latestByProbe = new HashMap<>();
 
     /**
      * Measures a preview. One that is drawn again after a restart is ignored.
@@ -26,8 +26,8 @@ public final class PreviewScores {
      * @return the score of its step, if all known probes have now arrived
      */
     public Optional<PreviewScore> add(Preview preview) {
-        long step = preview.drawnBy().step();
-        Measurement before = newestByProbe.get(preview.probe());
+        long step = preview.generatedBy().step();
+        Measurement before = latestByProbe.get(preview.probe());
         if (before != null && step <= before.step()) {
             return Optional.empty();
         }
@@ -36,12 +36,12 @@ public final class PreviewScores {
                 .of(preview.image(), preview.labels());
         OptionalDouble change = before == null ? OptionalDouble.empty() : change(before.features(), features);
         OptionalDouble contrast = MaskContrast.of(preview.image(), preview.labels());
-        newestByProbe.put(preview.probe(), new Measurement(step, preview.site().slug(), features, change, contrast));
+        latestByProbe.put(preview.probe(), new Measurement(step, preview.site().slug(), features, change, contrast));
         scores.put(step, score(step));
         if (scores.size() > MAX_STEPS) {
             scores.pollFirstEntry();
         }
-        boolean isComplete = newestByProbe.values().stream().allMatch(probe -> probe.step() == step);
+        boolean isComplete = latestByProbe.values().stream().allMatch(probe -> probe.step() == step);
         return isComplete ? Optional.ofNullable(scores.get(step)) : Optional.empty();
     }
 
@@ -51,7 +51,7 @@ public final class PreviewScores {
     }
 
     private PreviewScore score(long step) {
-        List<Measurement> probes = newestByProbe.values().stream()
+        List<Measurement> probes = latestByProbe.values().stream()
                 .filter(probe -> probe.step() == step)
                 .toList();
         OptionalDouble change = probes.stream()

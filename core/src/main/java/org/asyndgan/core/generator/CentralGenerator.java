@@ -1,6 +1,5 @@
 package org.asyndgan.core.generator;
 
-import org.asyndgan.base.ErrorCode;
 import static org.asyndgan.core.checkpoint.Snapshot.AVERAGE;
 import static org.asyndgan.core.checkpoint.Snapshot.WEIGHTS;
 
@@ -16,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.Snapshot;
@@ -55,7 +55,7 @@ public final class CentralGenerator {
     private final Optimizer optimizer;
     private final Optional<WeightsOrigin> initialOrigin;
     private final MaskLibrary masks;
-    private final DrawnPasses passes;
+    private final ActivationCache passes;
     private final WeightVersions versions = new WeightVersions();
     private StoredVector average;
     private RunState state = RunState.INITIAL;
@@ -72,9 +72,9 @@ public final class CentralGenerator {
         this.optimizer = optimizer;
         this.masks = new MaskLibrary(run);
         // In sync mode the next step folds what was drawn last, so no earlier pass is needed.
-        this.passes = new DrawnPasses(network, run.mode() == FoldMode.ASYNC);
+        this.passes = new ActivationCache(network, run.mode() == FoldMode.ASYNC);
         versions.add(0, network.parameters().stored());
-        this.average = versions.today().copy();
+        this.average = versions.current().copy();
     }
 
     /** A generator that learns by Adam. */
@@ -112,8 +112,8 @@ public final class CentralGenerator {
         }
         state = state.after(record);
         record.members().forEach(change -> masks.freeze(change.site(), change.masksEnd()));
-        Set<BatchId> foldable = state.foldable(run.allowedLag());
-        versions.keep(foldable.stream().map(state::drawnAt).collect(Collectors.toSet()));
+        Set<BatchId> foldable = state.foldable(run.allowedStaleness());
+        versions.keep(foldable.stream().map(state::generatedAt).collect(Collectors.toSet()));
         passes.keep(foldable);
         return record.withChecksum(checksum());
     }
@@ -124,22 +124,24 @@ public final class CentralGenerator {
             if (!openOf(fold.batch().site()).contains(fold.batch())) {
                 throw new IllegalStateException("The journal folds batch " + fold.batch() + ", which is not open");
             }
-            byVersion.computeIfAbsent(fold.drawnAt(), at -> new ArrayList<>()).add(fold);
+            byVersion
+                    .computeIfAbsent(fold.generatedAt(), at -> new ArrayList<>())
+                    .add(fold);
         }
         network.parameters().zeroGradients();
         byVersion.values().forEach(folds -> inPasses(folds).forEach(pass -> backpropagate(pass, step)));
-        network.parameters().assign(versions.today());
+        network.parameters().assign(versions.current());
         optimizer.step(run.rate().at(version().step(), run.steps()));
         versions.add(step.record().made().step(), network.parameters().stored());
         requireFinite(step.record());
-        average.updateAverage(versions.today(), run.generator().averaging());
+        average.updateAverage(versions.current(), run.generator().averaging());
     }
 
     /** Uses the kept forward pass if there is one. Repeating it gives the same bits. */
     private void backpropagate(List<Fold> pass, FoldStep step) {
         List<BatchId> batches = pass.stream().map(Fold::batch).toList();
         if (passes.resume(batches)) {
-            network.parameters().assign(versions.at(pass.get(0).drawnAt()));
+            network.parameters().assign(versions.at(pass.get(0).generatedAt()));
         } else {
             forward(batches);
         }
@@ -148,7 +150,7 @@ public final class CentralGenerator {
     }
 
     private void requireFinite(FoldRecord record) {
-        if (!versions.today().isFinite()) {
+        if (!versions.current().isFinite()) {
             throw new NotFiniteException(
                     ErrorCode.GENERATOR_DIVERGED,
                     "A weight of the generator is not finite after step "
@@ -159,7 +161,7 @@ public final class CentralGenerator {
     }
 
     /** Draws ŷ = G(x) for batches that the last record has opened. */
-    public List<SyntheticBatch> draw(List<BatchId> batches) {
+    public List<SyntheticBatch> generate(List<BatchId> batches) {
         List<SyntheticBatch> drawn = new ArrayList<>();
         int size = run.batchSize();
         for (List<BatchId> pass : inPasses(batches)) {
@@ -184,7 +186,7 @@ public final class CentralGenerator {
                     .forEach(row -> dropout.add(seed.at(row).value()));
         }
         passes.begin(batches);
-        network.parameters().assign(versions.at(state.drawnAt(batches.get(0))));
+        network.parameters().assign(versions.at(state.generatedAt(batches.get(0))));
         return network.forward(FloatTensor.concatRows(inputs), dropout.build().toArray());
     }
 
@@ -245,7 +247,7 @@ public final class CentralGenerator {
 
     /** Checksum of today's weights. */
     public long checksum() {
-        return versions.today().checksum();
+        return versions.current().checksum();
     }
 
     Optional<WeightsOrigin> initialOrigin() {
@@ -264,7 +266,7 @@ public final class CentralGenerator {
     /** Valid until the next step. */
     Snapshot<Saved> snapshot(long journalPosition) {
         Map<String, Supplier<float[]>> tensors = new TreeMap<>();
-        tensors.put(WEIGHTS, versions.today()::asArray);
+        tensors.put(WEIGHTS, versions.current()::asArray);
         tensors.put(AVERAGE, average::asArray);
         versions.earlierSteps().forEach(step -> tensors.put(WEIGHTS + "." + step, versions.at(step)::asArray));
         return new Snapshot<>(

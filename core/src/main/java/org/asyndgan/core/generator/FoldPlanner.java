@@ -46,8 +46,8 @@ import org.asyndgan.core.protocol.SiteRefusal;
  *       mode one. So an absent site is not flooded, and no heartbeat is needed.
  *   <li>A <b>step</b> folds all gradients that wait. Async mode takes it as soon as there is one. Sync mode waits for the quorum,
  *       by default all joined sites, or for the deadline if there is one. The first step waits for the quorum in both modes.
- *   <li>A gradient's <b>weight</b> is π_j / √(1 + lag): the site's share of the data, discounted by the steps since the batch was
- *       drawn (Xie et al. 2019, arXiv:1903.03934). Beyond {@code maxLag} steps it is dropped. Weights are not renormalised, so an
+ *   <li>A gradient's <b>weight</b> is π_j / √(1 + staleness): the site's share of the data, discounted by the steps since the batch was
+ *       drawn (Xie et al. 2019, arXiv:1903.03934). Beyond {@code maxStaleness} steps it is dropped. Weights are not renormalised, so an
  *       absent site does not make the others count more.
  * </ul>
  *
@@ -67,7 +67,7 @@ final class FoldPlanner {
     private final CentralGenerator generator;
     private final Set<SiteId> invited;
     private final TopicBudgets budgets;
-    private final SiteNorms norms = new SiteNorms();
+    private final MedianNormClipper norms = new MedianNormClipper();
     private final Set<SiteId> revoked = new HashSet<>();
     private final Map<SiteId, SiteManifest> manifests = new TreeMap<>();
     private final Map<SiteId, Participation> participations = new TreeMap<>();
@@ -140,9 +140,10 @@ final class FoldPlanner {
             return;
         }
         budgets.clearFaults(gradient.site(), Source.ANSWERS);
-        long lag = generator.version().stepsSince(gradient.drawnBy());
-        if (lag > run.allowedLag()) {
-            String reason = "is " + lag + " generator steps old; at most " + run.allowedLag() + " are accepted";
+        long staleness = generator.version().stepsSince(gradient.generatedBy());
+        if (staleness > run.allowedStaleness()) {
+            String reason =
+                    "is " + staleness + " generator steps old; at most " + run.allowedStaleness() + " are accepted";
             drop(gradient.batch(), offset, new Rejection(Kind.STALE, reason));
         } else {
             waiting.put(gradient.batch(), new Waiting(gradient, offset, norm));
@@ -151,9 +152,9 @@ final class FoldPlanner {
 
     private Optional<String> faultOf(SiteGradient gradient, double norm) {
         RunState state = generator.state();
-        var drawnBy = new GeneratorVersion(state.version().incarnation(), state.drawnAt(gradient.batch()));
-        if (!gradient.drawnBy().equals(drawnBy)) {
-            return Optional.of("names " + gradient.drawnBy() + ", but the batch was drawn by " + drawnBy);
+        var generatedBy = new GeneratorVersion(state.version().epoch(), state.generatedAt(gradient.batch()));
+        if (!gradient.generatedBy().equals(generatedBy)) {
+            return Optional.of("names " + gradient.generatedBy() + ", but the batch was drawn by " + generatedBy);
         }
         int[] shape = gradient.gradient().shape();
         if (!Arrays.equals(shape, batchShape())) {
@@ -315,13 +316,13 @@ final class FoldPlanner {
         Map<SiteId, Double> shares = state.shares(run.weighting());
         List<Fold> folds = new ArrayList<>();
         waiting.forEach((batch, answer) -> {
-            long lag = state.version().step() - state.drawnAt(batch);
+            long staleness = state.version().step() - state.generatedAt(batch);
             // A sync step is that of the paper, which trusts all sites.
             double cap = run.mode() == FoldMode.ASYNC ? norms.factor(batch.site(), answer.norm(), shares.keySet()) : 1;
-            double weight = shares.get(batch.site()) / Math.sqrt(1.0 + lag) * cap;
-            folds.add(new Fold(batch, state.drawnAt(batch), lag, weight, answer.offset(), answer.norm()));
+            double weight = shares.get(batch.site()) / Math.sqrt(1.0 + staleness) * cap;
+            folds.add(new Fold(batch, state.generatedAt(batch), staleness, weight, answer.offset(), answer.norm()));
         });
-        folds.sort(Comparator.comparingLong(Fold::drawnAt));
+        folds.sort(Comparator.comparingLong(Fold::generatedAt));
         return folds;
     }
 
@@ -351,10 +352,10 @@ final class FoldPlanner {
         return positions;
     }
 
-    /** The record that begins a new incarnation at today's weights, and gives up all open batches. */
-    FoldStep reincarnation(int incarnation, Map<SiteId, Long> positions) {
+    /** The record that begins a new epoch at today's weights, and gives up all open batches. */
+    FoldStep nextEpoch(int epoch, Map<SiteId, Long> positions) {
         generator.members().keySet().forEach(site -> giveUp(unanswered(site), "was lost with the journal"));
-        var made = new GeneratorVersion(incarnation, generator.version().step());
+        var made = new GeneratorVersion(epoch, generator.version().step());
         var record = new FoldRecord(made, List.of(), List.copyOf(drops.values()), List.of(), List.of(), positions, 0);
         drops.clear();
         return new FoldStep(record, Map.of());

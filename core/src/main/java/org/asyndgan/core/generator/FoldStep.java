@@ -1,9 +1,9 @@
 package org.asyndgan.core.generator;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -24,15 +24,15 @@ public record FoldStep(FoldRecord record, Map<BatchId, SiteGradient> gradients) 
      * Reads the gradients of a record that was committed earlier.
      *
      * @param before version of the generator that will repeat the record
-     * @throws LogLostException if the record is of another incarnation, or retention has deleted one of its gradients
+     * @throws LogLostException if the record is of another epoch, or retention has deleted one of its gradients
      */
     static FoldStep read(FoldRecord record, GeneratorVersion before, RunLog log) {
-        if (record.made().incarnation() != before.incarnation()) {
+        if (record.made().epoch() != before.epoch()) {
             throw new LogLostException(
                     ErrorCode.RECORDS_LOST,
-                    "At step " + record.made().step() + " the journal goes on with incarnation "
-                            + record.made().incarnation() + ", but the state before it is of incarnation "
-                            + before.incarnation() + ".");
+                    "At step " + record.made().step() + " the journal goes on with epoch "
+                            + record.made().epoch() + ", but the state before it is of epoch "
+                            + before.epoch() + ".");
         }
         Map<BatchId, SiteGradient> gradients = new TreeMap<>();
         for (FoldRecord.Fold fold : record.folds()) {

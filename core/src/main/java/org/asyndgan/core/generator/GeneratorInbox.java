@@ -8,7 +8,7 @@ import org.asyndgan.core.protocol.SiteId;
 public interface GeneratorInbox {
 
     /** Hands over all revocations, manifests and masks that exist now. Called once and first: a replay needs the masks. */
-    void gather(Consumer<Arrival> taker);
+    void gather(Consumer<Arrival> consumer);
 
     /**
      * Begins to read answers at these offsets, those of other sites at 0. Where retention has deleted unread answers, now or
@@ -21,7 +21,7 @@ public interface GeneratorInbox {
      *
      * @return number of arrivals
      */
-    int poll(Consumer<Arrival> taker);
+    int poll(Consumer<Arrival> consumer);
 
     /** Hands over nothing more from one topic, not even what is fetched already. May be called at any time, also by a taker. */
     void mute(SiteId site, Arrival.Source source);

@@ -1,7 +1,5 @@
 package org.asyndgan.core.generator;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +8,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.Snapshot;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.LogLostException;
 import org.asyndgan.core.protocol.Participation;
@@ -34,7 +34,7 @@ public final class GeneratorLoop {
     private final GeneratorInbox inbox;
     private final GeneratorOutbox outbox;
     private final RunLog log;
-    private final SnapshotCadence snapshots;
+    private final SnapshotSchedule snapshots;
     private final LongSupplier nanoTime;
     private final GeneratorObserver observer;
     private long journalPosition;
@@ -50,7 +50,7 @@ public final class GeneratorLoop {
             Collection<SiteId> sites,
             Collection<SiteId> without,
             L link,
-            SnapshotCadence snapshots,
+            SnapshotSchedule snapshots,
             LongSupplier nanoTime,
             GeneratorObserver observer) {
         List<SiteId> invited =
@@ -67,7 +67,7 @@ public final class GeneratorLoop {
     }
 
     /** One turn. @return things done; 0 means idle, so the caller may back off */
-    public int turn() {
+    public int pollOnce() {
         int arrivals = inbox.poll(planner::take);
         // The deadline leaves out no answer that has arrived and is merely unread.
         Optional<FoldStep> step = planner.next(arrivals == 0 && isDeadlineOver());
@@ -82,14 +82,14 @@ public final class GeneratorLoop {
 
     private void commit(FoldStep step) {
         FoldRecord record = generator.apply(step);
-        journalPosition = outbox.commit(record, generator.draw(record.batches()));
+        journalPosition = outbox.commit(record, generator.generate(record.batches()));
         if (!record.folds().isEmpty()) {
             waitingSince = nanoTime.getAsLong();
         }
         record.members().forEach(change -> muteIfExcluded(change.site()));
         observer.recorded(record, step.reports(), generator);
-        if (Release.isPreviewDue(record, generator.run())) {
-            observer.previewed(new Release(generator).previews());
+        if (SyntheticDataset.isPreviewDue(record, generator.run())) {
+            observer.previewed(new SyntheticDataset(generator).previews());
         }
         if (snapshots.isDue() || generator.isFinished()) {
             snapshot();
@@ -103,7 +103,7 @@ public final class GeneratorLoop {
     }
 
     /**
-     * Restores the newest snapshot and repeats every journal record after it.
+     * Restores the latest snapshot and repeats every journal record after it.
      *
      * @throws LogLostException if retention has deleted what is needed, and there is no snapshot to go on from
      * @throws CodedException ADG-304 if the journal leads to other weights than it recorded; nothing is written then
@@ -111,15 +111,15 @@ public final class GeneratorLoop {
     public void recover() {
         without.forEach(this::muteIfExcluded);
         inbox.gather(planner::take);
-        Optional<Long> restored = snapshots.newest(CentralGenerator.Saved.class).map(this::restore);
+        Optional<Long> restored = snapshots.latest(CentralGenerator.Saved.class).map(this::restore);
         journalPosition = restored.orElse(0L);
         try {
             journalPosition = generator.isFinished() ? journalPosition : log.replay(journalPosition, this::repeat);
-        } catch (LogLostException lost) {
+        } catch (LogLostException e) {
             if (restored.isEmpty()) {
-                throw lost;
+                throw e;
             }
-            beginIncarnation(lost.getMessage());
+            beginEpoch(e.getMessage());
         }
         inbox.startAt(generator.state().positions());
         generator.members().keySet().forEach(this::muteIfExcluded);
@@ -166,15 +166,15 @@ public final class GeneratorLoop {
     }
 
     /** Goes on from the last state that could be restored, under a new number, so that answers to lost steps match no batch. */
-    private void beginIncarnation(String why) {
-        TreeSet<Integer> used = new TreeSet<>(Set.of(generator.version().incarnation()));
+    private void beginEpoch(String why) {
+        TreeSet<Integer> used = new TreeSet<>(Set.of(generator.version().epoch()));
         Map<SiteId, Long> positions = new TreeMap<>(generator.state().positions());
         log.remaining(record -> {
-            used.add(record.made().incarnation());
+            used.add(record.made().epoch());
             record.positions().forEach((site, position) -> positions.merge(site, position, Math::max));
         });
-        journalPosition = outbox.commit(generator.apply(planner.reincarnation(used.last() + 1, positions)), List.of());
-        observer.reincarnated(generator.version(), why);
+        journalPosition = outbox.commit(generator.apply(planner.nextEpoch(used.last() + 1, positions)), List.of());
+        observer.newEpoch(generator.version(), why);
         snapshots.replace(generator.version().step(), generator.snapshot(journalPosition));
     }
 
@@ -184,10 +184,10 @@ public final class GeneratorLoop {
     }
 
     /** Publishes the synthetic data set. It may be repeated after a crash, and gives the same samples. */
-    public void release() {
-        new Release(generator).samples(samples -> {
-            outbox.release(samples);
-            observer.released(samples.get(samples.size() - 1));
+    public void publishSamples() {
+        new SyntheticDataset(generator).samples(samples -> {
+            outbox.publishSamples(samples);
+            observer.samplesPublished(samples.get(samples.size() - 1));
         });
     }
 

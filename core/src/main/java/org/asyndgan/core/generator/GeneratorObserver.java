@@ -2,7 +2,7 @@ package org.asyndgan.core.generator;
 
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
@@ -12,7 +12,7 @@ import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticSample;
 
 /** Receives what a generator does, for log lines, metrics and events. */
-public interface GeneratorObserver extends SnapshotCadence.Observer {
+public interface GeneratorObserver extends SnapshotSchedule.Observer {
 
     GeneratorObserver NONE = new GeneratorObserver() {};
 
@@ -31,8 +31,8 @@ public interface GeneratorObserver extends SnapshotCadence.Observer {
     default void rejected(SiteId site, Rejection why) {}
 
     /** The log no longer led from the snapshot to its end. The steps after {@code version} are lost. */
-    default void reincarnated(GeneratorVersion version, String why) {}
+    default void newEpoch(GeneratorVersion version, String why) {}
 
     /** All samples up to this one are published. An exception thrown here ends the release, which can be repeated. */
-    default void released(SyntheticSample newest) {}
+    default void samplesPublished(SyntheticSample latest) {}
 }

@@ -22,5 +22,5 @@ public interface GeneratorOutbox {
     void deadLetter(SiteId site, Arrival.Source source, long offset, Rejection why);
 
     /** Publishes samples, at least once. They are stored when it returns. */
-    void release(List<SyntheticSample> samples);
+    void publishSamples(List<SyntheticSample> samples);
 }

@@ -1,7 +1,5 @@
 package org.asyndgan.core.generator;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.BatchId;
@@ -109,7 +109,7 @@ public final class MaskLibrary {
         for (long use = batch.sequence() * size; chosen.size() < size; use++) {
             int[] order = orders.computeIfAbsent(
                     use / ids.size(), epoch -> ofSite.at(epoch).permutation(ids.size()));
-            Dihedral flip = symmetry.draw(ofSite.at("flip").at(use).random());
+            Dihedral flip = symmetry.sample(ofSite.at("flip").at(use).random());
             chosen.add(new MaskUse(ids.get(order[(int) (use % ids.size())]), flip.element()));
         }
         return chosen;

@@ -1,8 +1,8 @@
 package org.asyndgan.core.generator;
 
-import org.asyndgan.base.CodedException;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteAnswer;
@@ -13,7 +13,7 @@ import org.asyndgan.core.protocol.SiteId;
 public interface RunLog {
 
     /** Hands over the masks that a site has shared before offset {@code end}, in order, with their offsets. */
-    void masks(SiteId site, long end, ObjLongConsumer<SharedMask> taker);
+    void masks(SiteId site, long end, ObjLongConsumer<SharedMask> consumer);
 
     /**
      * Hands over every committed journal record from a position on, in order. A record that cannot be read ends it with ADG-123.
@@ -35,5 +35,5 @@ public interface RunLog {
     SiteGradient read(SiteId site, long offset);
 
     /** Hands over a site's readable answers before offset {@code end}, as far as they are kept, with their offsets. */
-    void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> taker);
+    void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> consumer);
 }

@@ -1,11 +1,11 @@
 package org.asyndgan.core.generator;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -14,7 +14,7 @@ import org.asyndgan.core.protocol.LogLostException;
 /**
  * Computes a run again from its log and compares the weights of each step with the journal's checksum.
  *
- * <p>It begins at step 0. If the log no longer reaches back so far, or a new incarnation began on the way, it begins at the oldest
+ * <p>It begins at step 0. If the log no longer reaches back so far, or a new epoch began on the way, it begins at the oldest
  * snapshot from which the log leads to the end.
  */
 public final class RunReplay {
@@ -39,14 +39,15 @@ public final class RunReplay {
      * @throws LogLostException if the log leads to the end neither from step 0 nor from a snapshot
      */
     public Result replay(SnapshotFolder snapshots, boolean fromSnapshot) {
-        LogLostException lost = new LogLostException(ErrorCode.RECORDS_LOST, "There is no snapshot to begin the replay at.");
+        LogLostException lost =
+                new LogLostException(ErrorCode.RECORDS_LOST, "There is no snapshot to begin the replay at.");
         List<LongSupplier> starts = new ArrayList<>(fromSnapshot ? List.of() : List.of(() -> 0));
         snapshots.oldestFirst(CentralGenerator.Saved.class).forEach(snapshot -> starts.add(() -> restore(snapshot)));
         for (LongSupplier start : starts) {
             try {
                 return replayFrom(start.getAsLong());
-            } catch (LogLostException notFromHere) {
-                lost = notFromHere;
+            } catch (LogLostException e) {
+                lost = e;
             }
         }
         throw lost;

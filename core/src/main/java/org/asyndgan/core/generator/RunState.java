@@ -83,20 +83,20 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
     }
 
     /** The step whose weights drew an open batch. */
-    long drawnAt(BatchId batch) {
+    long generatedAt(BatchId batch) {
         return members.get(batch.site()).open().get(batch.sequence());
     }
 
     /** The open batches that are young enough to be folded. */
-    Set<BatchId> foldable(long maxLag) {
+    Set<BatchId> foldable(long maxStaleness) {
         return members.keySet().stream()
                 .flatMap(site -> openOf(site).stream())
-                .filter(batch -> version.step() - drawnAt(batch) <= maxLag)
+                .filter(batch -> version.step() - generatedAt(batch) <= maxStaleness)
                 .collect(Collectors.toSet());
     }
 
-    /** The number of a site's next batch. Incarnation n counts from (n - 1) · 2³², so no number comes twice. */
+    /** The number of a site's next batch. Epoch n counts from (n - 1) · 2³², so no number comes twice. */
     long nextSequence(SiteId site) {
-        return Math.max(members.get(site).nextSequence(), (version.incarnation() - 1L) << Integer.SIZE);
+        return Math.max(members.get(site).nextSequence(), (version.epoch() - 1L) << Integer.SIZE);
     }
 }

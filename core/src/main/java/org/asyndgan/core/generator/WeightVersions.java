@@ -14,7 +14,7 @@ final class WeightVersions {
 
     private final TreeMap<Long, StoredVector> byStep = new TreeMap<>();
 
-    /** Takes the weights of a step; the newest one is today. */
+    /** Takes the weights of a step; the latest one is today. */
     void add(long step, StoredVector weights) {
         StoredVector before = byStep.put(step, weights);
         if (before != null) {
@@ -22,7 +22,7 @@ final class WeightVersions {
         }
     }
 
-    StoredVector today() {
+    StoredVector current() {
         return byStep.lastEntry().getValue();
     }
 
@@ -32,9 +32,9 @@ final class WeightVersions {
 
     /** Forgets all others but today's. */
     void keep(Set<Long> steps) {
-        StoredVector today = today();
+        StoredVector current = current();
         byStep.entrySet().removeIf(version -> {
-            boolean isNeeded = version.getValue() == today || steps.contains(version.getKey());
+            boolean isNeeded = version.getValue() == current || steps.contains(version.getKey());
             if (!isNeeded) {
                 version.getValue().close();
             }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
@@ -42,15 +42,15 @@ public final class InProcessRun {
                             "in-process",
                             discriminator.privacy().isEmpty(),
                             link,
-                            SnapshotCadence.none(),
+                            SnapshotSchedule.none(),
                             AnswerCounter.inMemory(),
                             () -> 0,
                             SiteObserver.NONE));
         }
         var link = log.generatorEnd(() -> Integer.MAX_VALUE);
         this.generator = generator;
-        this.loop =
-                new GeneratorLoop(generator, sites.keySet(), Set.of(), link, SnapshotCadence.none(), () -> 0, observer);
+        this.loop = new GeneratorLoop(
+                generator, sites.keySet(), Set.of(), link, SnapshotSchedule.none(), () -> 0, observer);
         sites.values().forEach(SiteLoop::recover);
         loop.recover();
     }
@@ -65,9 +65,9 @@ public final class InProcessRun {
             int work = 0;
             for (SiteId site : sites.keySet()) {
                 MemoryLog.SiteTopics topics = log.of(site);
-                work += sites.get(site).turn();
+                work += sites.get(site).pollOnce();
                 topics.batches.deleteBefore(topics.batches.end());
-                work += loop.turn();
+                work += loop.pollOnce();
                 topics.answers.deleteBefore(topics.answers.end());
             }
             if (work == 0) {
@@ -77,9 +77,9 @@ public final class InProcessRun {
     }
 
     /** Draws the synthetic data set. */
-    public List<SyntheticSample> release() {
+    public List<SyntheticSample> publishSamples() {
         log.samples().deleteBefore(log.samples().end());
-        loop.release();
+        loop.publishSamples();
         return log.samples().all();
     }
 }

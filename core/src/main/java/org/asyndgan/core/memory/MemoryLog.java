@@ -90,13 +90,16 @@ public final class MemoryLog {
         }
 
         @Override
-        public void gather(Consumer<Arrival> taker) {
+        public void gather(Consumer<Arrival> consumer) {
             sites.forEach((site, topics) -> {
-                readOn(topics.masks, Integer.MAX_VALUE, (mask, at) -> taker.accept(new Arrival.Shared(site, mask, at)));
+                readOn(
+                        topics.masks,
+                        Integer.MAX_VALUE,
+                        (mask, at) -> consumer.accept(new Arrival.Shared(site, mask, at)));
                 readOn(
                         topics.manifests,
                         Integer.MAX_VALUE,
-                        (it, at) -> taker.accept(new Arrival.Presented(site, it, at)));
+                        (it, at) -> consumer.accept(new Arrival.Presented(site, it, at)));
             });
         }
 
@@ -106,23 +109,26 @@ public final class MemoryLog {
         }
 
         @Override
-        public int poll(Consumer<Arrival> taker) {
+        public int poll(Consumer<Arrival> consumer) {
             handedOver = 0;
-            gather(taker);
+            gather(consumer);
             sites.forEach((site, topics) -> {
                 if (positions.getOrDefault(topics.answers, 0L) < topics.answers.start()) {
                     positions.put(topics.answers, topics.answers.start());
-                    taker.accept(new Arrival.Deleted(site, topics.answers.start()));
+                    consumer.accept(new Arrival.Deleted(site, topics.answers.start()));
                 }
-                readOn(topics.answers, limit.getAsInt(), (it, at) -> taker.accept(new Arrival.Answered(site, it, at)));
+                readOn(
+                        topics.answers,
+                        limit.getAsInt(),
+                        (it, at) -> consumer.accept(new Arrival.Answered(site, it, at)));
             });
             return handedOver;
         }
 
-        private <T> void readOn(MemoryTopic<T> topic, int max, ObjLongConsumer<T> taker) {
+        private <T> void readOn(MemoryTopic<T> topic, int max, ObjLongConsumer<T> consumer) {
             for (int i = 0; i < max && positions.getOrDefault(topic, 0L) < topic.end(); i++) {
                 long offset = positions.merge(topic, 1L, Long::sum) - 1;
-                taker.accept(topic.at(offset), offset);
+                consumer.accept(topic.at(offset), offset);
                 handedOver++;
             }
         }
@@ -155,13 +161,13 @@ public final class MemoryLog {
         }
 
         @Override
-        public void release(List<SyntheticSample> released) {
+        public void publishSamples(List<SyntheticSample> released) {
             writer.execute(() -> released.forEach(samples::add));
         }
 
         @Override
-        public void masks(SiteId site, long end, ObjLongConsumer<SharedMask> taker) {
-            of(site).masks.read(0, end, taker);
+        public void masks(SiteId site, long end, ObjLongConsumer<SharedMask> consumer) {
+            of(site).masks.read(0, end, consumer);
         }
 
         @Override
@@ -181,8 +187,8 @@ public final class MemoryLog {
         }
 
         @Override
-        public void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> taker) {
-            of(site).answers.read(of(site).answers.start(), end, taker);
+        public void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> consumer) {
+            of(site).answers.read(of(site).answers.start(), end, consumer);
         }
     }
 
@@ -210,7 +216,8 @@ public final class MemoryLog {
                 return List.of(new Missed(position - 1));
             }
             List<Delivery> drawn = new ArrayList<>();
-            topics.batches.read(position, position + limit.getAsInt(), (batch, at) -> drawn.add(new Drawn(batch, at)));
+            topics.batches.read(
+                    position, position + limit.getAsInt(), (batch, at) -> drawn.add(new Received(batch, at)));
             position += drawn.size();
             return drawn;
         }

@@ -1,10 +1,10 @@
 package org.asyndgan.core.memory;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.LogLostException;
 
 /** A topic in memory: records in order, each at its offset. */
@@ -41,12 +41,13 @@ public final class MemoryTopic<T> {
     /** @throws LogLostException if the record was deleted */
     T at(long offset) {
         if (offset < start) {
-            throw new LogLostException(ErrorCode.RECORDS_LOST, "The topic begins at offset " + start + ", not at " + offset + ".");
+            throw new LogLostException(
+                    ErrorCode.RECORDS_LOST, "The topic begins at offset " + start + ", not at " + offset + ".");
         }
         return records.get(Math.toIntExact(offset - start));
     }
 
-    void read(long from, long to, ObjLongConsumer<T> taker) {
-        LongStream.range(from, Math.min(to, end())).forEach(offset -> taker.accept(at(offset), offset));
+    void read(long from, long to, ObjLongConsumer<T> consumer) {
+        LongStream.range(from, Math.min(to, end())).forEach(offset -> consumer.accept(at(offset), offset));
     }
 }

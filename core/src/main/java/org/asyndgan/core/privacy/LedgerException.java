@@ -1,8 +1,8 @@
 package org.asyndgan.core.privacy;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /** A ledger cannot be trusted or used; the message says why and what to do. */
 public final class LedgerException extends CodedException {

@@ -1,6 +1,5 @@
 package org.asyndgan.core.privacy;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -16,7 +15,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
 /**
  * The file of a ledger: one entry a line, its fields separated by tabs, the last one a hash over the line and the
@@ -92,7 +92,7 @@ final class LedgerFile implements AutoCloseable {
     private static boolean isLocked(FileChannel channel) throws IOException {
         try {
             return channel.tryLock() == null;
-        } catch (OverlappingFileLockException inThisProcess) {
+        } catch (OverlappingFileLockException e) {
             return true;
         }
     }
@@ -166,7 +166,7 @@ final class LedgerFile implements AutoCloseable {
     private static LedgerException unusable(Path path, IOException why) {
         return new LedgerException(
                 ErrorCode.LEDGER_UNUSABLE,
-                "Ledger " + path + " cannot be read or written (" + FileTrouble.reason(why)
+                "Ledger " + path + " cannot be read or written (" + FileErrors.reason(why)
                         + "), and without it nothing may be drawn. Free space, or fix the folder's permissions.",
                 why);
     }
@@ -189,9 +189,9 @@ final class LedgerFile implements AutoCloseable {
             while (line.hasRemaining()) {
                 channel.write(line);
             }
-        } catch (IOException full) {
-            cutBack(end, full);
-            throw full;
+        } catch (IOException e) {
+            cutBack(end, e);
+            throw e;
         }
     }
 
@@ -199,8 +199,8 @@ final class LedgerFile implements AutoCloseable {
     private void cutBack(long end, IOException failed) {
         try {
             channel.truncate(end);
-        } catch (IOException kept) {
-            failed.addSuppressed(kept);
+        } catch (IOException e) {
+            failed.addSuppressed(e);
         }
     }
 

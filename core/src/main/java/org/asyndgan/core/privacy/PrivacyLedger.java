@@ -1,12 +1,12 @@
 package org.asyndgan.core.privacy;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * Records the privacy budget that a site has spent: every step of a discriminator is charged before its noise is drawn.
@@ -25,13 +25,13 @@ public final class PrivacyLedger implements AutoCloseable {
     private static final int MARK_BYTES = 16;
 
     private final LedgerFile file;
-    private final LedgerBook book;
-    private final SecretCoins secret;
+    private final LedgerState book;
+    private final KeyedRandom secret;
     private final InstantSource clock;
     private long left;
     private SubsampledGaussian reservedFor;
 
-    private PrivacyLedger(LedgerFile file, LedgerBook book, SecretCoins secret, InstantSource clock) {
+    private PrivacyLedger(LedgerFile file, LedgerState book, KeyedRandom secret, InstantSource clock) {
         this.file = file;
         this.book = book;
         this.secret = secret;
@@ -45,18 +45,18 @@ public final class PrivacyLedger implements AutoCloseable {
      * @param secret that noise follows from
      * @throws LedgerException ADG-422 if it cannot be used, was changed, is of another unit or is a copy
      */
-    public static PrivacyLedger open(Path folder, String unit, SecretCoins secret, InstantSource clock) {
+    public static PrivacyLedger open(Path folder, String unit, KeyedRandom secret, InstantSource clock) {
         List<LedgerEntry> entries = new ArrayList<>();
         LedgerFile file = LedgerFile.open(folder, entries);
         try {
-            LedgerBook book = new LedgerBook();
+            LedgerState book = new LedgerState();
             entries.forEach(book::add);
             PrivacyLedger ledger = new PrivacyLedger(file, book, secret, clock);
             ledger.take(unit);
             return ledger;
-        } catch (LedgerException refused) {
+        } catch (LedgerException e) {
             file.close();
-            throw refused;
+            throw e;
         }
     }
 
@@ -196,7 +196,7 @@ public final class PrivacyLedger implements AutoCloseable {
     }
 
     /** What has been charged so far. */
-    public LedgerBook book() {
+    public LedgerState book() {
         return book;
     }
 

@@ -2,7 +2,7 @@
  * Accounting and randomness for differential privacy (DP-SGD).
  *
  * <p>{@code RenyiBudget} computes ε, {@code PrivacyPlan} the noise for a budget, and {@code PrivacyLedger} records on disk what
- * all runs have spent. {@code SecretCoins} is the keyed random generator for sampling and noise.
+ * all runs have spent. {@code KeyedRandom} is the keyed random generator for sampling and noise.
  *
  * <p>Adjacency is zero-out: one unit's contribution becomes nothing, the number of units is public.
  */

@@ -5,7 +5,7 @@ import java.util.Comparator;
 /**
  * One batch of one site.
  *
- * @param sequence counts the batches drawn for this site: from (n - 1) · 2³² in incarnation n, so that no number comes twice in a run
+ * @param sequence counts the batches drawn for this site: from (n - 1) · 2³² in epoch n, so that no number comes twice in a run
  */
 public record BatchId(SiteId site, long sequence) implements Comparable<BatchId> {
 

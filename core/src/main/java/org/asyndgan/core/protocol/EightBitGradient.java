@@ -21,7 +21,7 @@ public record EightBitGradient(byte[] levels, double[] factors) {
     private static final int STEPS = 127;
 
     /** Largest factor: the largest magnitude is then that of a float. */
-    public static final double MOST_FACTOR = (double) Float.MAX_VALUE / STEPS;
+    public static final double MAX_FACTOR = (double) Float.MAX_VALUE / STEPS;
 
     private static final int ZERO = 128;
 
@@ -78,7 +78,7 @@ public record EightBitGradient(byte[] levels, double[] factors) {
         FloatTensor gradient = answer.gradient();
         return new SiteGradient(
                 answer.batch(),
-                answer.drawnBy(),
+                answer.generatedBy(),
                 of(gradient, answer.batch()).toTensor(gradient.shape()),
                 answer.report());
     }

@@ -42,13 +42,13 @@ public record FoldRecord(
     /**
      * One gradient that is folded in.
      *
-     * @param drawnAt step of the weights that drew the batch
-     * @param lag steps that the generator has taken since
-     * @param weight factor of the gradient: π_j / √(1 + lag), less if the site cap shortens it
+     * @param generatedAt step of the weights that drew the batch
+     * @param staleness steps that the generator has taken since
+     * @param weight factor of the gradient: π_j / √(1 + staleness), less if the site cap shortens it
      * @param offset of the gradient in its site's topic
      * @param norm Euclidean norm of the gradient before weighting
      */
-    public record Fold(BatchId batch, long drawnAt, long lag, double weight, long offset, double norm) {}
+    public record Fold(BatchId batch, long generatedAt, long staleness, double weight, long offset, double norm) {}
 
     /**
      * One batch that is closed without a gradient.

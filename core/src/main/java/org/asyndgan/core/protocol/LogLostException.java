@@ -1,10 +1,10 @@
 package org.asyndgan.core.protocol;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
-/** The log no longer reaches back to what the newest snapshot needs. */
+/** The log no longer reaches back to what the latest snapshot needs. */
 public final class LogLostException extends CodedException {
 
     @Serial

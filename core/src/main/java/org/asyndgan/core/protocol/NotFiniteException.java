@@ -1,8 +1,8 @@
 package org.asyndgan.core.protocol;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /** Weights or losses became NaN or infinite; nothing of it was written anywhere. */
 public final class NotFiniteException extends CodedException {

@@ -1,6 +1,7 @@
 package org.asyndgan.core.protocol;
 
 import org.asyndgan.base.ErrorCode;
+
 /**
  * A site's state in a run, with the reason for it.
  *
@@ -13,11 +14,11 @@ public record Participation(ParticipationState state, String reason) {
 
     public static final Participation JOINED = new Participation(ParticipationState.JOINED, "");
 
-    public static final Participation BUDGET_SPENT =
-            new Participation(ParticipationState.BUDGET_SPENT, "too little privacy budget is left (" + ErrorCode.BUDGET_SPENT + ")");
+    public static final Participation BUDGET_SPENT = new Participation(
+            ParticipationState.BUDGET_SPENT, "too little privacy budget is left (" + ErrorCode.BUDGET_SPENT + ")");
 
-    public static final Participation COPY_ALARM =
-            new Participation(ParticipationState.PAUSED, "the site's copy check has raised an alarm (" + ErrorCode.COPY_ALARM + ")");
+    public static final Participation COPY_ALARM = new Participation(
+            ParticipationState.PAUSED, "the site's copy check has raised an alarm (" + ErrorCode.COPY_ALARM + ")");
 
     public Participation {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");

@@ -14,7 +14,7 @@ public record Rejection(Kind kind, String reason) {
     public enum Kind {
         /** A kind that only a later version knows. */
         UNKNOWN,
-        /** The gradient is more than {@code max-lag} steps late. */
+        /** The gradient is more than {@code max-staleness} steps late. */
         STALE,
         /** The answer is to a batch that is closed. */
         NOT_OPEN,

@@ -37,9 +37,9 @@ final class RunJson {
             if (json.length() <= MAX_CHARACTERS && JSON.readTree(json) instanceof ObjectNode tree) {
                 return flatten("", tree);
             }
-        } catch (JsonProcessingException broken) {
+        } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(
-                    "The run file is not valid JSON (" + printable(broken.getOriginalMessage()) + "); correct it");
+                    "The run file is not valid JSON (" + printable(e.getOriginalMessage()) + "); correct it");
         }
         throw new IllegalArgumentException("The run file is not a JSON object of at most " + MAX_CHARACTERS
                 + " characters; begin with the run.json of an earlier run");
@@ -67,11 +67,11 @@ final class RunJson {
         });
         try {
             return JSON.treeToValue(tree, RunSettings.class);
-        } catch (JsonProcessingException wrong) {
-            if (wrong.getCause() instanceof IllegalArgumentException outOfRange) {
+        } catch (JsonProcessingException e) {
+            if (e.getCause() instanceof IllegalArgumentException outOfRange) {
                 throw outOfRange;
             }
-            String path = wrong instanceof JsonMappingException mapping ? pathOf(mapping) : "A setting";
+            String path = e instanceof JsonMappingException mapping ? pathOf(mapping) : "A setting";
             throw new IllegalArgumentException(path + " cannot be '" + printable(changes.get(path))
                     + "'; give a value such as " + known.get(path));
         }

@@ -38,7 +38,7 @@ public record RunSettings(
         @Help("Weight of a site: its share of the images, or equal") SiteWeighting weighting,
         @Help("Sites that the first step and each sync step wait for; 0 for all") int quorum,
         @Help("Seconds after which a sync step takes the answers that it has; 0 for never") double deadline,
-        @Help("Age in steps up to which async mode folds a gradient") int maxLag,
+        @Help("Age in steps up to which async mode folds a gradient") int maxStaleness,
         ImageSettings image,
         GeneratorSettings generator,
         DiscriminatorSettings discriminator,
@@ -56,7 +56,7 @@ public record RunSettings(
             SiteWeighting.IMAGES,
             /* quorum= */ 0,
             /* deadline= */ 0,
-            /* maxLag= */ 64,
+            /* maxStaleness= */ 64,
             new ImageSettings(
                     64, 1, List.of(0, 255), Fit.RESIZE, 0, IntensityScaling.PERCENTILE, Augmentation.MIRROR, 1),
             new GeneratorSettings(16, 4, 0, Decoder.NEAREST_MASK, 3, 0.995, 0),
@@ -81,7 +81,7 @@ public record RunSettings(
         requireRate("learningRate", learningRate);
         requireRange("quorum", quorum, 0, 10_000);
         requireRange("deadline", deadline, 0, 10_000_000);
-        requireRange("maxLag", maxLag, 0, 10_000);
+        requireRange("maxStaleness", maxStaleness, 0, 10_000);
         require(
                 (long) batchSize * image.channels() * image.size() * image.size() <= MAX_ELEMENTS_PER_BATCH,
                 "A batch of " + batchSize + " images of size " + image.size()
@@ -158,8 +158,8 @@ public record RunSettings(
     }
 
     /** Age in steps up to which a gradient is folded. */
-    public int allowedLag() {
-        return mode == FoldMode.SYNC ? 0 : maxLag;
+    public int allowedStaleness() {
+        return mode == FoldMode.SYNC ? 0 : maxStaleness;
     }
 
     /** G: its input is the one-hot mask, and the mask times each number of the site code. */
@@ -242,7 +242,7 @@ public record RunSettings(
             labels = List.copyOf(labels);
             requireRange("image.size", size, 1, 2048);
             requireRange("image.channels", channels, 1, 3);
-            requireRange("The number of image.labels", labels.size(), 2, LabelMap.MOST_CLASSES);
+            requireRange("The number of image.labels", labels.size(), 2, LabelMap.MAX_CLASSES);
             labels.forEach(label -> requireRange("image.labels", label, 0, 0xFFFFFF));
             require(Set.copyOf(labels).size() == labels.size(), "image.labels repeats a value; name each once");
             requireRange("image.loadSize", loadSize, 0, 8192);

@@ -1,7 +1,7 @@
 package org.asyndgan.core.protocol;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.Optional;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * The provenance of a release, for its data card.
@@ -46,8 +46,9 @@ public record SampleOrigin(
         String ofSites = " of " + sites + (sites == 1 ? " site" : " sites");
         String result = sitesWithAlarm == 0
                 ? "The copy check ran at " + sitesWithoutAlarm + ofSites + " and raised no alarm."
-                : "The copy check raised an ALARM (" + ErrorCode.COPY_ALARM + ") at " + sitesWithAlarm + ofSites + " and none at "
-                        + sitesWithoutAlarm + ": the released images may contain copies of real ones.";
+                : "The copy check raised an ALARM (" + ErrorCode.COPY_ALARM + ") at " + sitesWithAlarm + ofSites
+                        + " and none at " + sitesWithoutAlarm
+                        + ": the released images may contain copies of real ones.";
         return result + (off == 0 ? "" : " At " + off + " it was off for all or part of the run.");
     }
 }

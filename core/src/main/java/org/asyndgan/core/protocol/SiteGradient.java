@@ -6,19 +6,19 @@ import org.asyndgan.base.FloatTensor;
  * A site's answer to one {@link SyntheticBatch}.
  *
  * @param batch the batch answered
- * @param drawnBy the weights that had drawn it
+ * @param generatedBy the weights that had drawn it
  * @param gradient ∂L_j/∂ŷ, the loss being a mean over B and the patches; shape [B, C, H, W]
  * @param report the site's losses and scores
  */
-public record SiteGradient(BatchId batch, GeneratorVersion drawnBy, FloatTensor gradient, SiteReport report)
+public record SiteGradient(BatchId batch, GeneratorVersion generatedBy, FloatTensor gradient, SiteReport report)
         implements SiteAnswer {
 
     public SiteGradient withComputeMillis(long millis) {
-        return new SiteGradient(batch, drawnBy, gradient, report.withComputeMillis(millis));
+        return new SiteGradient(batch, generatedBy, gradient, report.withComputeMillis(millis));
     }
 
     /** The same with {@link SiteReport#withoutRealImages}. */
     public SiteGradient withoutRealImages() {
-        return new SiteGradient(batch, drawnBy, gradient, report.withoutRealImages());
+        return new SiteGradient(batch, generatedBy, gradient, report.withoutRealImages());
     }
 }

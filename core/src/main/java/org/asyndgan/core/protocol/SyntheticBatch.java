@@ -6,11 +6,11 @@ import org.asyndgan.base.FloatTensor;
 /**
  * One batch of generated images for one site, with the ids of the masks they were drawn from.
  *
- * @param drawnBy the weights that drew the images
+ * @param generatedBy the weights that drew the images
  * @param masks x, by id: the site published them and knows them
  * @param images ŷ = G(x), in [-1, 1], shape [B, C, H, W], B at least 1
  */
-public record SyntheticBatch(BatchId id, GeneratorVersion drawnBy, List<MaskUse> masks, FloatTensor images) {
+public record SyntheticBatch(BatchId id, GeneratorVersion generatedBy, List<MaskUse> masks, FloatTensor images) {
 
     public SyntheticBatch {
         masks = List.copyOf(masks);
@@ -24,7 +24,7 @@ public record SyntheticBatch(BatchId id, GeneratorVersion drawnBy, List<MaskUse>
     }
 
     public SyntheticBatch withImages(FloatTensor others) {
-        return new SyntheticBatch(id, drawnBy, masks, others);
+        return new SyntheticBatch(id, generatedBy, masks, others);
     }
 
     /** Number of images, B. */

@@ -1,13 +1,13 @@
 package org.asyndgan.core.protocol;
 
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
  * One released pair (mask, synthetic image) for the segmentation trainer.
  *
- * @param drawnBy the weights that drew it
+ * @param generatedBy the weights that drew it
  * @param id random, means nothing outside the run
  * @param index within the release, from 0
  * @param count samples in the release
@@ -16,7 +16,7 @@ import org.asyndgan.imaging.image.LabelMap;
  * @param origin the same in all samples of a release
  */
 public record SyntheticSample(
-        GeneratorVersion drawnBy,
+        GeneratorVersion generatedBy,
         String id,
         int index,
         int count,
@@ -31,7 +31,7 @@ public record SyntheticSample(
     }
 
     /** What a network learns from. */
-    public TrainingPair pair() {
-        return new TrainingPair(image, labels);
+    public TrainingSample pair() {
+        return new TrainingSample(image, labels);
     }
 }

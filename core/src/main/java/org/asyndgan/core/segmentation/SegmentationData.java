@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.PairMemory;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
  * The real pairs of some sites, as a run's U-Nets see them. Maps go by site and leave out sites without such pairs.
@@ -23,9 +23,9 @@ import org.asyndgan.imaging.dataset.TrainingPair;
  * @param trainingHash changes with the training images; never published
  */
 public record SegmentationData(
-        Map<String, List<TrainingPair>> trainingBySite,
-        List<TrainingPair> validation,
-        Map<String, List<TrainingPair>> test,
+        Map<String, List<TrainingSample>> trainingBySite,
+        List<TrainingSample> validation,
+        Map<String, List<TrainingSample>> test,
         ClassTable classes,
         String trainingHash) {
 
@@ -38,15 +38,15 @@ public record SegmentationData(
         Map<Integer, String> classNames = new TreeMap<>();
         sites.forEach(site -> site.classNames().forEach(classNames::putIfAbsent));
         ClassTable classes = new ClassTable(run.image().labels(), classNames);
-        Map<String, List<TrainingPair>> training = new TreeMap<>();
-        Map<String, List<TrainingPair>> test = new TreeMap<>();
-        List<TrainingPair> validation = new ArrayList<>();
+        Map<String, List<TrainingSample>> training = new TreeMap<>();
+        Map<String, List<TrainingSample>> test = new TreeMap<>();
+        List<TrainingSample> validation = new ArrayList<>();
         List<String> hashes = new ArrayList<>();
         for (SiteFolder site : sites) {
             SiteDataset data = SiteDataset.load(site, classes, run.dataset());
-            validation.addAll(data.validationPairs());
+            validation.addAll(data.validationSamples());
             if (data.testSize() > 0) {
-                test.put(site.name(), data.testPairs());
+                test.put(site.name(), data.testSamples());
             }
             if (data.trainSize() > 0 && toTrainOn.contains(site.name())) {
                 training.put(site.name(), windows(run, data));
@@ -56,7 +56,7 @@ public record SegmentationData(
         return new SegmentationData(training, validation, test, classes, Integer.toHexString(hashes.hashCode()));
     }
 
-    private static List<TrainingPair> windows(RunSettings run, SiteDataset site) {
+    private static List<TrainingSample> windows(RunSettings run, SiteDataset site) {
         Seed seed = new Seed(run.seed()).at("windows");
         int views = run.image().views();
         return IntStream.range(0, site.trainSize() * views)
@@ -69,22 +69,22 @@ public record SegmentationData(
         long kept = 0;
         long reading = 0;
         for (SiteFolder site : sites) {
-            PairMemory memory = PairMemory.of(site, run.dataset());
+            CaseMemory memory = CaseMemory.of(site, run.dataset());
             int images =
                     toTrainOn.contains(site.name()) ? site.pairs(Split.TRAIN).size() : 0;
             kept += memory.heldOut()
-                    + PairMemory.ofOnePair(run.dataset()) * run.image().views() * images;
+                    + CaseMemory.ofOnePair(run.dataset()) * run.image().views() * images;
             reading = Math.max(reading, memory.loading());
         }
         return kept + reading;
     }
 
     /** The training pairs of all sites, in the order of their names. */
-    public List<TrainingPair> training() {
+    public List<TrainingSample> training() {
         return trainingBySite.values().stream().flatMap(List::stream).toList();
     }
 
-    public List<TrainingPair> training(String site) {
+    public List<TrainingSample> training(String site) {
         return trainingBySite.getOrDefault(site, List.of());
     }
 }

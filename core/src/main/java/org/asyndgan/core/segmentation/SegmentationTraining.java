@@ -1,6 +1,5 @@
 package org.asyndgan.core.segmentation;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,22 +9,23 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.Snapshot;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.SegmentationScore;
 import org.asyndgan.imaging.metric.SegmentationScorer;
-import org.asyndgan.nn.architecture.SegmentationLoss;
+import org.asyndgan.nn.architecture.DiceCeLoss;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.Parameters;
@@ -45,10 +45,10 @@ public final class SegmentationTraining implements AutoCloseable {
     private final RunSettings run;
     private final Network network;
     private final Optimizer optimizer;
-    private final List<TrainingPair> validation;
-    private final PairAugmentation changes;
+    private final List<TrainingSample> validation;
+    private final SampleAugmentation changes;
     private final Seed seed;
-    private List<TrainingPair> pairs = List.of();
+    private List<TrainingSample> pairs = List.of();
     private long step;
     private OptionalDouble validationDice = OptionalDouble.empty();
     private long bestStep;
@@ -61,7 +61,7 @@ public final class SegmentationTraining implements AutoCloseable {
      * @param validation real pairs that are scored every 50 steps and after the last. The training ends with the weights that
      *     did best on them, or with the last weights if there are none or all show background alone
      */
-    public SegmentationTraining(RunSettings run, List<TrainingPair> validation) {
+    public SegmentationTraining(RunSettings run, List<TrainingSample> validation) {
         this(
                 run,
                 validation,
@@ -71,25 +71,25 @@ public final class SegmentationTraining implements AutoCloseable {
 
     SegmentationTraining(
             RunSettings run,
-            List<TrainingPair> validation,
+            List<TrainingSample> validation,
             Network network,
             Function<Parameters, Optimizer> optimizer) {
         this.run = run;
         this.network = network;
         this.optimizer = optimizer.apply(network.parameters());
         this.validation = validation.stream().anyMatch(TestSet::hasForeground) ? List.copyOf(validation) : List.of();
-        this.changes = PairAugmentation.parse(run.segmentation().augmentation());
+        this.changes = SampleAugmentation.parse(run.segmentation().augmentation());
         this.seed = new Seed(run.seed()).at("segmentation");
     }
 
     /** What one training needs beside its pairs. */
-    public static MemoryNeed memory(RunSettings run) {
+    public static MemoryEstimate memory(RunSettings run) {
         int side = run.image().size();
         return UNet.memory(run.uNet(), run.segmentation().batchSize(), side, side);
     }
 
     /** Sets the pairs to learn from, at least one. */
-    public void learnFrom(List<TrainingPair> all) {
+    public void learnFrom(List<TrainingSample> all) {
         if (all.isEmpty()) {
             throw new IllegalArgumentException("There is no pair to learn segmentation from");
         }
@@ -97,8 +97,8 @@ public final class SegmentationTraining implements AutoCloseable {
     }
 
     /** The paper's "AsynDGAN + real": real pairs are repeated until they are about half of all. One list may be empty. */
-    public void learnFrom(List<TrainingPair> synthetic, List<TrainingPair> real) {
-        List<TrainingPair> all = new ArrayList<>(synthetic);
+    public void learnFrom(List<TrainingSample> synthetic, List<TrainingSample> real) {
+        List<TrainingSample> all = new ArrayList<>(synthetic);
         int repeats = real.isEmpty() ? 0 : Math.max(1, Math.round((float) synthetic.size() / real.size()));
         Collections.nCopies(repeats, real).forEach(all::addAll);
         learnFrom(all);
@@ -112,11 +112,11 @@ public final class SegmentationTraining implements AutoCloseable {
      */
     public double step() {
         int size = run.segmentation().batchSize();
-        List<TrainingPair> batch = IntStream.range(0, size)
+        List<TrainingSample> batch = IntStream.range(0, size)
                 .mapToObj(row -> shown(step * size + row))
                 .toList();
         FloatTensor logits = network.forward(stacked(images(batch)));
-        SegmentationLoss.Result loss = SegmentationLoss.BOTH.evaluate(logits, classesOfPixels(batch));
+        DiceCeLoss.Result loss = DiceCeLoss.BOTH.evaluate(logits, classesOfPixels(batch));
         network.parameters().zeroGradients();
         network.accumulateGradients(loss.gradient());
         optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));
@@ -133,12 +133,12 @@ public final class SegmentationTraining implements AutoCloseable {
     }
 
     /** The augmented pair that is shown at a position of the whole training. */
-    private TrainingPair shown(long position) {
+    private TrainingSample shown(long position) {
         int[] order = seed.at("order").at(position / pairs.size()).permutation(pairs.size());
-        TrainingPair pair = pairs.get(order[(int) (position % pairs.size())]);
+        TrainingSample pair = pairs.get(order[(int) (position % pairs.size())]);
         SplittableRandom random = seed.at("augment").at(position).random();
-        Dihedral symmetry = run.image().symmetry().draw(random);
-        return changes.of(new TrainingPair(symmetry.of(pair.image()), symmetry.of(pair.labels())), random);
+        Dihedral symmetry = run.image().symmetry().sample(random);
+        return changes.of(new TrainingSample(symmetry.of(pair.image()), symmetry.of(pair.labels())), random);
     }
 
     private void keepIfBest() {
@@ -208,9 +208,9 @@ public final class SegmentationTraining implements AutoCloseable {
                 .with(optimizer.state());
     }
 
-    /** Goes on from the newest snapshot, if there is one. */
-    public void recover(SnapshotCadence snapshots) {
-        snapshots.newest(UNetState.class).ifPresent(saved -> {
+    /** Goes on from the latest snapshot, if there is one. */
+    public void recover(SnapshotSchedule snapshots) {
+        snapshots.latest(UNetState.class).ifPresent(saved -> {
             step = saved.state().step();
             bestStep = saved.state().bestStep();
             bestDice = saved.state().bestDice();
@@ -246,7 +246,7 @@ public final class SegmentationTraining implements AutoCloseable {
         return new UNetScore(name, pairs.size(), all.score(test.classes()::name), bySite);
     }
 
-    private SegmentationScorer compared(List<TrainingPair> truth, int leastObject) {
+    private SegmentationScorer compared(List<TrainingSample> truth, int leastObject) {
         List<LabelMap> found = predict(images(truth));
         SegmentationScorer scorer = new SegmentationScorer(leastObject);
         for (int i = 0; i < found.size(); i++) {
@@ -255,8 +255,8 @@ public final class SegmentationTraining implements AutoCloseable {
         return scorer;
     }
 
-    private static List<FloatTensor> images(List<TrainingPair> pairs) {
-        return pairs.stream().map(TrainingPair::image).toList();
+    private static List<FloatTensor> images(List<TrainingSample> pairs) {
+        return pairs.stream().map(TrainingSample::image).toList();
     }
 
     private static FloatTensor stacked(List<FloatTensor> images) {
@@ -264,9 +264,9 @@ public final class SegmentationTraining implements AutoCloseable {
         return FloatTensor.concatRows(images).reshape(images.size(), first.dim(0), first.dim(1), first.dim(2));
     }
 
-    private static int[] classesOfPixels(List<TrainingPair> batch) {
+    private static int[] classesOfPixels(List<TrainingSample> batch) {
         return batch.stream()
-                .map(TrainingPair::labels)
+                .map(TrainingSample::labels)
                 .flatMapToInt(labels -> IntStream.range(0, labels.size()).map(labels::at))
                 .toArray();
     }

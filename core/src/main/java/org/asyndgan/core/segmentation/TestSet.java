@@ -1,11 +1,11 @@
 package org.asyndgan.core.segmentation;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
  * The held-out real pairs that all U-Nets of a comparison are scored on.
@@ -14,7 +14,7 @@ import org.asyndgan.imaging.dataset.TrainingPair;
  * @param classes of the masks
  * @param leastObject pixels that an object must have to count in the object measures
  */
-public record TestSet(Map<String, List<TrainingPair>> sites, ClassTable classes, int leastObject) {
+public record TestSet(Map<String, List<TrainingSample>> sites, ClassTable classes, int leastObject) {
 
     /** @throws DatasetException ADG-214 if none of them shows anything */
     public TestSet {
@@ -26,7 +26,7 @@ public record TestSet(Map<String, List<TrainingPair>> sites, ClassTable classes,
         }
     }
 
-    static boolean hasForeground(TrainingPair pair) {
+    static boolean hasForeground(TrainingSample pair) {
         return pair.labels().histogram()[0] < pair.labels().size();
     }
 }

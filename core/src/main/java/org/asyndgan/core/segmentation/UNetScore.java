@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
-import org.asyndgan.base.WholeFile;
+import org.asyndgan.base.AtomicFile;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
 /**
@@ -45,7 +45,7 @@ public record UNetScore(String name, int pairs, SegmentationScore score, Map<Str
 
     /** Writes it as JSON, whole or not at all. */
     public void writeTo(Path file) throws IOException {
-        WholeFile.write(file, fresh -> Files.write(fresh, JSON.writeValueAsBytes(this)));
+        AtomicFile.write(file, fresh -> Files.write(fresh, JSON.writeValueAsBytes(this)));
     }
 
     /** Mean over the classes, in [0, 1]. */

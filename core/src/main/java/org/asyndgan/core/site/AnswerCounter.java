@@ -1,6 +1,5 @@
 package org.asyndgan.core.site;
 
-import org.asyndgan.base.ErrorCode;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -9,7 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.checkpoint.SnapshotException;
 import org.asyndgan.core.protocol.SiteGradient;
 
@@ -91,7 +91,7 @@ public final class AnswerCounter {
     private static SnapshotException unusable(Path file, IOException e) {
         return new SnapshotException(
                 ErrorCode.ANSWER_COUNTER_UNUSABLE,
-                "The answer counter " + file + " cannot be used (" + FileTrouble.reason(e)
+                "The answer counter " + file + " cannot be used (" + FileErrors.reason(e)
                         + "), and a site sends nothing that it cannot count. Make the state folder writable.",
                 e);
     }

@@ -1,8 +1,8 @@
 package org.asyndgan.core.site;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /** The generator has asked for more answers than an honest run needs (ADG-402). */
 public final class AnswerLimitException extends CodedException {

@@ -83,7 +83,7 @@ public final class CopyCheck {
         Augmentation symmetry = run.image().symmetry();
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.masks = masks;
-        List<List<String>> ids = masks.idsOfPairs();
+        List<List<String>> ids = masks.idsOfCases();
         for (int image = 0; image < ids.size(); image++) {
             // Neighbouring files are often slices of one patient, so unnamed images are grouped in file order.
             String patient = patients.isEmpty()

@@ -2,7 +2,7 @@ package org.asyndgan.core.site;
 
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 
@@ -34,7 +34,7 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
         return times >= MANY_TIMES;
     }
 
-    static DiscriminatorAugmentation draw(SplittableRandom random, int side) {
+    static DiscriminatorAugmentation sample(SplittableRandom random, int side) {
         int most = side / SHIFT_OF_SIDE;
         int down = Math.floorMod(random.nextInt(-most, most + 1), side);
         int right = Math.floorMod(random.nextInt(-most, most + 1), side);
@@ -43,8 +43,8 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
         return new DiscriminatorAugmentation(turn, down, right, (float) gain);
     }
 
-    TrainingPair pair(TrainingPair pair) {
-        return new TrainingPair(image(pair.image()), labels(pair.labels()));
+    TrainingSample pair(TrainingSample pair) {
+        return new TrainingSample(image(pair.image()), labels(pair.labels()));
     }
 
     FloatTensor image(FloatTensor image) {

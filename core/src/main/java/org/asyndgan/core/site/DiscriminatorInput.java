@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 
 /** Pairs of mask and image as the tensors that D and its loss take. */
 public final class DiscriminatorInput {
@@ -18,29 +18,29 @@ public final class DiscriminatorInput {
     private final int channels;
     private final List<DiscriminatorAugmentation> changes;
 
-    private DiscriminatorInput(RunSettings run, List<TrainingPair> pairs, List<DiscriminatorAugmentation> changes) {
-        FloatTensor images = stack(pairs.stream().map(TrainingPair::image));
+    private DiscriminatorInput(RunSettings run, List<TrainingSample> pairs, List<DiscriminatorAugmentation> changes) {
+        FloatTensor images = stack(pairs.stream().map(TrainingSample::image));
         this.masks = stack(pairs.stream().map(pair -> pair.labels().oneHot()));
         this.tensor = run.discriminator().kind().segments() ? images : FloatTensor.concatChannels(masks, images);
         this.channels = images.dim(1);
         this.changes = changes;
     }
 
-    /** Real pairs as they are: {@link RealPairs} has augmented them. */
-    public static DiscriminatorInput real(RunSettings run, List<TrainingPair> pairs) {
+    /** Real pairs as they are: {@link RealSamples} has augmented them. */
+    public static DiscriminatorInput real(RunSettings run, List<TrainingSample> pairs) {
         return new DiscriminatorInput(run, pairs, List.of());
     }
 
     /** Synthetic pairs, augmented if the run says so. The changes follow from D's step alone, so a replay repeats them. */
-    public static DiscriminatorInput synthetic(RunSettings run, List<TrainingPair> pairs, long step) {
+    public static DiscriminatorInput synthetic(RunSettings run, List<TrainingSample> pairs, long step) {
         if (!run.discriminator().augmented()) {
             return new DiscriminatorInput(run, pairs, List.of());
         }
         SplittableRandom random = new Seed(step).at("synthetic").random();
         List<DiscriminatorAugmentation> changes = new ArrayList<>();
-        List<TrainingPair> changed = new ArrayList<>();
-        for (TrainingPair pair : pairs) {
-            var change = DiscriminatorAugmentation.draw(random, run.image().size());
+        List<TrainingSample> changed = new ArrayList<>();
+        for (TrainingSample pair : pairs) {
+            var change = DiscriminatorAugmentation.sample(random, run.image().size());
             changes.add(change);
             changed.add(change.pair(pair));
         }

@@ -4,7 +4,7 @@ import static org.asyndgan.core.site.GreyGrid.SIDE;
 
 import java.util.Arrays;
 import java.util.List;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
@@ -43,7 +43,7 @@ final class ImageDetail {
     /** The weighted detail, of norm 1; 0 if the image shows nothing beyond its mask. */
     private final float[] detail;
 
-    ImageDetail(TrainingPair real) {
+    ImageDetail(TrainingSample real) {
         regions = regions(real.labels());
         regionSizes = new int[2 * real.labels().classes() * REGIONS_PER_BORDER];
         for (short region : regions) {

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import org.asyndgan.base.Seed;
-import org.asyndgan.core.privacy.SecretCoins;
+import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -27,7 +27,7 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
      */
     public static LocalSite of(
             RunSettings run, SiteDataset dataset, MaskSource source, byte[] secret, Optional<PrivacyAccount> account) {
-        long weights = coinsOf(run, new SiteId(dataset.site()), secret)
+        long weights = keyedRandomOf(run, new SiteId(dataset.site()), secret)
                 .at("initial weights", 0)
                 .nextLong();
         return of(
@@ -49,9 +49,9 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
             Network network) {
         SharedMasks masks = SharedMasks.of(run, dataset, source, secret);
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        SecretCoins coins = coinsOf(run, masks.site(), secret);
-        RealPairs pairs = RealPairs.of(run, masks, coins);
-        WarmUp warmUp = new WarmUp(WarmUp.STEPS, step -> coins.at("distortion", step));
+        KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
+        RealSamples pairs = RealSamples.of(run, masks, keyedRandom);
+        WarmUp warmUp = new WarmUp(WarmUp.STEPS, step -> keyedRandom.at("distortion", step));
         return new LocalSite(masks, network, new SiteDiscriminator(run, network, adam, masks, pairs, warmUp, account));
     }
 
@@ -60,9 +60,9 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
      *
      * <p>A simulated site has no real secret. Its numbers follow from the seed alone, so that equal seeds give equal results.
      */
-    private static SecretCoins coinsOf(RunSettings run, SiteId site, byte[] secret) {
+    private static KeyedRandom keyedRandomOf(RunSettings run, SiteId site, byte[] secret) {
         String identity = Arrays.equals(secret, secretOf(run.seed(), site)) ? "" : run.name() + " " + run.seed();
-        return new SecretCoins(new SecretCoins(secret).mark("run", identity.getBytes(StandardCharsets.UTF_8)));
+        return new KeyedRandom(new KeyedRandom(secret).mark("run", identity.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** 32 bytes for repeatable runs on one machine. They are no secret to anybody who knows the seed. */

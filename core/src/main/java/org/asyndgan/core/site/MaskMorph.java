@@ -3,7 +3,7 @@ package org.asyndgan.core.site;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.MaskRecombination;
 import org.asyndgan.imaging.image.Warp;
@@ -41,9 +41,9 @@ final class MaskMorph {
     }
 
     /** A real pair, with a random warp that is independent of the mask's. */
-    TrainingPair warped(int number, TrainingPair pair) {
+    TrainingSample warped(int number, TrainingSample pair) {
         Warp warp = MaskRecombination.warp(pair.labels(), random("pair", number));
-        return new TrainingPair(warp.of(pair.image()), warp.of(pair.labels()));
+        return new TrainingSample(warp.of(pair.image()), warp.of(pair.labels()));
     }
 
     private int other(int pair, SplittableRandom random) {

@@ -1,6 +1,6 @@
 package org.asyndgan.core.site;
 
-import org.asyndgan.core.privacy.SecretCoins;
+import org.asyndgan.core.privacy.KeyedRandom;
 
 /**
  * Pays for the steps of D under differential privacy.
@@ -9,13 +9,13 @@ import org.asyndgan.core.privacy.SecretCoins;
  */
 public interface PrivacyAccount {
 
-    PrivateTraining training();
+    DpSgdSettings training();
 
     /** The source of sampling and noise. Only the streams of a history that was paid for may be drawn. */
-    SecretCoins coins();
+    KeyedRandom keyedRandom();
 
     /** Pays for a step, unless it was paid for before; false if the budget does not allow it. */
-    boolean charge(TrainingHistory history);
+    boolean charge(InputHashChain history);
 
     /**
      * Checks that a step from before a restart was paid for.
@@ -23,23 +23,23 @@ public interface PrivacyAccount {
      * @param steps its number, from 1
      * @throws RuntimeException if it was not: the account is older than the site's state
      */
-    void requirePaid(TrainingHistory history, long steps);
+    void requirePaid(InputHashChain history, long steps);
 
     /** ε of all that was charged. */
     double spent();
 
     /** An account without a ledger, for experiments that take no more steps than the noise was planned for. */
-    static PrivacyAccount planned(PrivateTraining training, byte[] secret) {
-        record Planned(PrivateTraining training, SecretCoins coins, double spent) implements PrivacyAccount {
+    static PrivacyAccount planned(DpSgdSettings training, byte[] secret) {
+        record Planned(DpSgdSettings training, KeyedRandom keyedRandom, double spent) implements PrivacyAccount {
 
             @Override
-            public boolean charge(TrainingHistory history) {
+            public boolean charge(InputHashChain history) {
                 return true;
             }
 
             @Override
-            public void requirePaid(TrainingHistory history, long steps) {}
+            public void requirePaid(InputHashChain history, long steps) {}
         }
-        return new Planned(training, new SecretCoins(secret), training.epsilon());
+        return new Planned(training, new KeyedRandom(secret), training.epsilon());
     }
 }

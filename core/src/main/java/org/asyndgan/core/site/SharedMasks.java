@@ -23,7 +23,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
@@ -47,19 +47,19 @@ public final class SharedMasks {
      * @param dataset without augmentation of its own: each use chooses its symmetry
      * @param source what the masks are; morphed ones have other ids
      * @param secret known to this site alone, at least 16 bytes
-     * @param viewsPerPair masks shared of every training pair: 1 for whole images, more for windows cut
+     * @param viewsPerCase masks shared of every training pair: 1 for whole images, more for windows cut
      *     from larger ones
      * @param seed of the windows
      */
     public SharedMasks(
-            SiteId site, SiteDataset dataset, MaskSource source, byte[] secret, int viewsPerPair, Seed seed) {
+            SiteId site, SiteDataset dataset, MaskSource source, byte[] secret, int viewsPerCase, Seed seed) {
         this.site = site;
         this.dataset = dataset;
         this.morph = source == MaskSource.MORPHED ? Optional.of(new MaskMorph(dataset, secret)) : Optional.empty();
         String purpose = source == MaskSource.MORPHED ? "asyndgan morphed mask" : "asyndgan mask";
         for (int pair = 0; pair < dataset.trainSize(); pair++) {
-            for (int view = 0; view < viewsPerPair; view++) {
-                int number = pair * viewsPerPair + view;
+            for (int view = 0; view < viewsPerCase; view++) {
+                int number = pair * viewsPerCase + view;
                 views.put(
                         id(purpose, secret, number),
                         new View(number, pair, seed.at(number).value()));
@@ -143,7 +143,7 @@ public final class SharedMasks {
     }
 
     /** The ids of the masks of each training pair, in the order of the data set. */
-    public List<List<String>> idsOfPairs() {
+    public List<List<String>> idsOfCases() {
         List<List<String>> ids = new ArrayList<>();
         for (int pair = 0; pair < dataset.trainSize(); pair++) {
             ids.add(new ArrayList<>());
@@ -163,9 +163,9 @@ public final class SharedMasks {
     }
 
     /** Each synthetic image of a batch with the mask that it was drawn from. */
-    public List<TrainingPair> pairsOf(SyntheticBatch batch) {
+    public List<TrainingSample> samplesOf(SyntheticBatch batch) {
         return IntStream.range(0, batch.size())
-                .mapToObj(row -> new TrainingPair(
+                .mapToObj(row -> new TrainingSample(
                         DiscriminatorInput.row(batch.images(), row),
                         labels(batch.masks().get(row))))
                 .toList();
@@ -180,12 +180,12 @@ public final class SharedMasks {
      * The real pair behind a mask, as the mask was used, its image rounded to 8 bits like synthetic ones. Behind a morphed mask it is
      * the pair that lent the outline, warped in a way of its own.
      */
-    public TrainingPair pair(MaskUse use) {
+    public TrainingSample pair(MaskUse use) {
         View view = views.get(use.mask());
-        TrainingPair drawn = dataset.pair(view.pair(), view.seed());
-        TrainingPair pair = morph.map(own -> own.warped(view.number(), drawn)).orElse(drawn);
+        TrainingSample drawn = dataset.pair(view.pair(), view.seed());
+        TrainingSample pair = morph.map(own -> own.warped(view.number(), drawn)).orElse(drawn);
         Dihedral symmetry = new Dihedral(use.flip());
-        return new TrainingPair(EightBit.rounded(symmetry.of(pair.image())), symmetry.of(pair.labels()));
+        return new TrainingSample(EightBit.rounded(symmetry.of(pair.image())), symmetry.of(pair.labels()));
     }
 
     private record View(int number, int pair, long seed) {}

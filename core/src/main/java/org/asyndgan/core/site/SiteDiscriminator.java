@@ -1,9 +1,9 @@
 package org.asyndgan.core.site;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.protocol.GeneratorVersion;
@@ -15,7 +15,7 @@ import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
@@ -33,7 +33,7 @@ import org.asyndgan.nn.network.Optimizer;
  * </ol>
  *
  * This is the order of the reference code (docs/paper-map.md). ℓ is the run's {@link DiscriminatorLoss}, a mean over images and
- * positions. Under differential privacy the real half of L_D is clipped and noisy ({@link PrivateHalf}); nothing else reads a
+ * positions. Under differential privacy the real half of L_D is clipped and noisy ({@link DpSgdStep}); nothing else reads a
  * real image.
  *
  * <p>The generator is not trusted. D warms up before its first answer ({@link WarmUp}), its learning rate follows its own count of
@@ -53,10 +53,10 @@ public final class SiteDiscriminator {
     private final Network network;
     private final Optimizer optimizer;
     private final SharedMasks masks;
-    private final RealPairs realPairs;
+    private final RealSamples realSamples;
     private final WarmUp warmUp;
     private final DiscriminatorLoss loss;
-    private final Optional<PrivateHalf> privacy;
+    private final Optional<DpSgdStep> privacy;
 
     /** The real half of the next step, if the network holds its gradient already. */
     private Optional<HalfLoss> ahead = Optional.empty();
@@ -79,17 +79,17 @@ public final class SiteDiscriminator {
             Network network,
             Optimizer optimizer,
             SharedMasks masks,
-            RealPairs realPairs,
+            RealSamples realSamples,
             WarmUp warmUp,
             Optional<PrivacyAccount> account) {
         this.run = run;
         this.network = network;
         this.optimizer = optimizer;
         this.masks = masks;
-        this.realPairs = realPairs;
+        this.realSamples = realSamples;
         this.warmUp = account.isPresent() ? WarmUp.NONE : warmUp;
         this.loss = run.discriminator().kind().loss(run.loss(), masks.pixels());
-        this.privacy = account.map(own -> new PrivateHalf(run, network, loss, masks, own));
+        this.privacy = account.map(own -> new DpSgdStep(run, network, loss, masks, own));
     }
 
     /**
@@ -111,8 +111,8 @@ public final class SiteDiscriminator {
         if (steps == 0) {
             warmUp();
         }
-        lastAnswered = batch.drawnBy();
-        DiscriminatorInput fake = DiscriminatorInput.synthetic(run, masks.pairsOf(batch), steps);
+        lastAnswered = batch.generatedBy();
+        DiscriminatorInput fake = DiscriminatorInput.synthetic(run, masks.samplesOf(batch), steps);
 
         HalfLoss onReal = privacy.isPresent() ? privacy.get().learn(batch) : ahead.orElseGet(this::learnReal);
         HalfLoss onFake = learn(fake, /* isReal= */ false);
@@ -126,7 +126,7 @@ public final class SiteDiscriminator {
         requireFinite(ownLoss + adversarial.value(), gradient);
         var report = new SiteReport(
                 ownLoss, adversarial.value(), onReal.realness(), onFake.realness(), answers, /* computeMillis= */ 0);
-        return new SiteGradient(batch.id(), batch.drawnBy(), gradient, report);
+        return new SiteGradient(batch.id(), batch.generatedBy(), gradient, report);
     }
 
     /** Returns the maximum number of answers in a run. An async step folds at most two gradients per site. */
@@ -136,7 +136,7 @@ public final class SiteDiscriminator {
 
     private void warmUp() {
         for (int i = 0; i < warmUp.steps(); i++) {
-            List<TrainingPair> real = realPairs.at(steps);
+            List<TrainingSample> real = realSamples.at(steps);
             network.parameters().zeroGradients();
             learn(DiscriminatorInput.real(run, real), /* isReal= */ true);
             learn(DiscriminatorInput.real(run, warmUp.distort(real, steps)), /* isReal= */ false);
@@ -165,7 +165,7 @@ public final class SiteDiscriminator {
 
     private HalfLoss learnReal() {
         network.parameters().zeroGradients();
-        return learn(DiscriminatorInput.real(run, realPairs.at(steps)), /* isReal= */ true);
+        return learn(DiscriminatorInput.real(run, realSamples.at(steps)), /* isReal= */ true);
     }
 
     /** Adds ½ ∂ℓ/∂θ to the gradient of D's weights θ. */
@@ -185,7 +185,7 @@ public final class SiteDiscriminator {
     private Optional<String> faultOf(SyntheticBatch batch) {
         int size = run.image().size();
         int[] shape = {run.batchSize(), run.image().channels(), size, size};
-        GeneratorVersion version = batch.drawnBy();
+        GeneratorVersion version = batch.generatedBy();
         if (!Arrays.equals(batch.images().shape(), shape)) {
             return Optional.of("has images " + batch.images() + ", but the run's are " + Arrays.toString(shape));
         }
@@ -198,7 +198,7 @@ public final class SiteDiscriminator {
         if (version.step() >= run.steps()) {
             return Optional.of("is of step " + version.step() + ", but the run ends at step " + run.steps());
         }
-        if (version.incarnation() == lastAnswered.incarnation() && version.step() < lastAnswered.step()) {
+        if (version.epoch() == lastAnswered.epoch() && version.step() < lastAnswered.step()) {
             return Optional.of("goes back from step " + lastAnswered.step() + " to step " + version.step());
         }
         return Optional.empty();
@@ -226,7 +226,7 @@ public final class SiteDiscriminator {
 
     /** The site's differential privacy and how much of it is spent; empty if it has none. */
     public Optional<PrivacyStatement> privacy() {
-        return privacy.map(PrivateHalf::statement);
+        return privacy.map(DpSgdStep::statement);
     }
 
     public SharedMasks masks() {
@@ -244,7 +244,7 @@ public final class SiteDiscriminator {
     }
 
     Snapshot<SiteState> snapshot(long position) {
-        TrainingHistory history = privacy.map(PrivateHalf::history).orElse(TrainingHistory.NONE);
+        InputHashChain history = privacy.map(DpSgdStep::history).orElse(InputHashChain.NONE);
         return Snapshot.of(new SiteState(position, steps, answers, lastAnswered, history))
                 .with(Snapshot.WEIGHTS, network.parameters()::values)
                 .with(optimizer.state());

@@ -22,7 +22,7 @@ public interface SiteInbox {
     }
 
     /** A batch of this run for this site. */
-    record Drawn(SyntheticBatch batch, long offset) implements Delivery {}
+    record Received(SyntheticBatch batch, long offset) implements Delivery {}
 
     /** @param reason completes the sentence "the record …" */
     record Invalid(long offset, String reason) implements Delivery {}

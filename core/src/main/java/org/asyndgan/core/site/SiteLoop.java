@@ -1,11 +1,11 @@
 package org.asyndgan.core.site;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.Participation;
@@ -18,7 +18,7 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 /**
  * A site's duty cycle on one thread: synthetic batches in, one answer each out.
  *
- * <p>A restart takes the same path: the loop goes on from its newest snapshot, and does not send the answers that the log has
+ * <p>A restart takes the same path: the loop goes on from its latest snapshot, and does not send the answers that the log has
  * already. After an exception the loop must be thrown away, because its state may be ahead of the log.
  */
 public final class SiteLoop {
@@ -29,7 +29,7 @@ public final class SiteLoop {
     private final boolean sendsRealScores;
     private final SiteInbox inbox;
     private final SiteOutbox outbox;
-    private final SnapshotCadence snapshots;
+    private final SnapshotSchedule snapshots;
     private final AnswerCounter sent;
     private final LongSupplier nanoTime;
     private final SiteObserver observer;
@@ -56,7 +56,7 @@ public final class SiteLoop {
             String session,
             boolean sendsRealScores,
             L link,
-            SnapshotCadence snapshots,
+            SnapshotSchedule snapshots,
             AnswerCounter sent,
             LongSupplier nanoTime,
             SiteObserver observer) {
@@ -80,9 +80,9 @@ public final class SiteLoop {
         this.observer = observer;
     }
 
-    /** The only way to start: restores the newest snapshot and joins the run. The turns that follow replay the rest. */
+    /** The only way to start: restores the latest snapshot and joins the run. The turns that follow replay the rest. */
     public void recover() {
-        snapshots.newest(SiteState.class).ifPresent(snapshot -> {
+        snapshots.latest(SiteState.class).ifPresent(snapshot -> {
             discriminator.restore(snapshot);
             position = snapshot.state().position();
         });
@@ -99,7 +99,7 @@ public final class SiteLoop {
      *
      * @return 0 if there was nothing to do
      */
-    public int turn() {
+    public int pollOnce() {
         if (isJoined() && unread.isEmpty()) {
             unread.addAll(inbox.poll());
         }
@@ -108,7 +108,7 @@ public final class SiteLoop {
         }
         boolean wasReplaying = isReplaying();
         SiteInbox.Delivery next = unread.remove();
-        if (next instanceof SiteInbox.Drawn drawn) {
+        if (next instanceof SiteInbox.Received drawn) {
             if (wasReplaying || passesCopyCheck(drawn)) {
                 take(drawn);
             }
@@ -132,7 +132,7 @@ public final class SiteLoop {
      * <p>The batch is then refused, so that it cannot pause the site again. The pause comes first, so that a crash cannot lose it,
      * and the snapshot keeps a replay from learning the batch.
      */
-    private boolean passesCopyCheck(SiteInbox.Drawn drawn) {
+    private boolean passesCopyCheck(SiteInbox.Received drawn) {
         if (copyCheck.isEmpty() || !discriminator.accepts(drawn.batch())) {
             return true;
         }
@@ -143,7 +143,8 @@ public final class SiteLoop {
             transitionTo(Participation.COPY_ALARM);
             observer.copyAlarm(alarm.get());
             position = drawn.offset() + 1;
-            send(new SiteRefusal(drawn.batch().id(), "has raised an alarm of the copy check (" + ErrorCode.COPY_ALARM + ")"));
+            send(new SiteRefusal(
+                    drawn.batch().id(), "has raised an alarm of the copy check (" + ErrorCode.COPY_ALARM + ")"));
             snapshot();
             return false;
         }
@@ -154,7 +155,7 @@ public final class SiteLoop {
         return true;
     }
 
-    private void take(SiteInbox.Drawn drawn) {
+    private void take(SiteInbox.Received drawn) {
         boolean wasAnswered = drawn.offset() < answered;
         if (!discriminator.pay(drawn.batch(), wasAnswered)) {
             // The batch stays unanswered: somebody may raise the budget.

@@ -1,12 +1,12 @@
 package org.asyndgan.core.site;
 
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SyntheticBatch;
 
 /** Watches a site from outside: log lines, metrics, events. */
-public interface SiteObserver extends SnapshotCadence.Observer {
+public interface SiteObserver extends SnapshotSchedule.Observer {
 
     /** Watches nothing. */
     SiteObserver NONE = new SiteObserver() {};

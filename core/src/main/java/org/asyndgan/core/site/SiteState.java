@@ -11,4 +11,4 @@ import org.asyndgan.core.protocol.GeneratorVersion;
  * @param lastAnswered the generator's version in the last batch that got a gradient
  */
 public record SiteState(
-        long position, long steps, long answers, GeneratorVersion lastAnswered, TrainingHistory history) {}
+        long position, long steps, long answers, GeneratorVersion lastAnswered, InputHashChain history) {}

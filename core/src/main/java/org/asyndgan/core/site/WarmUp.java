@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 
 /**
@@ -29,12 +29,12 @@ public record WarmUp(int steps, LongFunction<RandomGenerator> random) {
     private static final double MAX_NOISE = 0.3;
 
     /** Returns a distorted copy of each real pair of a step, rounded to 8 bits. */
-    List<TrainingPair> distort(List<TrainingPair> real, long step) {
+    List<TrainingSample> distort(List<TrainingSample> real, long step) {
         RandomGenerator stream = random.apply(step);
         return real.stream().map(pair -> distort(pair, stream)).toList();
     }
 
-    private static TrainingPair distort(TrainingPair pair, RandomGenerator random) {
+    private static TrainingSample distort(TrainingSample pair, RandomGenerator random) {
         double detail = random.nextDouble(MAX_DETAIL);
         double noise = random.nextDouble(MAX_NOISE);
         double[] shifts =
@@ -44,7 +44,7 @@ public record WarmUp(int steps, LongFunction<RandomGenerator> random) {
             double flattened = values[i] + detail * (pair.image().at(i) - values[i]);
             values[i] = (float) (flattened + shifts[i / pair.labels().size()] + noise * random.nextGaussian());
         }
-        return new TrainingPair(
+        return new TrainingSample(
                 EightBit.rounded(FloatTensor.adopt(values, pair.image().shape())), pair.labels());
     }
 }

@@ -41,7 +41,7 @@ class LargeSnapshotTest {
 
         snapshots.save(1, new Snapshot<>(42, tensors));
 
-        Snapshot<Integer> read = snapshots.newest(Integer.class).orElseThrow();
+        Snapshot<Integer> read = snapshots.latest(Integer.class).orElseThrow();
         assertThat(read.tensors()).hasSize(versions);
         tensors.forEach((name, written) -> assertThat(Arrays.mismatch(read.tensor(name), written.get()))
                 .as(name)

@@ -38,15 +38,15 @@ class SnapshotFolderTest {
     void hasNothingBeforeTheFirstSnapshot() throws IOException {
         Files.writeString(root.resolve("initial.safetensors"), "not a snapshot");
 
-        assertThat(newest()).isEmpty();
+        assertThat(latest()).isEmpty();
         assertThat(folder(IDENTITY).requireSameTraining()).isFalse();
     }
 
     @Test
-    void givesBackTheNewestAndKeepsThree() {
+    void givesBackTheLatestAndKeepsThree() {
         save(5, 1_000_000_000_000L, 999_999_999_999L, 7);
 
-        assertThat(newest()).contains(1_000_000_000_000L);
+        assertThat(latest()).contains(1_000_000_000_000L);
         assertThat(folder(IDENTITY).oldestFirst(Long.class))
                 .extracting(Snapshot::state)
                 .containsExactly(7L, 999_999_999_999L, 1_000_000_000_000L);
@@ -60,7 +60,7 @@ class SnapshotFolderTest {
         assertThat(SafeTensors.open(file(3)).metadata())
                 .containsEntry("run", IDENTITY.run().toJson())
                 .containsEntry("state", "3");
-        assertThat(SnapshotFolder.newestIn(root, warnings::add).map(SnapshotFile::identity))
+        assertThat(SnapshotFolder.latestIn(root, warnings::add).map(SnapshotFile::identity))
                 .contains(IDENTITY);
     }
 
@@ -75,7 +75,7 @@ class SnapshotFolderTest {
         folder(IDENTITY)
                 .save(1, Snapshot.of(state).with("weights", () -> weights).with(adam));
 
-        Snapshot<Example> read = folder(IDENTITY).newest(Example.class).orElseThrow();
+        Snapshot<Example> read = folder(IDENTITY).latest(Example.class).orElseThrow();
         assertThat(read.state()).isEqualTo(state);
         assertThat(read.tensor("weights")).containsExactly(weights);
         assertThat(read.adam(3)).usingRecursiveComparison().isEqualTo(adam);
@@ -93,7 +93,7 @@ class SnapshotFolderTest {
             Files.write(file(2), damaged);
 
             boolean isPadding = at >= padding && at < bytes.length - 2 * Float.BYTES;
-            assertThat(SnapshotFolder.newestIn(root, warnings::add).map(SnapshotFile::step))
+            assertThat(SnapshotFolder.latestIn(root, warnings::add).map(SnapshotFile::step))
                     .as("byte %d", at)
                     .contains(isPadding ? 2L : 1L);
         }
@@ -107,7 +107,7 @@ class SnapshotFolderTest {
         byte[] bytes = Files.readAllBytes(file(2));
         Files.write(file(2), Arrays.copyOf(bytes, bytes.length - 3));
 
-        assertThat(newest()).contains(1L);
+        assertThat(latest()).contains(1L);
         assertThat(folder(IDENTITY).oldestFirst(Long.class)).hasSize(1);
     }
 
@@ -115,7 +115,7 @@ class SnapshotFolderTest {
     void refusesToStartAnewWhereEverySnapshotIsDamaged() throws IOException {
         Files.writeString(file(1), "not a snapshot, but long enough");
 
-        assertThatThrownBy(this::newest)
+        assertThatThrownBy(this::latest)
                 .hasMessage("None of the 1 snapshots in " + root + " can be read. Restore the folder from a backup, or"
                         + " move it away to start the run anew. (ADG-302)");
     }
@@ -130,7 +130,7 @@ class SnapshotFolderTest {
                 .isInstanceOf(SnapshotException.class)
                 .hasMessageContaining("No space left on device")
                 .hasMessageEndingWith("(ADG-301)");
-        assertThat(newest()).contains(1L);
+        assertThat(latest()).contains(1L);
         assertThat(files()).containsExactly(file(1));
     }
 
@@ -141,7 +141,7 @@ class SnapshotFolderTest {
 
         save(2, 3, 4);
 
-        assertThat(newest()).contains(4L);
+        assertThat(latest()).contains(4L);
         assertThat(warnings).singleElement().asString().startsWith("Old snapshots in " + root + " cannot be removed (");
     }
 
@@ -174,7 +174,7 @@ class SnapshotFolderTest {
         for (Object state : List.of(Map.of(), Map.of("offset", 2, "privacySpent", 0.5))) {
             folder(IDENTITY).save(2, Snapshot.of(state));
 
-            assertThatThrownBy(() -> folder(IDENTITY).newest(Position.class))
+            assertThatThrownBy(() -> folder(IDENTITY).latest(Position.class))
                     .hasMessage("Another version wrote the snapshot: its state has other fields. Start that version;"
                             + " nothing was changed. (ADG-305)");
         }
@@ -214,8 +214,8 @@ class SnapshotFolderTest {
         }
     }
 
-    private Optional<Long> newest() {
-        return folder(IDENTITY).newest(Long.class).map(Snapshot::state);
+    private Optional<Long> latest() {
+        return folder(IDENTITY).latest(Long.class).map(Snapshot::state);
     }
 
     private Path file(int digit) {

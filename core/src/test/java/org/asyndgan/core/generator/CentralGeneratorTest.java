@@ -1,6 +1,5 @@
 package org.asyndgan.core.generator;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
@@ -46,15 +46,15 @@ class CentralGeneratorTest {
 
     @Test
     void drawsWithTheWeightsOfTheRecord() {
-        SyntheticBatch drawn = generator.draw(List.of(FIRST)).get(0);
+        SyntheticBatch drawn = generator.generate(List.of(FIRST)).get(0);
 
         assertThat(drawn.images().at(0)).isIn(4f, 8f);
-        assertThat(drawn.drawnBy()).isEqualTo(GeneratorVersion.INITIAL);
+        assertThat(drawn.generatedBy()).isEqualTo(GeneratorVersion.INITIAL);
     }
 
     @Test
     void descendsAlongTheWeightedGradientAndSamplesWithTheMovingAverage() {
-        float noise = generator.draw(List.of(FIRST)).get(0).images().at(0) / 4;
+        float noise = generator.generate(List.of(FIRST)).get(0).images().at(0) / 4;
 
         generator.apply(fold(FIRST, 0.25, 1, 2));
 
@@ -67,7 +67,7 @@ class CentralGeneratorTest {
 
     @Test
     void repeatsThePassOfALateAnswerWithTheSameNoise() {
-        List<SyntheticBatch> drawn = generator.draw(List.of(FIRST, SECOND));
+        List<SyntheticBatch> drawn = generator.generate(List.of(FIRST, SECOND));
 
         generator.apply(fold(FIRST, 1, 1, 1));
         generator.apply(fold(SECOND, 0.5, 2, 1));
@@ -81,8 +81,10 @@ class CentralGeneratorTest {
     @Test
     void takesTheSameStepWhetherBatchesAndPreviewsWereDrawnOrNot() {
         CentralGenerator replaying = started(RUN, new LinearNetwork(2, 1, 3, 4));
-        generator.draw(List.of(FIRST));
-        assertThat(new Release(generator).previews()).hasSize(1).isEqualTo(new Release(generator).previews());
+        generator.generate(List.of(FIRST));
+        assertThat(new SyntheticDataset(generator).previews())
+                .hasSize(1)
+                .isEqualTo(new SyntheticDataset(generator).previews());
 
         assertThat(generator.apply(fold(FIRST, 1, 1, 1))).isEqualTo(replaying.apply(fold(FIRST, 1, 1, 1)));
     }
@@ -95,7 +97,7 @@ class CentralGeneratorTest {
         }
         generator.apply(joining(north, 39));
 
-        new Release(generator).samples(samples -> {});
+        new SyntheticDataset(generator).samples(samples -> {});
 
         assertThat(passes).allMatch(pass -> 4 * pass.dim(0) <= RUN.rowsPerPass());
         assertThat(passes.stream().mapToInt(pass -> pass.dim(0)).sum()).isEqualTo(1 + 39);

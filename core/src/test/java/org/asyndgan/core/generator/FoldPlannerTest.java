@@ -160,7 +160,7 @@ class FoldPlannerTest {
     }
 
     @Test
-    void weighsAGradientByItsSitesShareAndItsLag() {
+    void weighsAGradientByItsSitesShareAndItsStaleness() {
         start(ASYNC);
         answer(ST_MARY, 0, 0, 2);
         FoldRecord first = next().orElseThrow();
@@ -291,8 +291,8 @@ class FoldPlannerTest {
             answer(MERCY, 0, 3, 1);
             assertReplaced(
                     Kind.FAULTY,
-                    "names GeneratorVersion[incarnation=1, step=3], but the batch was drawn by"
-                            + " GeneratorVersion[incarnation=1, step=0]");
+                    "names GeneratorVersion[epoch=1, step=3], but the batch was drawn by"
+                            + " GeneratorVersion[epoch=1, step=0]");
         }
 
         private void assertReplaced(Kind kind, String reason) {

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class GaussianNoiseTest {
 
     private static final int COUNT = 1_000_000;
-    private static final SecretCoins COINS =
-            new SecretCoins("0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
+    private static final KeyedRandom RANDOM =
+            new KeyedRandom("0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
 
     /** A mean of a million has standard deviation 0.001, its second moment √2 / 1000, its fourth √96 / 1000. */
     @Test
@@ -49,7 +49,7 @@ class GaussianNoiseTest {
     @Test
     void fillsNothingElse() {
         double[] noise = new double[7];
-        GaussianNoise.fill(COINS.at("noise", 1), noise, 1, 5);
+        GaussianNoise.fill(RANDOM.at("noise", 1), noise, 1, 5);
 
         assertThat(noise[0]).isZero();
         assertThat(noise[6]).isZero();
@@ -59,7 +59,7 @@ class GaussianNoiseTest {
 
     private static double[] draw(int count) {
         double[] noise = new double[count];
-        GaussianNoise.fill(COINS.at("noise", 0), noise, 0, count);
+        GaussianNoise.fill(RANDOM.at("noise", 0), noise, 0, count);
         return noise;
     }
 

@@ -31,7 +31,7 @@ class PrivacyLedgerTest {
             charge(ledger, 1, 2, 3, 2, 1);
         }
 
-        assertThat(LedgerBook.read(folder).steps()).isEqualTo(3);
+        assertThat(LedgerState.read(folder).steps()).isEqualTo(3);
     }
 
     @Test
@@ -44,7 +44,7 @@ class PrivacyLedgerTest {
             charge(ledger, 2, 3);
         }
 
-        assertThat(LedgerBook.read(folder).steps()).isEqualTo(3);
+        assertThat(LedgerState.read(folder).steps()).isEqualTo(3);
     }
 
     /** 20 steps are in two blocks of 16; the 12 that nobody drew stay charged, because nobody can know. */
@@ -52,14 +52,14 @@ class PrivacyLedgerTest {
     void aKilledProcessStaysChargedForWhatItReserved() throws Exception {
         die(20);
 
-        assertThat(LedgerBook.read(folder).steps()).isEqualTo(32);
-        assertThat(LedgerBook.read(folder).unnamed()).isEqualTo(12);
+        assertThat(LedgerState.read(folder).steps()).isEqualTo(32);
+        assertThat(LedgerState.read(folder).unnamed()).isEqualTo(12);
         try (PrivacyLedger ledger = open()) {
             charge(ledger, 20);
             assertThat(ledger.book().steps()).isEqualTo(32);
             charge(ledger, 21);
         }
-        assertThat(LedgerBook.read(folder).steps()).isEqualTo(33);
+        assertThat(LedgerState.read(folder).steps()).isEqualTo(33);
     }
 
     /** The lines of steps are not forced to the disk, those of reservations are. */
@@ -205,7 +205,7 @@ class PrivacyLedgerTest {
             charge(ledger, 1, 2, 3);
         }
 
-        assertThat(LedgerBook.read(folder).steps()).isEqualTo(6);
+        assertThat(LedgerState.read(folder).steps()).isEqualTo(6);
     }
 
     /** As many steps as the plan allows, and not one more; then none in another run either. */
@@ -233,11 +233,11 @@ class PrivacyLedgerTest {
             ledger.charge("second", history(2), new SubsampledGaussian(0.1, 4), NO_BUDGET, DELTA);
         }
 
-        LedgerBook book = LedgerBook.read(folder);
+        LedgerState book = LedgerState.read(folder);
         assertThat(book.charges())
                 .containsExactly(
-                        new LedgerBook.Charge("first", STEP, 1),
-                        new LedgerBook.Charge("second", new SubsampledGaussian(0.1, 4), 1));
+                        new LedgerState.Charge("first", STEP, 1),
+                        new LedgerState.Charge("second", new SubsampledGaussian(0.1, 4), 1));
         assertThat(book.epsilon(DELTA))
                 .isCloseTo(
                         org.asyndgan.core.privacy.RenyiBudget.NONE
@@ -276,8 +276,8 @@ class PrivacyLedgerTest {
         return ByteBuffer.allocate(Integer.BYTES).putInt(step).array();
     }
 
-    private static SecretCoins secret(int number) {
-        return new SecretCoins(("0123456789abcdef" + number).getBytes(StandardCharsets.US_ASCII));
+    private static KeyedRandom secret(int number) {
+        return new KeyedRandom(("0123456789abcdef" + number).getBytes(StandardCharsets.US_ASCII));
     }
 
     private void die(int steps) throws Exception {
@@ -308,8 +308,8 @@ class PrivacyLedgerTest {
         public static void main(String[] arguments) {
             try {
                 open(Path.of(arguments[0])).close();
-            } catch (LedgerException refused) {
-                System.exit(refused.getMessage().contains("is in use by another process") ? IN_USE : 1);
+            } catch (LedgerException e) {
+                System.exit(e.getMessage().contains("is in use by another process") ? IN_USE : 1);
             }
         }
     }

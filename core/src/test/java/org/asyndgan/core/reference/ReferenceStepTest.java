@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
@@ -38,7 +38,7 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
@@ -160,18 +160,18 @@ class ReferenceStepTest {
                     sites.keySet(),
                     List.of(),
                     log.generatorEnd(() -> 1),
-                    SnapshotCadence.none(),
+                    SnapshotSchedule.none(),
                     () -> 0,
                     GeneratorObserver.NONE);
             loop.recover();
-            loop.turn();
+            loop.pollOnce();
             for (int step = 1; step <= STEPS; step++) {
                 // Drawn again, because the log's batches are rounded to 8 bits and the reference's are not.
                 List<BatchId> open = sites.keySet().stream()
                         .flatMap(id -> generator.openOf(id).stream())
                         .toList();
-                answer(step, generator.draw(open), sites, log);
-                loop.turn();
+                answer(step, generator.generate(open), sites, log);
+                loop.pollOnce();
                 assertThat(generator.version().step()).isEqualTo(step);
                 if (step == 1 || step == STEPS) {
                     String prefix = "step" + step + ".";
@@ -191,7 +191,7 @@ class ReferenceStepTest {
             String name = "step" + step + ".site." + batch.id().site();
             inputs.put(
                     name + ".mask",
-                    DiscriminatorInput.real(RUN, site.masks().pairsOf(batch)).masks());
+                    DiscriminatorInput.real(RUN, site.masks().samplesOf(batch)).masks());
             inputs.put(name + ".real", site.real(batch.masks()));
             SiteGradient answer = site.answer(batch);
             results.put(
@@ -208,7 +208,7 @@ class ReferenceStepTest {
                 id, dataset, MaskSource.OWN, id.slug().getBytes(StandardCharsets.UTF_8), 1, new Seed(3));
         Network d = new PatchDiscriminator(new PatchSettings(3, 4, 1), seed);
         enlarge(d);
-        List<TrainingPair> pairs = new ArrayList<>();
+        List<TrainingSample> pairs = new ArrayList<>();
         Adam adam = new Adam(d.parameters(), AdamSettings.GAN);
         return new Site(
                 id,
@@ -248,7 +248,11 @@ class ReferenceStepTest {
     }
 
     private record Site(
-            SiteId id, Network network, SharedMasks masks, SiteDiscriminator discriminator, List<TrainingPair> pairs) {
+            SiteId id,
+            Network network,
+            SharedMasks masks,
+            SiteDiscriminator discriminator,
+            List<TrainingSample> pairs) {
 
         /** The reference code takes the real images of the batch's own masks. */
         SiteGradient answer(SyntheticBatch batch) {
@@ -260,7 +264,7 @@ class ReferenceStepTest {
         FloatTensor real(List<MaskUse> uses) {
             List<FloatTensor> images = new ArrayList<>();
             for (MaskUse use : uses) {
-                TrainingPair pair = masks.pair(use);
+                TrainingSample pair = masks.pair(use);
                 images.add(pair.image().reshape(1, 1, SIZE, SIZE));
             }
             return FloatTensor.concatRows(images);

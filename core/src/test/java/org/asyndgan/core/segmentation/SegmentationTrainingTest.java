@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.simulation.LinearNetwork;
 import org.asyndgan.core.simulation.MemorySnapshots;
 import org.asyndgan.core.simulation.Momentum;
 import org.asyndgan.core.simulation.WatchedNetwork;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 
@@ -32,8 +32,8 @@ class SegmentationTrainingTest {
             0.1,
             "segmentation.augmentation",
             "none"));
-    private static final List<TrainingPair> RIGHT = List.of(pair(1, 1), pair(0.9f, 1), pair(0.8f, 1));
-    private static final List<TrainingPair> MISLEADING = List.of(pair(1, 0), pair(0.9f, 0), pair(0.8f, 0));
+    private static final List<TrainingSample> RIGHT = List.of(pair(1, 1), pair(0.9f, 1), pair(0.8f, 1));
+    private static final List<TrainingSample> MISLEADING = List.of(pair(1, 0), pair(0.9f, 0), pair(0.8f, 0));
 
     @Test
     void showsEveryPairEquallyOftenAndRealOnesAboutHalfOfTheTime() {
@@ -72,12 +72,12 @@ class SegmentationTrainingTest {
     @Test
     void comesToTheSameWeightsFromASnapshotOfAnyStep() {
         RunSettings run = RUN.with("segmentation.augmentation", "light");
-        for (List<TrainingPair> validation : List.of(RIGHT, List.<TrainingPair>of())) {
+        for (List<TrainingSample> validation : List.of(RIGHT, List.<TrainingSample>of())) {
             SegmentationTraining undisturbed = misled(run, validation);
             finish(undisturbed);
 
             SegmentationTraining training = misled(run, validation);
-            var snapshots = new SnapshotCadence(new MemorySnapshots(), () -> 0, new SnapshotCadence.Observer() {});
+            var snapshots = new SnapshotSchedule(new MemorySnapshots(), () -> 0, new SnapshotSchedule.Observer() {});
             for (int step = 1; step <= STEPS; step++) {
                 training.step();
                 snapshots.save(step, training.snapshot());
@@ -105,7 +105,7 @@ class SegmentationTrainingTest {
     }
 
     /** The network begins right. Each weight moves by 1.8 times the sum of the rates: 7.3 by step 50, 11 by step 100. */
-    private static SegmentationTraining misled(RunSettings run, List<TrainingPair> validation) {
+    private static SegmentationTraining misled(RunSettings run, List<TrainingSample> validation) {
         var training = new SegmentationTraining(run, validation, new LinearNetwork(1, 2, -9, 9), Momentum::new);
         training.learnFrom(MISLEADING);
         return training;
@@ -122,10 +122,10 @@ class SegmentationTrainingTest {
     }
 
     /** A bright row above a dark one. */
-    private static TrainingPair pair(float bright, int classOfBright) {
+    private static TrainingSample pair(float bright, int classOfBright) {
         byte above = (byte) classOfBright;
         byte below = (byte) (1 - classOfBright);
-        return new TrainingPair(
+        return new TrainingSample(
                 FloatTensor.of(new float[] {bright, bright, -bright, -bright}, 1, 2, 2),
                 LabelMap.of(2, 2, 2, new byte[] {above, above, below, below}));
     }

@@ -12,7 +12,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.simulation.LinearNetwork;
 import org.asyndgan.core.simulation.Momentum;
 import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 
@@ -50,11 +50,11 @@ class TestSetTest {
     }
 
     /** Its first two pixels are bright, whatever the labels say. */
-    private static TrainingPair pair(int... labels) {
+    private static TrainingSample pair(int... labels) {
         byte[] classes = new byte[labels.length];
         for (int p = 0; p < classes.length; p++) {
             classes[p] = (byte) labels[p];
         }
-        return new TrainingPair(FloatTensor.of(new float[] {1, 1, -1, -1}, 1, 2, 2), LabelMap.of(2, 2, 2, classes));
+        return new TrainingSample(FloatTensor.of(new float[] {1, 1, -1, -1}, 1, 2, 2), LabelMap.of(2, 2, 2, classes));
     }
 }

@@ -37,7 +37,7 @@ class AbsenceSimulation {
         SimulatedRun simulated = started(run);
         simulated.runTo(3);
         simulated.kill(MERCY);
-        simulated.turnAWhile(simulated.loop()::turn);
+        simulated.turnAWhile(simulated.loop()::pollOnce);
         return simulated;
     }
 
@@ -48,7 +48,7 @@ class AbsenceSimulation {
         SimulatedRun simulated = withoutMercyFromStep3(SYNC);
 
         simulated.pass(Duration.ofDays(3));
-        simulated.turnAWhile(simulated.loop()::turn);
+        simulated.turnAWhile(simulated.loop()::pollOnce);
         assertThat(simulated.loop().awaited()).containsExactly(MERCY);
         simulated.startSite(MERCY);
         simulated.runTo(STEPS);
@@ -65,11 +65,11 @@ class AbsenceSimulation {
         simulated.pass(Duration.ofSeconds(20));
         simulated.startGenerator();
         simulated.pass(Duration.ofSeconds(20));
-        simulated.turnAWhile(simulated.loop()::turn);
+        simulated.turnAWhile(simulated.loop()::pollOnce);
         assertThat(simulated.generator().version().step()).isEqualTo(step);
 
         simulated.pass(Duration.ofSeconds(11));
-        simulated.turnAWhile(simulated.loop()::turn);
+        simulated.turnAWhile(simulated.loop()::pollOnce);
         assertThat(simulated.generator().version().step()).isEqualTo(step + 1);
     }
 
@@ -102,7 +102,7 @@ class AbsenceSimulation {
         simulated.runTo(10);
         simulated.startGenerator(MERCY);
         simulated.runTo(STEPS);
-        simulated.loop().release();
+        simulated.loop().publishSamples();
 
         assertThat(simulated.log.samples().all().get(0).origin().privacy()).isPresent();
     }
@@ -118,14 +118,15 @@ class AbsenceSimulation {
             manifests.add(manifests.all().get(0).with(Participation.JOINED, stated));
         }
         simulated.runTo(STEPS);
-        simulated.loop().release();
+        simulated.loop().publishSamples();
 
         assertThat(simulated.log.samples().all().get(0).origin().privacy()).isEmpty();
     }
 
     @Test
     void anAbsentSiteIsNotFloodedAndHoldsNoOldWeights() {
-        SimulatedRun simulated = withoutMercyFromStep3(ASYNC.with("maxLag", 4).with("steps", 200));
+        SimulatedRun simulated =
+                withoutMercyFromStep3(ASYNC.with("maxStaleness", 4).with("steps", 200));
         simulated.runTo(100);
         simulated.loop().snapshot();
 
@@ -134,7 +135,7 @@ class AbsenceSimulation {
                 .isEqualTo(2);
         assertThat(simulated
                         .generatorSnapshots()
-                        .newest(Object.class)
+                        .latest(Object.class)
                         .orElseThrow()
                         .tensors()
                         .keySet())
@@ -153,9 +154,9 @@ class AbsenceSimulation {
 
         for (int pause = 0; pause < 20; pause++) {
             simulated.site(MERCY).leave(new Participation(ParticipationState.PAUSED, ""));
-            simulated.loop().turn();
+            simulated.loop().pollOnce();
             simulated.site(MERCY).rejoin();
-            simulated.loop().turn();
+            simulated.loop().pollOnce();
         }
         simulated.runTo(STEPS);
 
@@ -168,7 +169,7 @@ class AbsenceSimulation {
         SimulatedRun simulated = started(ASYNC);
         simulated.kill(MERCY);
 
-        simulated.turnAWhile(simulated.loop()::turn);
+        simulated.turnAWhile(simulated.loop()::pollOnce);
 
         assertThat(simulated.generator().version().step()).isZero();
         assertThat(simulated.loop().awaited()).containsExactly(MERCY);

@@ -100,12 +100,12 @@ class CrashSimulation {
         }
         try {
             if (actor == 0) {
-                simulated.loop().turn();
+                simulated.loop().pollOnce();
             } else {
-                simulated.site(simulated.siteIds().get(actor - 1)).turn();
+                simulated.site(simulated.siteIds().get(actor - 1)).pollOnce();
             }
             simulated.writer.failNext(Fault.NONE);
-        } catch (FailingWriter.Crash death) {
+        } catch (FailingWriter.Crash e) {
             if (actor == 0) {
                 simulated.startGenerator();
             } else {

@@ -1,12 +1,12 @@
 package org.asyndgan.core.simulation;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.core.memory.MemoryLog;
 import org.asyndgan.core.memory.MemoryTopic;
 import org.asyndgan.core.protocol.BatchId;
@@ -68,7 +68,7 @@ class ForgettingSimulation {
     void aSiteThatWasAwayForLongerThanTheRetentionGetsBatchesAgain(FoldMode mode) {
         runTo13WithASnapshotAt10(RUN.with("mode", mode).with("steps", 200));
         simulated.kill(MERCY);
-        simulated.turnAWhile(simulated.loop()::turn);
+        simulated.turnAWhile(simulated.loop()::pollOnce);
         expire(simulated.log.of(MERCY).batches);
         expire(simulated.log.of(MERCY).answers);
         int before = simulated.folded().size();
@@ -145,7 +145,7 @@ class ForgettingSimulation {
         expire(simulated.log.journal());
 
         simulated.startGenerator();
-        simulated.turnAWhile(simulated.loop()::turn);
+        simulated.turnAWhile(simulated.loop()::pollOnce);
 
         assertThat(simulated.generator().version()).isEqualTo(new GeneratorVersion(1, 13));
         assertThat(simulated.log.journal().all()).isEmpty();
@@ -174,12 +174,12 @@ class ForgettingSimulation {
 
         assertThat(simulated.log.journal().end()).isEqualTo(records);
         simulated.startGenerator();
-        assertThat(simulated.generator().version().incarnation()).isEqualTo(1);
+        assertThat(simulated.generator().version().epoch()).isEqualTo(1);
         assertThat(simulated.generator().checksum()).isEqualTo(weights);
     }
 
     @Test
-    void anotherCrashDoesNotBeginAnotherIncarnation() {
+    void anotherCrashDoesNotBeginAnotherEpoch() {
         runTo13WithASnapshotAt10(RUN);
         expire(simulated.log.journal());
         simulated.startGenerator();
@@ -188,7 +188,7 @@ class ForgettingSimulation {
 
         simulated.startGenerator();
 
-        assertThat(simulated.generator().version().incarnation()).isEqualTo(2);
+        assertThat(simulated.generator().version().epoch()).isEqualTo(2);
         assertThat(simulated.generator().checksum()).isEqualTo(weights);
     }
 

@@ -4,28 +4,28 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.asyndgan.core.privacy.SecretCoins;
+import org.asyndgan.core.privacy.KeyedRandom;
+import org.asyndgan.core.site.DpSgdSettings;
+import org.asyndgan.core.site.InputHashChain;
 import org.asyndgan.core.site.PrivacyAccount;
-import org.asyndgan.core.site.PrivateTraining;
-import org.asyndgan.core.site.TrainingHistory;
 
 /** An account that survives its site, with coins that are no secret. */
 public final class MemoryAccount implements PrivacyAccount {
 
-    private final Set<TrainingHistory> charged = new HashSet<>();
-    private final PrivateTraining training;
+    private final Set<InputHashChain> charged = new HashSet<>();
+    private final DpSgdSettings training;
     private final long most;
 
     /** Of a site that draws two of its images a step, with noise 1. */
     public MemoryAccount(int images, long most) {
         this(
-                new PrivateTraining(
+                new DpSgdSettings(
                         "image", IntStream.range(0, images).mapToObj(List::of).toList(), 2, 1, 1, 1e-5),
                 most);
     }
 
     /** @param most steps that it pays for */
-    public MemoryAccount(PrivateTraining training, long most) {
+    public MemoryAccount(DpSgdSettings training, long most) {
         this.training = training;
         this.most = most;
     }
@@ -36,22 +36,22 @@ public final class MemoryAccount implements PrivacyAccount {
     }
 
     @Override
-    public PrivateTraining training() {
+    public DpSgdSettings training() {
         return training;
     }
 
     @Override
-    public SecretCoins coins() {
-        return new SecretCoins(new byte[16]);
+    public KeyedRandom keyedRandom() {
+        return new KeyedRandom(new byte[16]);
     }
 
     @Override
-    public boolean charge(TrainingHistory history) {
+    public boolean charge(InputHashChain history) {
         return charged.contains(history) || (charged.size() < most && charged.add(history));
     }
 
     @Override
-    public void requirePaid(TrainingHistory history, long steps) {
+    public void requirePaid(InputHashChain history, long steps) {
         if (!charged.contains(history) || charged.size() < steps) {
             throw new AssertionError("A step is repeated that was never paid for");
         }

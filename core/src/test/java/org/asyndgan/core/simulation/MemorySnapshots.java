@@ -1,19 +1,19 @@
 package org.asyndgan.core.simulation;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotException;
 import org.asyndgan.core.checkpoint.SnapshotStore;
 import org.asyndgan.core.checkpoint.StateJson;
 
-/** The newest snapshot, in memory, with its state as the JSON of a file. It survives the crash of its worker. */
+/** The latest snapshot, in memory, with its state as the JSON of a file. It survives the crash of its worker. */
 public final class MemorySnapshots implements SnapshotStore {
 
-    private Snapshot<String> newest;
+    private Snapshot<String> latest;
     private boolean full;
 
     /** From now on the disk is full, or is not any more. */
@@ -31,12 +31,12 @@ public final class MemorySnapshots implements SnapshotStore {
             float[] copy = tensor.get().clone();
             copies.put(name, copy::clone);
         });
-        newest = new Snapshot<>(StateJson.write(snapshot.state()), copies);
+        latest = new Snapshot<>(StateJson.write(snapshot.state()), copies);
     }
 
     @Override
-    public <S> Optional<Snapshot<S>> newest(Class<S> state) {
-        return Optional.ofNullable(newest)
+    public <S> Optional<Snapshot<S>> latest(Class<S> state) {
+        return Optional.ofNullable(latest)
                 .map(saved -> new Snapshot<>(StateJson.read(saved.state(), state), saved.tensors()));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.checkpoint.SnapshotStore;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
@@ -18,7 +18,7 @@ import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.generator.RunAudit;
 import org.asyndgan.core.memory.MemoryLog;
 import org.asyndgan.core.memory.MemoryTopic;
-import org.asyndgan.core.privacy.SecretCoins;
+import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -29,7 +29,7 @@ import org.asyndgan.core.site.AnswerCounter;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.PrivacyAccount;
-import org.asyndgan.core.site.RealPairs;
+import org.asyndgan.core.site.RealSamples;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.SiteLoop;
@@ -112,7 +112,7 @@ public final class SimulatedRun {
         generator = newGenerator(settings);
         writer.failNext(FailingWriter.Fault.NONE);
         var link = log.generatorEnd(() -> random.nextInt(3));
-        var cadence = new SnapshotCadence(snapshots, () -> nanos, GeneratorObserver.NONE);
+        var cadence = new SnapshotSchedule(snapshots, () -> nanos, GeneratorObserver.NONE);
         loop = new GeneratorLoop(
                 generator, siteIds(), List.of(without), link, cadence, () -> nanos, GeneratorObserver.NONE);
         loop.recover();
@@ -133,12 +133,12 @@ public final class SimulatedRun {
                 linear,
                 new Momentum(linear.parameters()),
                 masks,
-                RealPairs.of(run, masks, new SecretCoins(secret)),
+                RealSamples.of(run, masks, new KeyedRandom(secret)),
                 TinySite.WARM_UP,
                 Optional.ofNullable(accounts.get(site)));
         writer.failNext(FailingWriter.Fault.NONE);
         var link = log.siteEnd(site, () -> random.nextInt(3));
-        var cadence = new SnapshotCadence(siteSnapshots.get(site), () -> nanos, SiteObserver.NONE);
+        var cadence = new SnapshotSchedule(siteSnapshots.get(site), () -> nanos, SiteObserver.NONE);
         AnswerCounter sent = counters.computeIfAbsent(site, first -> AnswerCounter.inMemory());
         sites.put(
                 site,
@@ -185,8 +185,8 @@ public final class SimulatedRun {
     public void runTo(long step) {
         for (int turn = 0; generator.version().step() < step; turn++) {
             assertThat(turn).as("turns at %s", generator.version()).isLessThan(20_000);
-            loop.turn();
-            sites.values().forEach(SiteLoop::turn);
+            loop.pollOnce();
+            sites.values().forEach(SiteLoop::pollOnce);
         }
     }
 
@@ -194,7 +194,7 @@ public final class SimulatedRun {
     public void turnAWhile(Runnable worker) {
         for (int turn = 0; turn < 50; turn++) {
             worker.run();
-            sites.values().forEach(SiteLoop::turn);
+            sites.values().forEach(SiteLoop::pollOnce);
         }
     }
 
@@ -230,7 +230,7 @@ public final class SimulatedRun {
     public long replayedChecksum() {
         CentralGenerator fresh = newGenerator(run);
         var link = log.generatorEnd(() -> 0);
-        new GeneratorLoop(fresh, siteIds(), List.of(), link, SnapshotCadence.none(), () -> 0, GeneratorObserver.NONE)
+        new GeneratorLoop(fresh, siteIds(), List.of(), link, SnapshotSchedule.none(), () -> 0, GeneratorObserver.NONE)
                 .recover();
         return fresh.checksum();
     }

@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
-import org.asyndgan.nn.network.KeptPass;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
+import org.asyndgan.nn.network.SavedPass;
 
 /**
  * A network that tells the input of every forward pass.
@@ -26,7 +26,7 @@ public record WatchedNetwork(Network network, Consumer<FloatTensor> inputs, bool
     }
 
     @Override
-    public Optional<KeptPass> keep() {
+    public Optional<SavedPass> keep() {
         return keepsPasses ? network.keep() : Optional.empty();
     }
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.memory.MemoryLog;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.Participation;
@@ -137,7 +137,7 @@ class CopyAlarmTest {
                 "session",
                 false,
                 log.siteEnd(TinySite.MERCY, () -> 1),
-                new SnapshotCadence(snapshots, () -> 0, observer),
+                new SnapshotSchedule(snapshots, () -> 0, observer),
                 sent,
                 () -> 0,
                 observer);
@@ -149,7 +149,7 @@ class CopyAlarmTest {
     private static void drain(SiteLoop loop) {
         int work;
         do {
-            work = loop.turn();
+            work = loop.pollOnce();
         } while (work > 0);
     }
 }

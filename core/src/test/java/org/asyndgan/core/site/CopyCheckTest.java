@@ -19,7 +19,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.CopyCheck.Alarm;
 import org.asyndgan.core.site.CopyCheck.Kind;
 import org.asyndgan.core.site.CopyCheck.Mode;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -101,9 +101,9 @@ class CopyCheckTest {
 
     @Test
     void passesImagesThatShowNothingBeyondTheirMask() {
-        TrainingPair head = head(RUN, 0, 0);
-        var flat = new TrainingPair(map(head.image(), i -> head.labels().at(i) - 0.5), head.labels());
-        var black = new TrainingPair(map(head.image(), i -> -1), head.labels());
+        TrainingSample head = head(RUN, 0, 0);
+        var flat = new TrainingSample(map(head.image(), i -> head.labels().at(i) - 0.5), head.labels());
+        var black = new TrainingSample(map(head.image(), i -> -1), head.labels());
         TexturedSite empty = TexturedSite.of(RUN, List.of(flat, black));
         CopyCheck ofEmpty = empty.check(Mode.PAUSE, List.of());
 
@@ -152,10 +152,10 @@ class CopyCheckTest {
 
     @Test
     void keepsTheThresholdDespiteUnnamedNeighbouringSlicesAndDuplicates() {
-        List<TrainingPair> twice =
+        List<TrainingSample> twice =
                 IntStream.range(0, 16).mapToObj(i -> head(RUN, i % 8, i % 8)).toList();
 
-        for (List<TrainingPair> pairs : List.of(slices(8, 4), twice, twice.subList(0, 1))) {
+        for (List<TrainingSample> pairs : List.of(slices(8, 4), twice, twice.subList(0, 1))) {
             assertThat(TexturedSite.of(RUN, pairs)
                             .check(Mode.PAUSE, List.of())
                             .summary()
@@ -176,11 +176,11 @@ class CopyCheckTest {
     }
 
     /** The slices of a patient correlate by about 0.85. */
-    private static List<TrainingPair> slices(int patients, int each) {
+    private static List<TrainingSample> slices(int patients, int each) {
         return IntStream.range(0, patients * each)
                 .mapToObj(i -> {
-                    TrainingPair head = head(RUN, i / each, i / each);
-                    return new TrainingPair(
+                    TrainingSample head = head(RUN, i / each, i / each);
+                    return new TrainingSample(
                             mixed(head.image(), head(RUN, i / each, 100 + i).image(), 0.3), head.labels());
                 })
                 .toList();

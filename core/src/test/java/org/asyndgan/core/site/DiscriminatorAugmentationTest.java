@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,7 @@ class DiscriminatorAugmentationTest {
     @Test
     void movesAMaskWithItsImage() {
         SplittableRandom random = new SplittableRandom(4);
-        List<TrainingPair> pairs = IntStream.range(0, ROWS)
+        List<TrainingSample> pairs = IntStream.range(0, ROWS)
                 .mapToObj(row -> {
                     byte[] classes = new byte[SIDE * SIDE];
                     float[] pixels = new float[SIDE * SIDE];
@@ -55,7 +55,7 @@ class DiscriminatorAugmentationTest {
                         classes[p] = (byte) random.nextInt(2);
                         pixels[p] = classes[p] == 1 ? 0.2f : -1;
                     }
-                    return new TrainingPair(
+                    return new TrainingSample(
                             FloatTensor.adopt(pixels, 1, SIDE, SIDE), LabelMap.adopt(SIDE, SIDE, 2, classes));
                 })
                 .toList();
@@ -96,8 +96,8 @@ class DiscriminatorAugmentationTest {
 
     private static DiscriminatorInput shown(RunSettings run, FloatTensor images) {
         LabelMap blank = LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]);
-        List<TrainingPair> pairs = IntStream.range(0, images.dim(0))
-                .mapToObj(row -> new TrainingPair(DiscriminatorInput.row(images, row), blank))
+        List<TrainingSample> pairs = IntStream.range(0, images.dim(0))
+                .mapToObj(row -> new TrainingSample(DiscriminatorInput.row(images, row), blank))
                 .toList();
         return DiscriminatorInput.synthetic(run, pairs, 7);
     }

@@ -17,7 +17,7 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +64,7 @@ class MaskMorphTest {
         SiteDataset dataset = dataset(3);
         SharedMasks morphed = morphed(dataset, SECRET);
         for (String id : morphed.ids()) {
-            TrainingPair pair = morphed.pair(new MaskUse(id, 0));
+            TrainingSample pair = morphed.pair(new MaskUse(id, 0));
             int agreeing = 0;
             for (int p = 0; p < SIDE * SIDE; p++) {
                 agreeing +=
@@ -89,7 +89,7 @@ class MaskMorphTest {
 
     /** Five ellipses, with a square in each where there are three classes. */
     private static SiteDataset dataset(int classes) {
-        List<TrainingPair> pairs = new ArrayList<>();
+        List<TrainingSample> pairs = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             byte[] labels = new byte[SIDE * SIDE];
             float[] image = new float[labels.length];
@@ -102,7 +102,7 @@ class MaskMorphTest {
                 labels[p] = (byte) (x * x + y * y > 1 ? 0 : classes > 2 && isSquare ? 2 : 1);
                 image[p] = intensity(labels[p]);
             }
-            pairs.add(new TrainingPair(
+            pairs.add(new TrainingSample(
                     FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, classes, labels)));
         }
         return SiteDataset.of(

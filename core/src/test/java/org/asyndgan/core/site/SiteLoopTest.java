@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
@@ -75,11 +75,11 @@ class SiteLoopTest {
     void goesOnWhereItWasAfterALeave() {
         SiteLoop loop = start();
         draw(2);
-        loop.turn();
+        loop.pollOnce();
         loop.leave(new Participation(ParticipationState.LEFT, ""));
         loop.leave(new Participation(ParticipationState.LEFT, ""));
 
-        assertThat(loop.turn()).isZero();
+        assertThat(loop.pollOnce()).isZero();
         assertThat(answered()).containsExactly(0L);
 
         loop.rejoin();
@@ -99,7 +99,7 @@ class SiteLoopTest {
         long undisturbed = discriminator.checksum();
 
         SiteLoop stopped = start();
-        stopped.turn();
+        stopped.pollOnce();
         assertThat(discriminator.answers()).isEqualTo(2);
         stopped.snapshot();
         drain(start());
@@ -114,7 +114,7 @@ class SiteLoopTest {
     void refusesAnUnsoundBatchAndAnUnreadableRecordOnceAndFreeOfCharge() {
         account = Optional.of(new MemoryAccount(4, 2));
         draw(1);
-        log.batches.add(new SiteInbox.Drawn(site.batch(10), 1));
+        log.batches.add(new SiteInbox.Received(site.batch(10), 1));
         log.batches.add(new SiteInbox.Invalid(2, "is no Avro"));
         draw(1);
 
@@ -150,7 +150,7 @@ class SiteLoopTest {
         draw(6);
         drain(start());
         SiteLoop loop = start();
-        loop.turn();
+        loop.pollOnce();
         log.first = 4;
         draw(1);
 
@@ -183,13 +183,13 @@ class SiteLoopTest {
         SyntheticBatch batch = site.batch(0);
         float[] huge = new float[batch.images().size()];
         Arrays.fill(huge, Float.MAX_VALUE);
-        log.batches.add(new SiteInbox.Drawn(
+        log.batches.add(new SiteInbox.Received(
                 batch.withImages(FloatTensor.adopt(huge, batch.images().shape())), 0));
 
-        assertThatThrownBy(start()::turn).hasMessageContaining("ADG-401");
+        assertThatThrownBy(start()::pollOnce).hasMessageContaining("ADG-401");
 
         assertThat(log.presented).containsExactly(ParticipationState.JOINED, ParticipationState.FAILED);
-        assertThat(snapshots.newest(SiteState.class)).isEmpty();
+        assertThat(snapshots.latest(SiteState.class)).isEmpty();
     }
 
     /** The centre deletes the site's answers, replaces the batch after the snapshot, and makes the site reconnect. */
@@ -204,10 +204,10 @@ class SiteLoopTest {
                         var probe = site.batch(
                                 new GeneratorVersion(1, 1),
                                 site.batch(attempt).images().times(0.01));
-                        log.batches.add(new SiteInbox.Drawn(probe, end));
+                        log.batches.add(new SiteInbox.Received(probe, end));
                         drain(start());
                         if (snapshots
-                                        .newest(SiteState.class)
+                                        .latest(SiteState.class)
                                         .orElseThrow()
                                         .state()
                                         .position()
@@ -228,7 +228,7 @@ class SiteLoopTest {
         draw(3);
         drain(start());
         log.batches.subList(1, 3).clear();
-        log.batches.add(new SiteInbox.Drawn(site.batch(5), 1));
+        log.batches.add(new SiteInbox.Received(site.batch(5), 1));
         log.answered = 1;
 
         drain(start());
@@ -237,7 +237,7 @@ class SiteLoopTest {
                 .extracting(answer -> ((SiteGradient) answer).report().discriminatorSteps())
                 .containsExactly(1L, 2L, 3L, 4L);
         // Two warm-ups of 3 steps, the first answer, and the withheld one.
-        assertThat(snapshots.newest(SiteState.class).orElseThrow().state().steps())
+        assertThat(snapshots.latest(SiteState.class).orElseThrow().state().steps())
                 .isEqualTo(8);
     }
 
@@ -255,12 +255,12 @@ class SiteLoopTest {
 
     private void draw(int batches) {
         for (int i = 0; i < batches; i++) {
-            log.batches.add(new SiteInbox.Drawn(site.batch(log.batches.size()), log.batches.size()));
+            log.batches.add(new SiteInbox.Received(site.batch(log.batches.size()), log.batches.size()));
         }
     }
 
     private static void drain(SiteLoop loop) {
-        for (int turn = 0; loop.turn() > 0; turn++) {
+        for (int turn = 0; loop.pollOnce() > 0; turn++) {
             assertThat(turn).isLessThan(100);
         }
     }
@@ -287,7 +287,7 @@ class SiteLoopTest {
             }
         };
         discriminator = site.discriminator(TinySite.RUN, account);
-        var cadence = new SnapshotCadence(snapshots, () -> 0, observer);
+        var cadence = new SnapshotSchedule(snapshots, () -> 0, observer);
         SiteLoop loop = new SiteLoop(
                 discriminator,
                 Optional.empty(),

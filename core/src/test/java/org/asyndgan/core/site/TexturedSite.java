@@ -12,7 +12,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
 /** A site of heads: a disc on black with a bright rim, both of which the mask shows, and a faint texture, which it does not. */
@@ -26,12 +26,12 @@ record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
                 run, IntStream.range(0, patients).mapToObj(i -> head(run, i, i)).toList());
     }
 
-    static TexturedSite of(RunSettings run, List<TrainingPair> pairs) {
+    static TexturedSite of(RunSettings run, List<TrainingSample> pairs) {
         SiteDataset dataset = SiteDataset.of("mercy", new ClassTable(run.image().labels()), run.dataset(), pairs);
         return new TexturedSite(run, dataset, SharedMasks.of(run, dataset, MaskSource.OWN, new byte[16]));
     }
 
-    static TrainingPair head(RunSettings run, int shape, int texture) {
+    static TrainingSample head(RunSettings run, int shape, int texture) {
         int side = run.image().size();
         Random outline = new Random(shape * 7919L);
         double centreY = outline.nextDouble(28, 36);
@@ -48,7 +48,7 @@ record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
             labels[i % labels.length] = (byte) (depth > 0 ? 1 : 0);
             pixels[i] = (float) (depth <= 0 ? -0.9 : (depth < 2 ? 0.4 : 0) + cells[y / 4 * 16 + x / 4]);
         }
-        return new TrainingPair(
+        return new TrainingSample(
                 FloatTensor.adopt(pixels, run.image().channels(), side, side), LabelMap.adopt(side, side, 2, labels));
     }
 
@@ -62,7 +62,7 @@ record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
 
     /** A batch of images [C, N, N], all under the mask of one real image. */
     SyntheticBatch batch(int step, int maskOf, FloatTensor... images) {
-        MaskUse mask = new MaskUse(masks.idsOfPairs().get(maskOf).get(0), 0);
+        MaskUse mask = new MaskUse(masks.idsOfCases().get(maskOf).get(0), 0);
         List<FloatTensor> rows = List.of(images).stream()
                 .map(image -> image.reshape(1, image.dim(0), image.dim(1), image.dim(2)))
                 .toList();

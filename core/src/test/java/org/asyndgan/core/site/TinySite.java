@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.privacy.SecretCoins;
+import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
@@ -38,8 +38,8 @@ public final class TinySite {
             "discriminator.learningRate",
             0.02));
 
-    public static final SecretCoins COINS = new SecretCoins(new byte[16]);
-    public static final WarmUp WARM_UP = new WarmUp(3, step -> COINS.at("distortion", step));
+    public static final KeyedRandom RANDOM = new KeyedRandom(new byte[16]);
+    public static final WarmUp WARM_UP = new WarmUp(3, step -> RANDOM.at("distortion", step));
 
     public final SharedMasks masks;
 
@@ -67,7 +67,7 @@ public final class TinySite {
             Optional<PrivacyAccount> account,
             Function<Network, Optimizer> optimizer) {
         Network network = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f);
-        RealPairs pairs = RealPairs.of(run, masks, COINS);
+        RealSamples pairs = RealSamples.of(run, masks, RANDOM);
         return new SiteDiscriminator(run, network, optimizer.apply(network), masks, pairs, WARM_UP, account);
     }
 

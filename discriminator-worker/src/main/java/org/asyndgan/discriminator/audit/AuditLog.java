@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.audit;
 
-import org.asyndgan.base.ErrorCode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -19,7 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.worker.WorkerException;
 import org.slf4j.LoggerFactory;
 
@@ -192,7 +192,7 @@ public final class AuditLog {
     private static WorkerException unusable(Path path, String verb, IOException cause) {
         return new WorkerException(
                 ErrorCode.AUDIT_LOG_UNUSABLE,
-                "The audit log at " + path + " cannot be " + verb + ": " + FileTrouble.reason(cause)
+                "The audit log at " + path + " cannot be " + verb + ": " + FileErrors.reason(cause)
                         + ". Act as the user that runs the site's worker, and check the free space.",
                 cause);
     }

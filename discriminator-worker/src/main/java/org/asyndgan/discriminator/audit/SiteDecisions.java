@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.audit;
 
-import org.asyndgan.base.ErrorCode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.worker.WorkerException;
 
@@ -56,7 +56,9 @@ public record SiteDecisions(AuditLog log) {
         }
         if (seen.details().isEmpty()) {
             throw new WorkerException(
-                    ErrorCode.RUN_NOT_APPROVABLE, "An approval cannot make the site join run " + run + ": " + seen.text(), null);
+                    ErrorCode.RUN_NOT_APPROVABLE,
+                    "An approval cannot make the site join run " + run + ": " + seen.text(),
+                    null);
         }
         log.append(AuditEntry.of(AuditEvent.APPROVED, by, "")
                 .about(run, seen.sha256())

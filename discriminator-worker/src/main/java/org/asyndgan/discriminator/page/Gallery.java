@@ -16,53 +16,53 @@ import org.asyndgan.core.site.DiscriminatorInput;
 /** The synthetic images that a page can ask for: whole recent batches, and single images from all of the run. Not thread-safe. */
 final class Gallery {
 
-    static final int MOST = 24;
+    static final int MAX_COUNT = 24;
     static final int PINNED = 4;
 
     private final List<Kept> spread = new ArrayList<>();
     private final Deque<Kept> pinned = new ArrayDeque<>();
-    private Optional<Kept> newest = Optional.empty();
+    private Optional<Kept> latest = Optional.empty();
     private long spacing = 1;
 
-    /** Over {@value #MOST} single images, every other one goes and half as many are taken from then on. */
+    /** Over {@value #MAX_COUNT} single images, every other one goes and half as many are taken from then on. */
     void offer(SyntheticBatch batch, long number, Instant at) {
-        newest = Optional.of(
+        latest = Optional.of(
                 kept(batch, number, at, IntStream.range(0, batch.size()).boxed().toList()));
         if (number % spacing == 0) {
             spread.add(kept(batch, number, at, List.of((int) (number / spacing % batch.size()))));
         }
-        while (spread.size() > MOST) {
+        while (spread.size() > MAX_COUNT) {
             spacing *= 2;
             spread.removeIf(one -> one.entry().number() % spacing != 0);
         }
     }
 
     private static Kept kept(SyntheticBatch batch, long number, Instant at, List<Integer> rows) {
-        Map<Integer, JudgedImage> images = new HashMap<>();
+        Map<Integer, ScoredImage> images = new HashMap<>();
         rows.forEach(row ->
-                images.put(row, new JudgedImage(batch.masks().get(row), DiscriminatorInput.row(batch.images(), row))));
-        return new Kept(new SiteView.Judged(number, batch.drawnBy().step(), at.toEpochMilli(), rows), images);
+                images.put(row, new ScoredImage(batch.masks().get(row), DiscriminatorInput.row(batch.images(), row))));
+        return new Kept(new SiteView.Judged(number, batch.generatedBy().step(), at.toEpochMilli(), rows), images);
     }
 
-    /** The newest batch. The last {@value #PINNED} that were handed out here stay available. */
-    Optional<SiteView.Judged> pinNewest() {
-        newest.filter(batch -> !pinned.contains(batch)).ifPresent(pinned::addLast);
+    /** The latest batch. The last {@value #PINNED} that were handed out here stay available. */
+    Optional<SiteView.Judged> pinLatest() {
+        latest.filter(batch -> !pinned.contains(batch)).ifPresent(pinned::addLast);
         if (pinned.size() > PINNED) {
             pinned.removeFirst();
         }
-        return newest.map(Kept::entry);
+        return latest.map(Kept::entry);
     }
 
     List<SiteView.Judged> entries() {
         return spread.stream().map(Kept::entry).toList();
     }
 
-    Optional<JudgedImage> image(long number, int row) {
+    Optional<ScoredImage> image(long number, int row) {
         return Stream.concat(pinned.stream(), spread.stream())
                 .filter(one -> one.entry().number() == number && one.images().containsKey(row))
                 .map(one -> one.images().get(row))
                 .findFirst();
     }
 
-    private record Kept(SiteView.Judged entry, Map<Integer, JudgedImage> images) {}
+    private record Kept(SiteView.Judged entry, Map<Integer, ScoredImage> images) {}
 }

@@ -5,20 +5,20 @@ import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 
 /**
  * The site's own images, for its own page alone.
  *
  * <p>Which one a synthetic image resembles most is decided by the mean squared difference of both at {@value #SIDE} x {@value
- * #SIDE} pixels: it shows whether the generator repeats a real image, not how good it is. At most {@value #MOST} of the
+ * #SIDE} pixels: it shows whether the generator repeats a real image, not how good it is. At most {@value #MAX_COUNT} of the
  * site's images are looked at, once, when somebody asks for the first time. Thread-safe.
  */
 final class RealImages {
 
     private static final int SIDE = 16;
-    private static final int MOST = 2000;
+    private static final int MAX_COUNT = 2000;
 
     private final SharedMasks masks;
     private List<Thumbnail> thumbnails = List.of();
@@ -28,17 +28,17 @@ final class RealImages {
     }
 
     /** A synthetic image with the mask that it was drawn from. A morphed mask is not that of the real pair. */
-    TrainingPair synthetic(JudgedImage judged) {
-        return new TrainingPair(judged.image(), masks.labels(judged.mask()));
+    TrainingSample synthetic(ScoredImage judged) {
+        return new TrainingSample(judged.image(), masks.labels(judged.mask()));
     }
 
     /** The real pair behind a mask, in the orientation in which the mask was used. */
-    TrainingPair pair(MaskUse use) {
+    TrainingSample pair(MaskUse use) {
         return masks.pair(use);
     }
 
     /** The real pair whose image a synthetic one resembles most, in the synthetic one's orientation. */
-    TrainingPair nearest(JudgedImage synthetic) {
+    TrainingSample nearest(ScoredImage synthetic) {
         int flip = synthetic.mask().flip();
         FloatTensor wanted = thumbnail(new Dihedral(flip).inverse().of(synthetic.image()));
         String best = synthetic.mask().mask();
@@ -61,7 +61,7 @@ final class RealImages {
         if (thumbnails.isEmpty()) {
             List<Thumbnail> all = new ArrayList<>();
             masks.ids().stream()
-                    .limit(MOST)
+                    .limit(MAX_COUNT)
                     .forEach(id -> all.add(new Thumbnail(
                             id, thumbnail(masks.pair(new MaskUse(id, 0)).image()))));
             thumbnails = List.copyOf(all);

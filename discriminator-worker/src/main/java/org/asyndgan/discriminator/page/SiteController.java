@@ -28,7 +28,7 @@ import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.worker.page.Drawing;
 import org.asyndgan.worker.page.Json;
@@ -105,7 +105,7 @@ final class SiteController {
                 .orElseGet(HttpResponse::notFound);
     }
 
-    private static Optional<byte[]> drawn(JudgedImage judged, RealImages real, String kind) {
+    private static Optional<byte[]> drawn(ScoredImage judged, RealImages real, String kind) {
         return switch (kind) {
             case "mask" -> Optional.of(png(Drawing.MASK, real.synthetic(judged)));
             case "overlay" -> Optional.of(png(Drawing.OVERLAY, real.synthetic(judged)));
@@ -116,7 +116,7 @@ final class SiteController {
         };
     }
 
-    private static byte[] png(Drawing drawing, TrainingPair pair) {
+    private static byte[] png(Drawing drawing, TrainingSample pair) {
         return drawing.png(pair.labels(), pair.image().dim(0), EightBit.encode(pair.image()));
     }
 

@@ -88,7 +88,8 @@ public final class SiteView {
         shown.batches++;
         shown.images += batch.size();
         shown.gallery.offer(batch, number, at);
-        values.forEach((name, value) -> shown.series.put(name, batch.drawnBy().step(), at.toEpochMilli(), value));
+        values.forEach(
+                (name, value) -> shown.series.put(name, batch.generatedBy().step(), at.toEpochMilli(), value));
     }
 
     public synchronized void refused() {
@@ -97,7 +98,7 @@ public final class SiteView {
 
     public synchronized void snapshotted(Instant at) {
         shown.snapshotAt = at.toEpochMilli();
-        shown.trouble = "";
+        shown.problem = "";
     }
 
     public synchronized void stated(PrivacyStatement statement) {
@@ -105,8 +106,8 @@ public final class SiteView {
     }
 
     /** Shows a problem until the next snapshot is saved. */
-    public synchronized void trouble(String what) {
-        shown.trouble = what;
+    public synchronized void problem(String what) {
+        shown.problem = what;
     }
 
     synchronized Summary summary(Instant now) {
@@ -114,11 +115,11 @@ public final class SiteView {
                 shown.facts,
                 now.toEpochMilli(),
                 shown.state,
-                shown.trouble,
+                shown.problem,
                 shown.batches,
                 shown.images,
                 shown.refused,
-                shown.gallery.pinNewest().orElse(null),
+                shown.gallery.pinLatest().orElse(null),
                 shown.snapshotAt,
                 shown.budget,
                 shown.gallery.entries(),
@@ -129,7 +130,7 @@ public final class SiteView {
         return shown.series.table(List.of());
     }
 
-    synchronized Optional<JudgedImage> image(long number, int row) {
+    synchronized Optional<ScoredImage> image(long number, int row) {
         return shown.gallery.image(number, row);
     }
 
@@ -145,7 +146,7 @@ public final class SiteView {
         PrivacyStatement budget;
         Long snapshotAt;
         String state = "waiting for a run";
-        String trouble = "";
+        String problem = "";
         long batches;
         long images;
         long refused;
@@ -169,7 +170,7 @@ public final class SiteView {
             Facts facts,
             long now,
             String state,
-            String trouble,
+            String problem,
             long batches,
             long images,
             long refused,

@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.IOException;
@@ -20,8 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
-import org.asyndgan.base.FileTrouble;
-import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunEvent;
@@ -84,7 +84,7 @@ final class DryRun {
         SharedMasks masks = SharedMasks.of(run, images.dataset(), properties.maskSource(), secret);
         Optional<PrivacyStatement> privacy = properties
                 .ledger()
-                .map(LedgerBook::readOrEmpty)
+                .map(LedgerState::readOrEmpty)
                 .map(book -> LedgerAccount.plan(properties, images, book)
                         .statement(book.epsilon(properties.privacyDelta())));
         SiteManifest manifest = masks.manifest(
@@ -107,7 +107,7 @@ final class DryRun {
             Files.writeString(folder.resolve("summary.txt"), summary + "\n");
             return summary;
         } catch (IOException e) {
-            throw unusable("cannot be written: " + FileTrouble.reason(e), e);
+            throw unusable("cannot be written: " + FileErrors.reason(e), e);
         }
     }
 
@@ -227,7 +227,7 @@ final class DryRun {
 
     private String later() {
         return Stream.of(topics.gradients(site), topics.events(site), topics.dead(site))
-                .map(topic -> topic.channel().schema())
+                .map(topic -> topic.kind().schema())
                 .map(schema -> schema.getName() + ": " + schema.getDoc() + "\n" + explained(schema, "  "))
                 .collect(Collectors.joining("\n"));
     }
@@ -267,6 +267,8 @@ final class DryRun {
 
     private WorkerException unusable(String why, IOException cause) {
         return new WorkerException(
-                ErrorCode.DRY_RUN_FOLDER, "Folder " + folder + " of the dry run " + why + ". Name another with --dry-run.", cause);
+                ErrorCode.DRY_RUN_FOLDER,
+                "Folder " + folder + " of the dry run " + why + ". Name another with --dry-run.",
+                cause);
     }
 }

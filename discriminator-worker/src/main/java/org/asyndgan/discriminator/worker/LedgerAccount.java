@@ -1,19 +1,19 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.core.privacy.KeyedRandom;
+import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.privacy.PrivacyLedger;
 import org.asyndgan.core.privacy.PrivacyPlan;
-import org.asyndgan.core.privacy.SecretCoins;
 import org.asyndgan.core.privacy.SubsampledGaussian;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.DpSgdSettings;
+import org.asyndgan.core.site.InputHashChain;
 import org.asyndgan.core.site.PrivacyAccount;
-import org.asyndgan.core.site.PrivateTraining;
-import org.asyndgan.core.site.TrainingHistory;
 import org.asyndgan.worker.WorkerException;
 
 /** One run's share of a site's privacy budget. The ledger, which spans all runs, pays. */
@@ -27,17 +27,17 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
     /** A run is declined if it needs more than this multiple of the noise that an unspent budget would need. */
     private static final double MAX_NOISE_FACTOR = 2;
 
-    private final PrivateTraining training;
+    private final DpSgdSettings training;
     private final String run;
-    private final SecretCoins coins;
+    private final KeyedRandom keyedRandom;
     private final PrivacyLedger ledger;
 
     /** Opens the ledger for this process alone. The secret of the noise lies beside it and never follows from a seed. */
-    LedgerAccount(Path folder, String run, PrivateTraining training) {
+    LedgerAccount(Path folder, String run, DpSgdSettings training) {
         this.training = training;
         this.run = run;
-        this.coins = new SecretCoins(SiteSecret.keptIn(folder.resolve("noise-secret")));
-        this.ledger = PrivacyLedger.open(folder, training.unit(), coins, InstantSource.system());
+        this.keyedRandom = new KeyedRandom(SiteSecret.keptIn(folder.resolve("noise-secret")));
+        this.ledger = PrivacyLedger.open(folder, training.unit(), keyedRandom, InstantSource.system());
     }
 
     /**
@@ -46,17 +46,17 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
      *
      * @throws WorkerException ADG-425 if too little is left
      */
-    static PrivateTraining plan(SiteProperties properties, SiteImages images, LedgerBook book) {
+    static DpSgdSettings plan(SiteProperties properties, SiteImages images, LedgerState book) {
         RunSettings run = images.run();
         long steps = run.steps() + (long) (run.steps() * SPARE_SHARE) + SPARE_STEPS;
-        PrivateTraining unspent = PrivateTraining.plan(
+        DpSgdSettings unspent = DpSgdSettings.plan(
                 images.dataset().trainSize(),
                 properties.privacyUnit() == PrivacyUnit.IMAGE ? List.of() : images.patients(),
                 properties.privacyBatch(),
                 properties.privacyEpsilon(),
                 properties.privacyDelta(),
                 steps);
-        for (LedgerBook.Charge charge : book.charges()) {
+        for (LedgerState.Charge charge : book.charges()) {
             if (charge.run().equals(run.name())) {
                 return unspent.withNoise(charge.step().noise());
             }
@@ -78,28 +78,28 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
                 null);
     }
 
-    LedgerBook book() {
+    LedgerState book() {
         return ledger.book();
     }
 
     @Override
-    public PrivateTraining training() {
+    public DpSgdSettings training() {
         return training;
     }
 
     @Override
-    public SecretCoins coins() {
-        return coins;
+    public KeyedRandom keyedRandom() {
+        return keyedRandom;
     }
 
     @Override
-    public boolean charge(TrainingHistory history) {
+    public boolean charge(InputHashChain history) {
         var step = new SubsampledGaussian(training.rate(), training.noise());
         return ledger.charge(run, history.bytes(), step, training.epsilon(), training.delta());
     }
 
     @Override
-    public void requirePaid(TrainingHistory history, long steps) {
+    public void requirePaid(InputHashChain history, long steps) {
         ledger.requireCharged(run, history.bytes(), steps);
     }
 

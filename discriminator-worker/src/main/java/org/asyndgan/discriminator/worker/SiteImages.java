@@ -1,23 +1,23 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.PairFile;
-import org.asyndgan.imaging.dataset.PairMemory;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.imaging.volume.SliceCache;
-import org.asyndgan.worker.EnoughMemory;
+import org.asyndgan.worker.MemoryCheck;
 import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
@@ -86,19 +86,19 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
                     + " of this size; use fewer images, or a run with fewer --image-views");
         }
         int size = run.image().size();
-        long bytes = PairMemory.of(folder, run.dataset()).loading() + masks * size * size;
-        EnoughMemory.require(
+        long bytes = CaseMemory.of(folder, run.dataset()).loading() + masks * size * size;
+        MemoryCheck.require(
                 run.discriminatorNetwork().memory(run.batchSize(), size, size).plusImages(bytes + heldBytes));
 
         var classes = Optional.of(new ClassTable(run.image().labels()));
         InspectedSite read = InspectedSite.load(Path.of(properties.data()), folder, classes, run.dataset());
-        int warnings = read.inspection().doubts().size();
+        int warnings = read.inspection().warnings().size();
         if (warnings > 0) {
             LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
         }
-        read.inspection().requireAccepted(properties.acceptDoubts(), "--accept-doubts");
+        read.inspection().requireAccepted(properties.ignoreWarnings(), "--ignore-warnings");
         List<String> names =
-                folder.pairs(Split.TRAIN).stream().map(PairFile::name).toList();
+                folder.pairs(Split.TRAIN).stream().map(CaseFiles::name).toList();
         return new SiteImages(run, read.dataset(), patientsIn(folder), names, bytes);
     }
 
@@ -129,7 +129,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
     }
 
     private static List<String> patientsIn(SiteFolder folder) {
-        List<PairFile> files = folder.pairs(Split.TRAIN);
+        List<CaseFiles> files = folder.pairs(Split.TRAIN);
         List<String> named =
                 files.stream().flatMap(file -> file.patient().stream()).toList();
         return named.size() == files.size() ? named : List.of();

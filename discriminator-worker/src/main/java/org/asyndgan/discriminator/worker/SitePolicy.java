@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.worker.WorkerException;
@@ -93,7 +93,9 @@ final class SitePolicy {
         }
         if (!violations.isEmpty()) {
             throw new WorkerException(
-                    ErrorCode.OUTSIDE_POLICY, "The run is outside the site's policy: " + String.join("; ", violations) + ".", null);
+                    ErrorCode.OUTSIDE_POLICY,
+                    "The run is outside the site's policy: " + String.join("; ", violations) + ".",
+                    null);
         }
     }
 
@@ -109,7 +111,9 @@ final class SitePolicy {
     void checkPatients(long patients) {
         if (approval() != Approval.DANGEROUSLY_UNCHECKED && patients < properties.minPatients()) {
             throw new WorkerException(
-                    ErrorCode.TOO_FEW_PATIENTS, "The site has fewer patients than its policy requires (--min-patients).", null);
+                    ErrorCode.TOO_FEW_PATIENTS,
+                    "The site has fewer patients than its policy requires (--min-patients).",
+                    null);
         }
     }
 

@@ -26,7 +26,7 @@ public record SiteProperties(
                 List<String> labelMap,
         @Flag("Takes part although inspect finds something that makes a score mean little.")
                 @Bindable(defaultValue = "false")
-                boolean acceptDoubts,
+                boolean ignoreWarnings,
         @Flag("The masks that it shares. Morphed ones are mixed and warped, so that none is a patient's.")
                 @Bindable(defaultValue = "OWN")
                 MaskSource maskSource,

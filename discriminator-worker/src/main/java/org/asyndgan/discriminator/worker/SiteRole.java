@@ -1,16 +1,16 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
-import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.PrivacyStatement;
@@ -19,9 +19,9 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.site.AnswerCounter;
 import org.asyndgan.core.site.CopyCheck;
+import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.PrivacyAccount;
-import org.asyndgan.core.site.PrivateTraining;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.discriminator.audit.AuditEntry;
@@ -139,12 +139,14 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                             masks.manifest(session, Participation.JOINED, properties.initialCopyCheck(), privacy)),
                     terms);
         } catch (CodedException | IllegalArgumentException e) {
-            CodedException error =
-                    e instanceof CodedException coded ? coded : new WorkerException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
+            CodedException error = e instanceof CodedException coded
+                    ? coded
+                    : new WorkerException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
             Participation participation =
                     switch (error.code()) {
                         case BUDGET_SPENT -> Participation.BUDGET_SPENT;
-                        case OUTSIDE_POLICY, TOO_FEW_PATIENTS -> new Participation(ParticipationState.DECLINED, error.getMessage());
+                        case OUTSIDE_POLICY, TOO_FEW_PATIENTS ->
+                            new Participation(ParticipationState.DECLINED, error.getMessage());
                         default ->
                             new Participation(
                                     ParticipationState.DECLINED,
@@ -225,7 +227,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 session,
                 properties.sendRealScores(),
                 context.own(new SiteLink(context.link(), run, properties.site())),
-                new SnapshotCadence(snapshots, System::nanoTime, telemetry),
+                new SnapshotSchedule(snapshots, System::nanoTime, telemetry),
                 AnswerCounter.open(folder.resolve("answers")),
                 System::nanoTime,
                 telemetry);
@@ -233,13 +235,13 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         return new SiteTask(run, loop, telemetry, runs);
     }
 
-    private PrivateTraining plan(SiteImages images, Path ledger) {
+    private DpSgdSettings plan(SiteImages images, Path ledger) {
         return LedgerAccount.plan(properties, images, book(ledger));
     }
 
     /** An open ledger is not read again: closing a second channel to its file would release the lock. */
-    private LedgerBook book(Path ledger) {
-        return account.map(LedgerAccount::book).orElseGet(() -> LedgerBook.readOrEmpty(ledger));
+    private LedgerState book(Path ledger) {
+        return account.map(LedgerAccount::book).orElseGet(() -> LedgerState.readOrEmpty(ledger));
     }
 
     private SiteImages imagesFor(RunSettings run) {

@@ -1,20 +1,20 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import static org.asyndgan.core.protocol.ParticipationState.AWAITING_APPROVAL;
 import static org.asyndgan.core.protocol.ParticipationState.DECLINED;
 import static org.asyndgan.core.protocol.ParticipationState.JOINED;
 import static org.asyndgan.core.protocol.ParticipationState.LEFT;
 import static org.asyndgan.core.protocol.ParticipationState.PAUSED;
 
-import java.util.LinkedHashMap;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the site's {@link Participation} in every open run, and selects the run to work on: the newest that is approved.
+ * Holds the site's {@link Participation} in every open run, and selects the run to work on: the latest that is approved.
  *
  * <p>{@link #target} derives each state from the run's review and the decisions in the audit log. Every change is written to
  * the audit log, and then published: by the site's loop for the run that it works on, otherwise by a state-only manifest.
@@ -42,7 +42,12 @@ final class SiteRuns implements RunSelector {
      * Codes of the errors that concern one run and recur at each start: other masks, other images or settings, divergence, the
      * limit of answers, and a name that an earlier run had.
      */
-    private static final Set<ErrorCode> ERRORS_OF_ONE_RUN = EnumSet.of(ErrorCode.OTHER_MASKS_SHARED, ErrorCode.OTHER_TRAINING, ErrorCode.DISCRIMINATOR_DIVERGED, ErrorCode.ANSWER_LIMIT, ErrorCode.RUN_NAME_REUSED);
+    private static final Set<ErrorCode> ERRORS_OF_ONE_RUN = EnumSet.of(
+            ErrorCode.OTHER_MASKS_SHARED,
+            ErrorCode.OTHER_TRAINING,
+            ErrorCode.DISCRIMINATOR_DIVERGED,
+            ErrorCode.ANSWER_LIMIT,
+            ErrorCode.RUN_NAME_REUSED);
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteRuns.class);
 
@@ -98,7 +103,7 @@ final class SiteRuns implements RunSelector {
             if (seen.type() == AuditEvent.SEEN && !hashes.contains(seen.sha256()) && !isClosed(seen.sha256())) {
                 log.appendOrRemember(
                         AuditEntry.of(AuditEvent.CLOSED, AuditEntry.WORKER, "").about(seen.run(), seen.sha256()));
-                health.trouble("run " + seen.run(), "");
+                health.problem("run " + seen.run(), "");
             }
         }
         runs.values().removeIf(run -> !hashes.contains(run.sha256));
@@ -226,7 +231,7 @@ final class SiteRuns implements RunSelector {
                         : "";
         boolean needsAttention = !next.is(JOINED) && !next.is(LEFT);
         (needsAttention ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}{}\"", name, next, advice);
-        health.trouble("run " + name, needsAttention ? "run " + name + ": " + next + advice : "");
+        health.problem("run " + name, needsAttention ? "run " + name + ": " + next + advice : "");
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,8 +7,9 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import org.asyndgan.base.FileTrouble;
-import org.asyndgan.base.WholeFile;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.worker.WorkerException;
 
@@ -62,7 +62,7 @@ public final class SiteSecret {
             }
             return HexFormat.of().parseHex(text);
         } catch (IOException e) {
-            throw unusable(file, FileTrouble.reason(e), e);
+            throw unusable(file, FileErrors.reason(e), e);
         }
     }
 
@@ -74,13 +74,13 @@ public final class SiteSecret {
                         }
                         : new FileAttribute<?>[0];
         try {
-            WholeFile.write(file, beside -> {
+            AtomicFile.write(file, beside -> {
                 Files.deleteIfExists(beside);
                 Files.writeString(
                         Files.createFile(beside, ownerOnly), HexFormat.of().formatHex(secret));
             });
         } catch (IOException e) {
-            throw unusable(file, FileTrouble.reason(e), e);
+            throw unusable(file, FileErrors.reason(e), e);
         }
     }
 

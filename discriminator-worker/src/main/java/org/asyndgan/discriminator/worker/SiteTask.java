@@ -10,9 +10,9 @@ import org.asyndgan.worker.RunTask;
 record SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRuns runs) implements RunTask {
 
     @Override
-    public int turn() {
+    public int pollOnce() {
         try {
-            return loop.turn();
+            return loop.pollOnce();
         } catch (CodedException e) {
             runs.giveUp(run, e);
             telemetry.retired(e);

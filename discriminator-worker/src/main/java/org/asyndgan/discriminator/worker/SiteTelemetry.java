@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SiteGradient;
@@ -47,11 +47,11 @@ final class SiteTelemetry implements SiteObserver {
             EventType.warn("refused").published().counter("asyndgan.site.refused", "site");
     private static final EventType COPY_ALARM = EventType.warn("copied").published();
     private static final EventType LOST = EventType.warn("lost").published();
-    private static final EventType SNAPSHOTTED = EventType.debug("snapshotted").trouble("snapshots", "");
-    private static final EventType UNSNAPSHOTTED = EventType.warn("unsnapshotted")
+    private static final EventType SNAPSHOTTED = EventType.debug("snapshotted").problem("snapshots", "");
+    private static final EventType SNAPSHOT_FAILED = EventType.warn("snapshotFailed")
             .published()
             .counter("asyndgan.site.snapshot.failures", "site")
-            .trouble("snapshots", "{reason}");
+            .problem("snapshots", "{reason}");
     private static final EventType RETIRED =
             EventType.warn("retired").published().health("gave the run up: {code}", "another run");
     private static final EventType FINISHED =
@@ -120,7 +120,7 @@ final class SiteTelemetry implements SiteObserver {
         all.put("realScore", report.realScore().orElseThrow());
         all.put("computeMillis", (double) report.computeMillis().orElseThrow());
 
-        Telemetry.Event event = event(ANSWERED).step(batch.drawnBy().step()).local("batch", batch.id());
+        Telemetry.Event event = event(ANSWERED).step(batch.generatedBy().step()).local("batch", batch.id());
         all.forEach(event::local);
         (properties.sendRealScores() ? all : ofSynthetic).forEach(event::with);
         event.emit();
@@ -153,7 +153,8 @@ final class SiteTelemetry implements SiteObserver {
         return String.format(
                 Locale.ROOT,
                 "%s%s: the correlation beyond the mask is %.2f, and the threshold %.2f. The generator may have memorised it,"
-                        + " or someone may be reconstructing it. Ask the centre before the site goes on. (" + ErrorCode.COPY_ALARM + ")",
+                        + " or someone may be reconstructing it. Ask the centre before the site goes on. ("
+                        + ErrorCode.COPY_ALARM + ")",
                 what,
                 image,
                 alarm.correlation(),
@@ -177,9 +178,9 @@ final class SiteTelemetry implements SiteObserver {
     }
 
     @Override
-    public void notSnapshotted(long position, String why) {
-        event(UNSNAPSHOTTED).local("reason", why).emit();
-        view.trouble(why);
+    public void snapshotFailed(long position, String why) {
+        event(SNAPSHOT_FAILED).local("reason", why).emit();
+        view.problem(why);
         countSent();
     }
 
@@ -194,7 +195,7 @@ final class SiteTelemetry implements SiteObserver {
                 .local("reason", why.getMessage())
                 .emit();
         view.state("waiting for a run");
-        view.trouble(why.getMessage());
+        view.problem(why.getMessage());
         countSent();
     }
 

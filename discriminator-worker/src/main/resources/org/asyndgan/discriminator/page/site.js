@@ -70,7 +70,7 @@ function show() {
   find('big-received').textContent = bytes(worker.bytesReceived);
   find('big-sent').textContent = bytes(worker.bytesSent);
   const pause = worker.pause && `Paused by ${worker.pause.by} at ${worker.pause.at}. ${worker.pause.text ?? ''}`;
-  const alerts = [pause, site.trouble].filter((text) => text);
+  const alerts = [pause, site.problem].filter((text) => text);
   find('alerts').hidden = alerts.length === 0;
   find('alerts').firstElementChild.replaceChildren(...alerts.map((text) => element('li', text)));
   showPart();
@@ -224,15 +224,15 @@ function terms(list, entries) {
   find(list).replaceChildren(...entries.flatMap(([name, text]) => [element('dt', name), element('dd', text)]));
 }
 
-function newest(name) {
+function latest(name) {
   return table?.series[name]?.last.findLast((value) => value !== null) ?? null;
 }
 
 function showDiscriminator() {
   terms('discriminator', [
     ['steps', number(site.judged?.number ?? null)],
-    ['takes your images to be real', number(newest('realScore'))],
-    ['takes synthetic images to be real', number(newest('fakeScore'))],
+    ['takes your images to be real', number(latest('realScore'))],
+    ['takes synthetic images to be real', number(latest('fakeScore'))],
     ['parameters', number(site.facts?.parameters ?? null)],
     ['state on disk', site.snapshotAt === null ? 'not saved since the start' : `saved ${duration(site.now - site.snapshotAt)} ago`],
   ]);

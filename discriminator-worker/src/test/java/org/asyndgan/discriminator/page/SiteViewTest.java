@@ -20,7 +20,7 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 
@@ -72,9 +72,9 @@ class SiteViewTest {
         }
         answer(1000, 2);
 
-        long newest = 1 + Gallery.PINNED;
-        assertThat(view.image(newest, 1)).isPresent();
-        assertThat(view.image(newest, 2)).isEmpty();
+        long latest = 1 + Gallery.PINNED;
+        assertThat(view.image(latest, 1)).isPresent();
+        assertThat(view.image(latest, 2)).isEmpty();
         assertThat(view.image(1000, 1)).as("no page knows of it").isEmpty();
     }
 
@@ -86,7 +86,7 @@ class SiteViewTest {
         }
 
         List<SiteView.Judged> gallery = view.summary(NOW).gallery();
-        assertThat(gallery).hasSizeBetween(Gallery.MOST / 2, Gallery.MOST);
+        assertThat(gallery).hasSizeBetween(Gallery.MAX_COUNT / 2, Gallery.MAX_COUNT);
         assertThat(gallery.get(0).number()).isLessThan(500);
         assertThat(gallery.get(gallery.size() - 1).number()).isGreaterThan(4500);
         assertThat(gallery)
@@ -107,11 +107,11 @@ class SiteViewTest {
     void findsTheRealImageThatASyntheticOneRepeats() {
         opened();
         String third = masks.ids().get(2);
-        TrainingPair turned = masks.pair(new MaskUse(third, 3));
+        TrainingSample turned = masks.pair(new MaskUse(third, 3));
 
-        TrainingPair nearest = view.real()
+        TrainingSample nearest = view.real()
                 .orElseThrow()
-                .nearest(new JudgedImage(new MaskUse(masks.ids().get(0), 3), turned.image()));
+                .nearest(new ScoredImage(new MaskUse(masks.ids().get(0), 3), turned.image()));
 
         assertThat(nearest.image()).isEqualTo(turned.image());
     }
@@ -141,13 +141,13 @@ class SiteViewTest {
     }
 
     private static SharedMasks masks() {
-        List<TrainingPair> pairs = new java.util.ArrayList<>();
+        List<TrainingSample> pairs = new java.util.ArrayList<>();
         for (int pair = 0; pair < 4; pair++) {
             float[] pixels = new float[SIDE * SIDE];
             for (int i = 0; i < pixels.length; i++) {
                 pixels[i] = i / SIDE < 4 * (pair + 1) ? 0.5f : -1 + i % SIDE / 16f;
             }
-            pairs.add(new TrainingPair(
+            pairs.add(new TrainingSample(
                     FloatTensor.of(pixels, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE])));
         }
         return new SharedMasks(

@@ -19,9 +19,9 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.PrivacyAccount;
-import org.asyndgan.core.site.PrivateTraining;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
@@ -29,7 +29,7 @@ import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.network.AdamState;
@@ -78,7 +78,7 @@ class CanariesTest {
         SharedMasks masks = masks();
         RunSettings run = RunSettings.DEFAULT.with(
                 Map.of("image.size", SIDE, "image.symmetry", "NONE", "discriminator.kind", "PATCH"));
-        PrivateTraining training = PrivateTraining.plan(masks.count(), List.of(), masks.count(), 10, DELTA, 1)
+        DpSgdSettings training = DpSgdSettings.plan(masks.count(), List.of(), masks.count(), 10, DELTA, 1)
                 .withNoise(NOISE * ofTheNoise);
         PrivacyAccount account = PrivacyAccount.planned(training, new byte[32]);
         CanaryNetwork network = new CanaryNetwork();
@@ -114,7 +114,7 @@ class CanariesTest {
     /** Pairs whose first two pixels write down the canary's number; only of those that are in. */
     private SharedMasks masks() {
         SplittableRandom coin = new SplittableRandom(7);
-        List<TrainingPair> pairs = new ArrayList<>();
+        List<TrainingSample> pairs = new ArrayList<>();
         LabelMap labels = LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]);
         for (int i = 0; i < CANARIES; i++) {
             isIn[i] = coin.nextBoolean();
@@ -124,7 +124,7 @@ class CanariesTest {
                 int low = i % BASE;
                 image[0] = high / HALF - 1;
                 image[1] = low / HALF - 1;
-                pairs.add(new TrainingPair(FloatTensor.adopt(image, 1, SIDE, SIDE), labels));
+                pairs.add(new TrainingSample(FloatTensor.adopt(image, 1, SIDE, SIDE), labels));
             }
         }
         return new SharedMasks(

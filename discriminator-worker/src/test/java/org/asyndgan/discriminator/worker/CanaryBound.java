@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 final class CanaryBound {
 
-    private static final double MOST = 50;
+    private static final double MAX_COUNT = 50;
     private static final int HALVINGS = 60;
 
     private CanaryBound() {}
@@ -38,7 +38,7 @@ final class CanaryBound {
                     right + " of " + guesses + " guesses about " + canaries + " canaries cannot be right");
         }
         double refuted = 0;
-        double standing = MOST;
+        double standing = MAX_COUNT;
         if (probability(canaries, guesses, right, delta, 0) >= level) {
             return 0;
         }

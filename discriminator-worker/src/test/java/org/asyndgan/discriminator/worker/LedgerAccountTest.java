@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.privacy.PrivacyPlan;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.CopyCheck;
+import org.asyndgan.core.site.DpSgdSettings;
+import org.asyndgan.core.site.InputHashChain;
 import org.asyndgan.core.site.MaskSource;
-import org.asyndgan.core.site.PrivateTraining;
-import org.asyndgan.core.site.TrainingHistory;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +34,7 @@ class LedgerAccountTest {
 
     @Test
     void protectsPatientsWhereAllAreNamed() {
-        PrivateTraining training = plan("run", 3, PATIENTS, null);
+        DpSgdSettings training = plan("run", 3, PATIENTS, null);
 
         assertThat(training.unit()).isEqualTo("patient");
         assertThat(training.units()).containsExactly(List.of(0, 3, 6, 9), List.of(1, 4, 7, 10), List.of(2, 5, 8, 11));
@@ -80,27 +80,26 @@ class LedgerAccountTest {
 
     private long coin() {
         try (var account = new LedgerAccount(folder, "run", plan("run", 3))) {
-            return account.coins().at("noise", 0).nextLong();
+            return account.keyedRandom().at("noise", 0).nextLong();
         }
     }
 
     private double spend(String run, int steps) {
         try (var account = new LedgerAccount(folder, run, plan(run, 3))) {
             for (int step = 0; step < steps; step++) {
-                assertThat(account.charge(TrainingHistory.beginning(run + step)))
-                        .isTrue();
+                assertThat(account.charge(InputHashChain.beginning(run + step))).isTrue();
             }
         }
-        return LedgerBook.read(folder).epsilon(1e-5);
+        return LedgerState.read(folder).epsilon(1e-5);
     }
 
-    private PrivateTraining plan(String run, double epsilon) {
+    private DpSgdSettings plan(String run, double epsilon) {
         return plan(run, epsilon, List.of(), null);
     }
 
-    private PrivateTraining plan(String name, double epsilon, List<String> patients, PrivacyUnit unit) {
+    private DpSgdSettings plan(String name, double epsilon, List<String> patients, PrivacyUnit unit) {
         RunSettings run = RunSettings.DEFAULT.with(Map.of("name", name, "steps", 100, "image.size", 8));
-        var pair = new TrainingPair(FloatTensor.zeros(1, 8, 8), LabelMap.of(8, 8, 2, new byte[64]));
+        var pair = new TrainingSample(FloatTensor.zeros(1, 8, 8), LabelMap.of(8, 8, 2, new byte[64]));
         var dataset = SiteDataset.of(
                 "mercy", new ClassTable(List.of(0, 255)), run.dataset(), Collections.nCopies(PAIRS, pair));
         var properties = new SiteProperties(
@@ -117,6 +116,6 @@ class LedgerAccountTest {
                 2,
                 "ledger");
         return LedgerAccount.plan(
-                properties, new SiteImages(run, dataset, patients, List.of(), 0), LedgerBook.readOrEmpty(folder));
+                properties, new SiteImages(run, dataset, patients, List.of(), 0), LedgerState.readOrEmpty(folder));
     }
 }

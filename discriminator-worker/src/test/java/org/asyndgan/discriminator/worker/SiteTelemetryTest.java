@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -8,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.GeneratorVersion;
@@ -57,10 +57,11 @@ class SiteTelemetryTest {
 
     @Test
     void publishesNoPathOfTheSite() {
-        telemetry(false).notSnapshotted(6, "/srv/ward-3 is full");
-        telemetry(false).retired(new WorkerException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images.", null));
+        telemetry(false).snapshotFailed(6, "/srv/ward-3 is full");
+        telemetry(false)
+                .retired(new WorkerException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images.", null));
 
-        assertThat(events.toString()).contains("unsnapshotted", "ADG-306").doesNotContain("ward-3");
+        assertThat(events.toString()).contains("snapshotFailed", "ADG-306").doesNotContain("ward-3");
     }
 
     private SiteTelemetry telemetry(boolean sends) {

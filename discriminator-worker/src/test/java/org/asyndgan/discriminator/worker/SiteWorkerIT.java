@@ -1,6 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,9 +22,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
-import org.asyndgan.core.privacy.LedgerBook;
+import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -115,7 +115,7 @@ class SiteWorkerIT {
     }
 
     @Test
-    void servesTheNewestRunThatFitsAndComesBackToAnOlderOne() throws IOException {
+    void servesTheLatestRunThatFitsAndComesBackToAnOlderOne() throws IOException {
         RunSettings first = open(RUN.with("name", "first"));
         Started site = start(Map.of());
         answer(site, first, 0, 1);
@@ -248,7 +248,7 @@ class SiteWorkerIT {
         site.until(() -> retirements(run).contains("ADG-425"));
         site.stop();
 
-        LedgerBook book = LedgerBook.read(ledger.getParent());
+        LedgerState book = LedgerState.read(ledger.getParent());
         assertThat(book.steps()).isEqualTo(answers(run).size()).isBetween(74L, 75L);
         assertThat(book.epsilon(1e-5)).isBetween(2.95, 3.0);
         assertThat(presences(run)).endsWith(ParticipationState.BUDGET_SPENT);
@@ -446,7 +446,7 @@ class SiteWorkerIT {
         settings.put("asyndgan.state", folder.resolve("state").toString());
         settings.put("asyndgan.site.name", "mercy");
         settings.put("asyndgan.site.data", folder.resolve("data").toString());
-        settings.put("asyndgan.site.accept-doubts", true);
+        settings.put("asyndgan.site.ignore-warnings", true);
         return settings;
     }
 

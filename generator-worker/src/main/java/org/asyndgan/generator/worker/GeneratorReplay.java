@@ -1,10 +1,10 @@
 package org.asyndgan.generator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
@@ -30,7 +30,7 @@ public final class GeneratorReplay {
     private GeneratorReplay() {}
 
     /**
-     * Replays the named run or the newest, finished or not. It writes nothing.
+     * Replays the named run or the latest, finished or not. It writes nothing.
      *
      * @param initialWeights file that the run began with; null if there was none or the state has its copy
      * @param fromSnapshot begins at the oldest snapshot in the generator's state instead of at step 0
@@ -48,7 +48,7 @@ public final class GeneratorReplay {
             RunSettings run = catalog.require(Optional.ofNullable(worker.run())).settings();
 
             Path state = worker.stateOf(run, GeneratorWorker.NAME);
-            SnapshotFolder.newestIn(state, lines).ifPresent(snapshot -> requireSameEngine(snapshot.identity()));
+            SnapshotFolder.latestIn(state, lines).ifPresent(snapshot -> requireSameEngine(snapshot.identity()));
             Network network = resources.add(CentralGenerator.network(run));
             InitialWeights.lookedUpIn(state, GeneratorWorker.WEIGHTS_FLAG, initialWeights)
                     .assignTo(network.parameters(), GeneratorWorker.SHAPE_FLAGS);

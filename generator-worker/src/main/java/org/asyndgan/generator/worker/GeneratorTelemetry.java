@@ -1,6 +1,5 @@
 package org.asyndgan.generator.worker;
 
-import org.asyndgan.base.ErrorCode;
 import static org.asyndgan.worker.telemetry.EventType.debug;
 import static org.asyndgan.worker.telemetry.EventType.info;
 import static org.asyndgan.worker.telemetry.EventType.warn;
@@ -13,6 +12,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
@@ -42,7 +42,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType STARTED = info("started")
             .published()
             .gauge("asyndgan.generator.step", "step")
-            .gauge("asyndgan.generator.incarnation", "incarnation")
+            .gauge("asyndgan.generator.epoch", "epoch")
             .health("step {step} of {steps}", "sites");
     private static final EventType STEPPED = info("stepped")
             .published()
@@ -55,7 +55,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType FOLDED = debug("folded")
             .counter("asyndgan.generator.folds", "site")
             .age("asyndgan.generator.site.silence", "site")
-            .stepHistogram("asyndgan.generator.lag", "lag")
+            .stepHistogram("asyndgan.generator.staleness", "staleness")
             .summary("asyndgan.generator.gradient.norm", "norm", "site")
             .gauge("asyndgan.generator.adversarial.loss", "adversarialLoss", "site")
             .gauge("asyndgan.generator.discriminator.loss", "discriminatorLoss", "site")
@@ -65,35 +65,35 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType SITE = debug("site")
             .gauge("asyndgan.generator.pending.batches", "pending", "site")
             .gauge("asyndgan.generator.site.active", "active", "site");
-    private static final EventType MEMBER = info("member").published().trouble("{site}", "");
+    private static final EventType MEMBER = info("member").published().problem("{site}", "");
     private static final EventType PARTICIPATION =
-            info("participation").published().trouble("state of {site}", "{trouble}");
+            info("participation").published().problem("state of {site}", "{problem}");
     private static final EventType STALLED = warn("stalled")
             .published()
             .gauge("asyndgan.generator.stalled", "stalled")
-            .trouble("sites", "{reason}");
+            .problem("sites", "{reason}");
     private static final EventType UNSTALLED = info("unstalled")
             .published()
             .gauge("asyndgan.generator.stalled", "stalled")
-            .trouble("sites", "");
+            .problem("sites", "");
     private static final EventType REFUSED = warn("refused")
             .published()
             .counter("asyndgan.generator.refused", "site")
-            .trouble("{site}", "a record of site {site} {reason}");
+            .problem("{site}", "a record of site {site} {reason}");
     private static final EventType SNAPSHOTTED = info("snapshotted")
             .published()
             .gauge("asyndgan.generator.snapshot.step", "step")
             .age("asyndgan.generator.snapshot.age")
-            .trouble("snapshots", "");
-    private static final EventType UNSNAPSHOTTED = warn("unsnapshotted")
+            .problem("snapshots", "");
+    private static final EventType SNAPSHOT_FAILED = warn("snapshotFailed")
             .published()
             .counter("asyndgan.generator.snapshot.failures")
-            .trouble("snapshots", "{reason}");
+            .problem("snapshots", "{reason}");
     private static final EventType DAMAGED = warn("damaged");
-    private static final EventType REINCARNATED = warn("reincarnated").published();
-    private static final EventType RELEASING =
-            debug("releasing").published().health("released {samples} of {count} pairs", "its own release");
-    private static final EventType RELEASED = info("released").published();
+    private static final EventType NEW_EPOCH = warn("newEpoch").published();
+    private static final EventType PUBLISHING =
+            debug("publishing").published().health("released {samples} of {count} pairs", "its own release");
+    private static final EventType RELEASED = info("published").published();
     private static final EventType FINISHED =
             info("finished").published().health("finished at step {step}", "nothing: the run is over");
     private static final EventType STOPPED = info("stopped").published();
@@ -103,7 +103,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final Telemetry telemetry;
     private final LossyOutbox<Preview> previews;
     private final Pace pace = new Pace();
-    private final Map<BatchId, Long> drawnAtNanos = new HashMap<>();
+    private final Map<BatchId, Long> generatedAtNanos = new HashMap<>();
     private final Map<SiteId, Participation> participations = new HashMap<>();
     private boolean isStalled;
     private long turnBeganNanos;
@@ -127,7 +127,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .event(STARTED)
                 .step(generator.version().step())
                 .with("steps", run.steps())
-                .with("incarnation", generator.version().incarnation())
+                .with("epoch", generator.version().epoch())
                 .with("replayed", replayed)
                 .with("sites", names(generator.members().keySet()))
                 .with("parameters", generator.parameterCount())
@@ -138,7 +138,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
         showSites(generator);
     }
 
-    void beginTurn(GeneratorLoop loop) {
+    void beginPoll(GeneratorLoop loop) {
         turnBeganNanos = System.nanoTime();
         loop.participations().forEach((site, participation) -> {
             if (!participation.equals(participations.put(site, participation))) {
@@ -164,7 +164,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with("state", participation.state().label())
                 .with("reason", participation.reason())
                 .local(
-                        "trouble",
+                        "problem",
                         participation.is(ParticipationState.JOINED)
                                 ? ""
                                 : "site " + site + " " + participation + advice)
@@ -177,7 +177,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
             event.with(
                     "reason",
                     "No step can be taken: too few sites take part, and none is about to join. Ask the sites to approve or"
-                            + " resume, add others with --sites, or open a run that their policies allow. (" + ErrorCode.RUN_STALLED + ")");
+                            + " resume, add others with --sites, or open a run that their policies allow. ("
+                            + ErrorCode.RUN_STALLED + ")");
         }
         event.emit();
     }
@@ -190,7 +191,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
         record.members().forEach(this::changed);
         record.folds().forEach(fold -> folded(fold, reports.get(fold.batch().site())));
         record.drops().forEach(this::dropped);
-        record.batches().forEach(batch -> drawnAtNanos.put(batch, System.nanoTime()));
+        record.batches().forEach(batch -> generatedAtNanos.put(batch, System.nanoTime()));
         showSites(generator);
     }
 
@@ -208,7 +209,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
         for (FoldRecord.Fold fold : record.folds()) {
             SiteId site = fold.batch().site();
             ofFolds.merge("folds." + site, 1.0, Double::sum);
-            ofFolds.merge("lag." + site, (double) fold.lag(), Math::max);
+            ofFolds.merge("staleness." + site, (double) fold.staleness(), Math::max);
             ofFolds.put("gradientNorm." + site, fold.norm());
         }
         ofFolds.forEach(event::with);
@@ -230,20 +231,22 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     private void folded(FoldRecord.Fold fold, SiteReport report) {
-        Long drawnAt = drawnAtNanos.remove(fold.batch());
+        Long generatedAt = generatedAtNanos.remove(fold.batch());
         telemetry
                 .event(FOLDED)
                 .with("site", fold.batch().site())
-                .with("lag", fold.lag())
+                .with("staleness", fold.staleness())
                 .with("norm", fold.norm())
                 .with("adversarialLoss", report.adversarialLoss())
                 .with("discriminatorLoss", report.discriminatorLoss())
-                .with("millis", drawnAt == null ? OptionalDouble.empty() : OptionalDouble.of(millisSince(drawnAt)))
+                .with(
+                        "millis",
+                        generatedAt == null ? OptionalDouble.empty() : OptionalDouble.of(millisSince(generatedAt)))
                 .emit();
     }
 
     private void dropped(FoldRecord.Drop drop) {
-        drawnAtNanos.remove(drop.batch());
+        generatedAtNanos.remove(drop.batch());
         telemetry
                 .event(DROPPED)
                 .with(drop.why().kind().label() + "." + drop.batch().site(), 1)
@@ -283,8 +286,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     @Override
-    public void notSnapshotted(long step, String why) {
-        telemetry.event(UNSNAPSHOTTED).step(step).with("reason", why).emit();
+    public void snapshotFailed(long step, String why) {
+        telemetry.event(SNAPSHOT_FAILED).step(step).with("reason", why).emit();
     }
 
     void damagedSnapshot(String sentence) {
@@ -292,23 +295,23 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     @Override
-    public void reincarnated(GeneratorVersion version, String why) {
+    public void newEpoch(GeneratorVersion version, String why) {
         telemetry
-                .event(REINCARNATED)
+                .event(NEW_EPOCH)
                 .step(version.step())
-                .with("incarnation", version.incarnation())
+                .with("epoch", version.epoch())
                 .with("reason", why)
                 .emit();
     }
 
     @Override
-    public void released(SyntheticSample newest) {
-        int samples = newest.index() + 1;
-        boolean isComplete = samples == newest.count();
+    public void samplesPublished(SyntheticSample latest) {
+        int samples = latest.index() + 1;
+        boolean isComplete = samples == latest.count();
         telemetry
-                .event(isComplete ? RELEASED : RELEASING)
+                .event(isComplete ? RELEASED : PUBLISHING)
                 .with("samples", samples)
-                .with("count", newest.count())
+                .with("count", latest.count())
                 .emit();
         if (!isComplete) {
             context.checkStop();

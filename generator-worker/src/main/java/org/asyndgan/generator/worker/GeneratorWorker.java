@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.segmentation.PairAugmentation;
+import org.asyndgan.core.segmentation.SampleAugmentation;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.transport.link.GeneratorLink;
@@ -21,8 +21,8 @@ import org.asyndgan.transport.link.JournalReader;
 import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.log.LinkSettings;
-import org.asyndgan.worker.EnoughMemory;
 import org.asyndgan.worker.InitialWeights;
+import org.asyndgan.worker.MemoryCheck;
 import org.asyndgan.worker.RunContext;
 import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.Worker;
@@ -88,7 +88,7 @@ public final class GeneratorWorker implements WorkerRole {
             RunSettings run = known.orElseGet(() -> Settings.mapped("the run's settings", this::newRun));
             requireSites(run);
             int side = run.image().size();
-            EnoughMemory.require(ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side));
+            MemoryCheck.require(ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side));
             RunAdmin.open(link, run, List.copyOf(sites));
             isAnnounced = true;
         }
@@ -117,7 +117,7 @@ public final class GeneratorWorker implements WorkerRole {
                 sites,
                 without,
                 context.own(new GeneratorLink(link, run, List.copyOf(sites))),
-                new SnapshotCadence(snapshots, System::nanoTime, telemetry),
+                new SnapshotSchedule(snapshots, System::nanoTime, telemetry),
                 System::nanoTime,
                 telemetry);
         loop.recover();
@@ -135,7 +135,7 @@ public final class GeneratorWorker implements WorkerRole {
     private RunSettings newRun() {
         RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
         run.requireNetworksFit();
-        PairAugmentation unused = PairAugmentation.parse(run.segmentation().augmentation());
+        SampleAugmentation unused = SampleAugmentation.parse(run.segmentation().augmentation());
         if (properties.initialWeights() != null) {
             try (Network network = CentralGenerator.network(run)) {
                 InitialWeights.lookedUpIn(worker.stateOf(run, NAME), WEIGHTS_FLAG, properties.initialWeights())
@@ -169,9 +169,9 @@ public final class GeneratorWorker implements WorkerRole {
     private record OpenRun(GeneratorLoop loop, RunContext context, GeneratorTelemetry telemetry) implements RunTask {
 
         @Override
-        public int turn() {
-            telemetry.beginTurn(loop);
-            return loop.turn();
+        public int pollOnce() {
+            telemetry.beginPoll(loop);
+            return loop.pollOnce();
         }
 
         @Override
@@ -181,7 +181,7 @@ public final class GeneratorWorker implements WorkerRole {
 
         @Override
         public void finish() {
-            loop.release();
+            loop.publishSamples();
             RunAdmin.finish(context.link(), context.run());
             telemetry.finished();
         }
@@ -197,7 +197,7 @@ public final class GeneratorWorker implements WorkerRole {
     private record FinishedRun(GeneratorTelemetry telemetry) implements RunTask {
 
         @Override
-        public int turn() {
+        public int pollOnce() {
             return 0;
         }
 

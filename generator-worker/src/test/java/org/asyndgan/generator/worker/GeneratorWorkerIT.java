@@ -84,7 +84,7 @@ class GeneratorWorkerIT {
         mercy.holdAt = 2;
         Running site = site(mercy, Map.of("asyndgan.run", "one"), Map.of());
         Running first = generator("one", Map.of(SITES, "mercy"), TINY);
-        until(() -> mercy.newestStep == 2, site, first);
+        until(() -> mercy.latestStep == 2, site, first);
         first.stop();
         ends(first, Worker.DONE);
         assertThat(state.resolve("one/generator/snapshot-000000000002.safetensors"))
@@ -115,7 +115,7 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    void aSiteTakesPartInTheNewestRunThatFitsAndComesBackToAnOlderOne() {
+    void aSiteTakesPartInTheLatestRunThatFitsAndComesBackToAnOlderOne() {
         Running site = site(mercy, Map.of(), Map.of("image.size", 16));
         until(() -> site.waitingFor().equals("the generator to open a run with site mercy"), site);
         RunSettings tiny = RunSettings.DEFAULT.with(TINY);
@@ -138,11 +138,11 @@ class GeneratorWorkerIT {
         Running stays = site(mercy, Map.of(), Map.of());
         Running goes = site(gone, Map.of(), Map.of());
         Running first = generator("one", Map.of(SITES, "mercy,gone"), TINY);
-        until(() -> gone.newestStep == 1 && first.waitingFor().equals("sites gone"), first, stays, goes);
+        until(() -> gone.latestStep == 1 && first.waitingFor().equals("sites gone"), first, stays, goes);
 
         mercy.holdAt = 3;
         Running second = generator("one", Map.of("asyndgan.generator.without", "gone"), Map.of());
-        until(() -> mercy.newestStep == 3, second, stays);
+        until(() -> mercy.latestStep == 3, second, stays);
         gone.holdAt = Long.MAX_VALUE;
 
         ends(first, Worker.REPLACED);

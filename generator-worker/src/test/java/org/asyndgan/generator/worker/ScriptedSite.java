@@ -30,7 +30,7 @@ final class ScriptedSite implements WorkerRole {
     /** Batches of this step and later ones stay unanswered. */
     volatile long holdAt = Long.MAX_VALUE;
 
-    volatile long newestStep = -1;
+    volatile long latestStep = -1;
 
     private final SiteId site;
 
@@ -67,7 +67,7 @@ final class ScriptedSite implements WorkerRole {
 
     private final class Answering implements RunTask {
 
-        private final ArrayDeque<SiteInbox.Drawn> waiting = new ArrayDeque<>();
+        private final ArrayDeque<SiteInbox.Received> waiting = new ArrayDeque<>();
         private final SiteLink link;
         private final String run;
 
@@ -77,19 +77,19 @@ final class ScriptedSite implements WorkerRole {
         }
 
         @Override
-        public int turn() {
-            link.poll().forEach(delivery -> waiting.add((SiteInbox.Drawn) delivery));
+        public int pollOnce() {
+            link.poll().forEach(delivery -> waiting.add((SiteInbox.Received) delivery));
             if (waiting.isEmpty()) {
                 return 0;
             }
             SyntheticBatch batch = waiting.peek().batch();
-            newestStep = batch.drawnBy().step();
-            if (newestStep >= holdAt) {
+            latestStep = batch.generatedBy().step();
+            if (latestStep >= holdAt) {
                 return 0;
             }
             SiteReport report = new SiteReport(0.5, 0.5, 0.5, 0.5, 1, 1);
             link.answer(
-                    new SiteGradient(batch.id(), batch.drawnBy(), batch.images(), report),
+                    new SiteGradient(batch.id(), batch.generatedBy(), batch.images(), report),
                     waiting.remove().offset() + 1);
             return 1;
         }

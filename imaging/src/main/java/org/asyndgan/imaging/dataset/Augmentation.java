@@ -51,7 +51,7 @@ public enum Augmentation {
         };
     }
 
-    public Dihedral draw(SplittableRandom random) {
+    public Dihedral sample(SplittableRandom random) {
         return symmetries[random.nextInt(symmetries.length)];
     }
 }

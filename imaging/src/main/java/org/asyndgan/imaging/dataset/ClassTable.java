@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 
@@ -23,8 +23,8 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
     public ClassTable {
         values = List.copyOf(values);
         names = Map.copyOf(names);
-        if (values.size() < 2 || values.size() > LabelMap.MOST_CLASSES) {
-            throw new IllegalArgumentException("A class table has 2 to " + LabelMap.MOST_CLASSES
+        if (values.size() < 2 || values.size() > LabelMap.MAX_CLASSES) {
+            throw new IllegalArgumentException("A class table has 2 to " + LabelMap.MAX_CLASSES
                     + " values, the background included, not " + values.size());
         }
         if (values.get(0) != 0) {

@@ -1,8 +1,8 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /** A data set's files are missing, unreadable or inconsistent. */
 public final class DatasetException extends CodedException {

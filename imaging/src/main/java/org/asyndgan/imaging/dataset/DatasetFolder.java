@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * A data set: one folder per site, each with {@code images} and {@code labels}.

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -15,7 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
 /**
  * The {@code dataset.json} of a data set in the layout of nnU-Net v2; other fields that it may have are not read.
@@ -48,9 +48,9 @@ public record DatasetJson(
             boolean isOurs = Files.isRegularFile(file)
                     && new String(Files.readAllBytes(file), StandardCharsets.UTF_8).contains("\"file_ending\"");
             return isOurs ? Optional.of(in(folder)) : Optional.empty();
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new DatasetException(
-                    ErrorCode.DATASET_JSON_INVALID, file + " cannot be read: " + FileTrouble.reason(unreadable) + ".", unreadable);
+                    ErrorCode.DATASET_JSON_INVALID, file + " cannot be read: " + FileErrors.reason(e) + ".", e);
         }
     }
 
@@ -63,15 +63,15 @@ public record DatasetJson(
         Path file = folder.resolve(FILE_NAME);
         try {
             return JSON.readValue(Files.readAllBytes(file), DatasetJson.class);
-        } catch (JsonProcessingException other) {
+        } catch (JsonProcessingException e) {
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID,
-                    file + " is not an nnU-Net v2 dataset.json: " + other.getOriginalMessage()
+                    file + " is not an nnU-Net v2 dataset.json: " + e.getOriginalMessage()
                             + ". It needs channel_names, labels (one whole number a name), numTraining and file_ending.",
-                    other);
-        } catch (IOException unreadable) {
+                    e);
+        } catch (IOException e) {
             throw new DatasetException(
-                    ErrorCode.DATASET_JSON_INVALID, file + " cannot be read: " + FileTrouble.reason(unreadable) + ".", unreadable);
+                    ErrorCode.DATASET_JSON_INVALID, file + " cannot be read: " + FileErrors.reason(e) + ".", e);
         }
     }
 

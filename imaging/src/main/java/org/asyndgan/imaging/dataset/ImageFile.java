@@ -1,8 +1,8 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.function.Function;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.file.StoredImage;
@@ -28,7 +28,9 @@ final class ImageFile {
             return reading.apply(file);
         } catch (UnreadableException e) {
             throw new DatasetException(
-                    ErrorCode.IMAGE_UNREADABLE, "File " + file + " cannot be read: " + e.getMessage() + ". " + e.remedy(), e);
+                    ErrorCode.IMAGE_UNREADABLE,
+                    "File " + file + " cannot be read: " + e.getMessage() + ". " + e.remedy(),
+                    e);
         }
     }
 }

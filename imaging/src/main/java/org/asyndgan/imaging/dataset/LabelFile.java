@@ -10,7 +10,7 @@ import org.asyndgan.imaging.image.LabelMap;
 /** Writes label maps as greyscale or indexed PNG files. */
 public final class LabelFile {
 
-    private static final int LARGEST_BYTE = 255;
+    private static final int MAX_BYTE = 255;
     private static final int BITS = 8;
 
     private LabelFile() {}
@@ -22,7 +22,7 @@ public final class LabelFile {
      */
     public static void write(Path file, LabelMap labels, ClassTable classes) {
         // One depth for all masks of a table, whichever classes the image has.
-        boolean isWide = classes.values().get(classes.classes() - 1) > LARGEST_BYTE;
+        boolean isWide = classes.values().get(classes.classes() - 1) > MAX_BYTE;
         PngFile.write(file, classes.valuesOf(labels), 1, labels.height(), labels.width(), isWide);
     }
 

@@ -18,7 +18,7 @@ public record LabelMapping(List<Rule> rules) {
 
     public static final LabelMapping NONE = new LabelMapping(List.of());
 
-    private static final int LARGEST = 65_535;
+    private static final int MAX_VALUE = 65_535;
     private static final Pattern RULE = Pattern.compile("(?:([^:=]+):)?(\\d{1,5})(?:-(\\d{1,5}))?=(\\d{1,5})");
 
     public LabelMapping {
@@ -108,9 +108,9 @@ public record LabelMapping(List<Rule> rules) {
     public record Rule(String site, int from, int to, int becomes) {
 
         public Rule {
-            if (from > to || to > LARGEST || becomes > LARGEST) {
+            if (from > to || to > MAX_VALUE || becomes > MAX_VALUE) {
                 throw new IllegalArgumentException(
-                        "A rule for label values goes from a smaller value to a larger, all of" + " 0 to " + LARGEST
+                        "A rule for label values goes from a smaller value to a larger, all of" + " 0 to " + MAX_VALUE
                                 + ", not " + from + "-" + to + "=" + becomes);
             }
         }

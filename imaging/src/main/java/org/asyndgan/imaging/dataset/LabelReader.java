@@ -1,8 +1,8 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.file.Palette;
 import org.asyndgan.imaging.file.StoredImage;
@@ -33,7 +33,7 @@ public final class LabelReader {
      */
     public static LabelReader of(SiteFolder site) {
         Optional<Reference> longest = Optional.empty();
-        for (PairFile pair : site.pairs()) {
+        for (CaseFiles pair : site.pairs()) {
             ImageHeader header = ImageFile.header(pair.label());
             Optional<Palette> coloured = header.palette().filter(Palette::isColoured);
             // Some tools store only the colours that a file uses, so take the fullest palette.

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * A {@code manifest.csv}: UTF-8, a header line, commas, double quotes where needed.
@@ -97,7 +97,8 @@ final class Manifest {
                             + " or convert it with iconv -f WINDOWS-1252 -t UTF-8.",
                     e);
         } catch (IOException e) {
-            throw new DatasetException(ErrorCode.MANIFEST_INVALID, "Manifest " + path + " cannot be read: " + e.getMessage() + ".", e);
+            throw new DatasetException(
+                    ErrorCode.MANIFEST_INVALID, "Manifest " + path + " cannot be read: " + e.getMessage() + ".", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * The nnU-Net v2 layout: {@code Dataset001_Mercy/imagesTr/CASE_0000.png} with {@code labelsTr/CASE.png}; test cases are

@@ -15,12 +15,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import javax.imageio.ImageIO;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.FileErrors;
 
 /** Writes images and label maps as the files that {@link SiteDataset} reads. */
 public final class PngFile {
 
-    private static final int LARGEST_BYTE = 255;
+    private static final int MAX_BYTE = 255;
 
     private PngFile() {}
 
@@ -32,7 +32,7 @@ public final class PngFile {
      * @throws UncheckedIOException if writing fails; an existing file is then unchanged
      */
     public static void write(Path file, int[] values, int channels, int height, int width) {
-        boolean isWide = channels == 3 || Arrays.stream(values).max().orElse(0) > LARGEST_BYTE;
+        boolean isWide = channels == 3 || Arrays.stream(values).max().orElse(0) > MAX_BYTE;
         write(file, values, channels, height, width, isWide);
     }
 
@@ -57,7 +57,7 @@ public final class PngFile {
             Files.createDirectories(file.toAbsolutePath().getParent());
             writeWhole(file, encoded.toByteArray());
         } catch (IOException e) {
-            throw new UncheckedIOException("The image cannot be written to " + file + ": " + FileTrouble.reason(e), e);
+            throw new UncheckedIOException("The image cannot be written to " + file + ": " + FileErrors.reason(e), e);
         }
     }
 
@@ -67,13 +67,13 @@ public final class PngFile {
         try {
             Files.write(fresh, bytes);
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             try {
                 Files.deleteIfExists(fresh);
             } catch (IOException kept) {
-                failed.addSuppressed(kept);
+                e.addSuppressed(kept);
             }
-            throw failed;
+            throw e;
         }
     }
 }

@@ -23,17 +23,17 @@ public final class SiteDataset {
     private final String site;
     private final ClassTable classes;
     private final DatasetSettings settings;
-    private final List<WorkingPair> train;
-    private final List<WorkingPair> validation;
-    private final List<WorkingPair> test;
+    private final List<WorkingCase> train;
+    private final List<WorkingCase> validation;
+    private final List<WorkingCase> test;
 
     private SiteDataset(
             String site,
             ClassTable classes,
             DatasetSettings settings,
-            List<WorkingPair> train,
-            List<WorkingPair> validation,
-            List<WorkingPair> test) {
+            List<WorkingCase> train,
+            List<WorkingCase> validation,
+            List<WorkingCase> test) {
         this.site = site;
         this.classes = classes;
         this.settings = settings;
@@ -55,18 +55,18 @@ public final class SiteDataset {
 
     /** Also passes each pair to an observer before it is resized. */
     public static SiteDataset load(
-            SiteFolder folder, ClassTable classes, DatasetSettings settings, Consumer<LoadedPair> observer) {
+            SiteFolder folder, ClassTable classes, DatasetSettings settings, Consumer<LoadedCase> observer) {
         DatasetSettings resolved = settings.channels() == DatasetSettings.AUTO_CHANNELS
                 ? settings.withChannels(channels(folder))
                 : settings;
         LabelReader reading = LabelReader.of(folder);
-        Map<Split, List<WorkingPair>> pairs = new EnumMap<>(Split.class);
-        for (PairFile file : folder.pairs()) {
+        Map<Split, List<WorkingCase>> pairs = new EnumMap<>(Split.class);
+        for (CaseFiles file : folder.pairs()) {
             // One pair at a time is held at its file's size.
-            LoadedPair pair = LoadedPair.read(file, reading);
+            LoadedCase pair = LoadedCase.read(file, reading);
             observer.accept(pair);
             pairs.computeIfAbsent(file.split(), split -> new ArrayList<>())
-                    .add(WorkingPair.of(pair, classes, resolved));
+                    .add(WorkingCase.of(pair, classes, resolved));
         }
         return new SiteDataset(
                 folder.name(),
@@ -83,8 +83,9 @@ public final class SiteDataset {
      * @param settings with the number of channels decided; the pairs are square, of its image size
      * @param train pairs of these classes and channels
      */
-    public static SiteDataset of(String name, ClassTable classes, DatasetSettings settings, List<TrainingPair> train) {
-        for (TrainingPair pair : train) {
+    public static SiteDataset of(
+            String name, ClassTable classes, DatasetSettings settings, List<TrainingSample> train) {
+        for (TrainingSample pair : train) {
             boolean fits = pair.image().dim(0) == settings.channels()
                     && pair.labels().classes() == classes.classes()
                     && pair.labels().height() == settings.imageSize()
@@ -100,7 +101,7 @@ public final class SiteDataset {
                 classes,
                 settings,
                 train.stream()
-                        .map(pair -> new WorkingPair(pair.image(), pair.labels()))
+                        .map(pair -> new WorkingCase(pair.image(), pair.labels()))
                         .toList(),
                 List.of(),
                 List.of());
@@ -113,9 +114,9 @@ public final class SiteDataset {
      */
     public static SiteDataset pooled(String name, List<SiteDataset> sites) {
         SiteDataset first = sites.get(0);
-        List<WorkingPair> train = new ArrayList<>();
-        List<WorkingPair> validation = new ArrayList<>();
-        List<WorkingPair> test = new ArrayList<>();
+        List<WorkingCase> train = new ArrayList<>();
+        List<WorkingCase> validation = new ArrayList<>();
+        List<WorkingCase> test = new ArrayList<>();
         for (SiteDataset site : sites) {
             if (!site.classes.equals(first.classes) || !site.settings.equals(first.settings)) {
                 throw new IllegalArgumentException("Sites " + first.site + " and " + site.site
@@ -132,7 +133,7 @@ public final class SiteDataset {
     /** 3 if any image is in colour. RGB files with equal channels count as grey, so they must be decoded. */
     private static int channels(SiteFolder folder) {
         boolean isColoured = folder.pairs().stream()
-                .map(PairFile::image)
+                .map(CaseFiles::image)
                 .anyMatch(image -> ImageFile.header(image).colours() == 3
                         && ImageFile.read(image).shown().channels() == 3);
         return isColoured ? 3 : 1;
@@ -155,7 +156,7 @@ public final class SiteDataset {
         return train.size();
     }
 
-    /** Number of test images; with {@link Fit#CROP} each gives several {@link #testPairs()}. */
+    /** Number of test images; with {@link Fit#CROP} each gives several {@link #testSamples()}. */
     public int testSize() {
         return test.size();
     }
@@ -166,41 +167,41 @@ public final class SiteDataset {
      * @param index 0 … {@link #trainSize()} - 1
      * @return image [C, N, N] in [-1, 1] and its labels
      */
-    public TrainingPair pair(int index, long seed) {
-        WorkingPair pair = train.get(index);
+    public TrainingSample pair(int index, long seed) {
+        WorkingCase pair = train.get(index);
         View view = view(pair, index, seed);
-        return new TrainingPair(
+        return new TrainingSample(
                 view.symmetry.of(pair.image(view.window)), view.symmetry.of(view.window.of(pair.labels())));
     }
 
     /** The labels alone of {@link #pair}, for the same index and seed. */
     public LabelMap mask(int index, long seed) {
-        WorkingPair pair = train.get(index);
+        WorkingCase pair = train.get(index);
         View view = view(pair, index, seed);
         return view.symmetry.of(view.window.of(pair.labels()));
     }
 
     /** The test pairs, not augmented: centre crops with {@link Fit#RESIZE}, tiles with {@link Fit#CROP}. */
-    public List<TrainingPair> testPairs() {
+    public List<TrainingSample> testSamples() {
         return cut(test);
     }
 
-    /** The validation pairs, cropped like {@link #testPairs()}. */
-    public List<TrainingPair> validationPairs() {
+    /** The validation pairs, cropped like {@link #testSamples()}. */
+    public List<TrainingSample> validationSamples() {
         return cut(validation);
     }
 
-    private List<TrainingPair> cut(List<WorkingPair> whole) {
-        List<TrainingPair> pairs = new ArrayList<>();
-        for (WorkingPair pair : whole) {
+    private List<TrainingSample> cut(List<WorkingCase> whole) {
+        List<TrainingSample> pairs = new ArrayList<>();
+        for (WorkingCase pair : whole) {
             for (Crop window : windows(pair)) {
-                pairs.add(new TrainingPair(pair.image(window), window.of(pair.labels())));
+                pairs.add(new TrainingSample(pair.image(window), window.of(pair.labels())));
             }
         }
         return List.copyOf(pairs);
     }
 
-    private List<Crop> windows(WorkingPair pair) {
+    private List<Crop> windows(WorkingCase pair) {
         int height = pair.labels().height();
         int width = pair.labels().width();
         return settings.fit() == Fit.RESIZE
@@ -208,10 +209,10 @@ public final class SiteDataset {
                 : Crop.grid(height, width, settings.imageSize());
     }
 
-    private View view(WorkingPair pair, int index, long seed) {
+    private View view(WorkingCase pair, int index, long seed) {
         SplittableRandom random = new SplittableRandom(mixed(seed + mixed(index + 1L)));
         Crop window = Crop.random(pair.labels().height(), pair.labels().width(), settings.imageSize(), random);
-        return new View(window, settings.augmentation().draw(random));
+        return new View(window, settings.augmentation().sample(random));
     }
 
     /** The SplitMix64 finaliser; it decorrelates neighbouring seeds. */

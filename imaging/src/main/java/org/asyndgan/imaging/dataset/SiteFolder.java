@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, or the {@link NnUnet} layout.
@@ -25,7 +25,7 @@ import java.util.TreeSet;
  */
 public record SiteFolder(
         String name,
-        List<PairFile> pairs,
+        List<CaseFiles> pairs,
         LabelMapping labelMapping,
         Map<String, Integer> classes,
         SkippedFiles leftAside) {
@@ -74,12 +74,12 @@ public record SiteFolder(
         }
         try {
             return Manifest.in(above).filter(manifest -> manifest.bySite().containsKey(name));
-        } catch (DatasetException unreadable) {
+        } catch (DatasetException e) {
             // The parent's manifest.csv may be an unrelated file.
             if (hasOwn) {
                 return Optional.empty();
             }
-            throw unreadable;
+            throw e;
         }
     }
 
@@ -112,10 +112,10 @@ public record SiteFolder(
      * <p>Every fifth training patient becomes the test set, or every fifth training pair if no patients are named.
      */
     public SiteFolder forTuning() {
-        List<PairFile> left = new ArrayList<>();
+        List<CaseFiles> left = new ArrayList<>();
         Map<String, Integer> patients = new HashMap<>();
         int position = 0;
-        for (PairFile pair : pairs) {
+        for (CaseFiles pair : pairs) {
             if (pair.split() == Split.TRAIN) {
                 int turn = turnOf(pair.patient().orElse(""), position++, patients);
                 left.add(turn % HeldOut.EVERY == STAND_IN ? pair.with(Split.TEST) : pair);
@@ -134,14 +134,14 @@ public record SiteFolder(
         return names;
     }
 
-    public List<PairFile> pairs(Split split) {
+    public List<CaseFiles> pairs(Split split) {
         return pairs.stream().filter(pair -> pair.split() == split).toList();
     }
 
     /** The named patients of a split, as a new mutable set. */
     public Set<String> patients(Split split) {
         Set<String> patients = new TreeSet<>();
-        for (PairFile pair : pairs(split)) {
+        for (CaseFiles pair : pairs(split)) {
             pair.patient().ifPresent(patients::add);
         }
         return patients;
@@ -149,7 +149,7 @@ public record SiteFolder(
 
     /** The patient of each pair of a split, in order; empty unless every pair has one. */
     public List<String> patientOfEach(Split split) {
-        List<PairFile> pairs = pairs(split);
+        List<CaseFiles> pairs = pairs(split);
         List<String> named =
                 pairs.stream().flatMap(pair -> pair.patient().stream()).toList();
         return named.size() == pairs.size() ? named : List.of();

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
 /** Pairs the images and labels of a site's folder by NFC-normalised base name, and counts the rest. Single-use. */
 final class SiteScanner {
@@ -45,7 +45,7 @@ final class SiteScanner {
                             + " files.");
         }
         if (manifest.isPresent()) {
-            List<PairFile> pairs = listed(called, manifest.get(), heldOut);
+            List<CaseFiles> pairs = listed(called, manifest.get(), heldOut);
             countUnlisted(pairs);
             return new SiteFolder(
                     name,
@@ -65,10 +65,10 @@ final class SiteScanner {
                                 + ". Add the image, or remove the label.");
             }
         }
-        List<PairFile> pairs = new ArrayList<>();
+        List<CaseFiles> pairs = new ArrayList<>();
         images.forEach((base, image) -> {
             Split split = NnUnet.split(folder, image).orElse(heldOut.of(pairs.size()));
-            pairs.add(new PairFile(base, image, label(image), split, Map.of()));
+            pairs.add(new CaseFiles(base, image, label(image), split, Map.of()));
         });
         return new SiteFolder(name, pairs, LabelMapping.NONE, classes, aside.total(List.of()));
     }
@@ -87,9 +87,9 @@ final class SiteScanner {
                 .forEach(aside::addBeside);
     }
 
-    private void countUnlisted(List<PairFile> pairs) {
+    private void countUnlisted(List<CaseFiles> pairs) {
         Set<Path> used = new HashSet<>();
-        for (PairFile pair : pairs) {
+        for (CaseFiles pair : pairs) {
             used.add(pair.image());
             used.add(pair.label());
         }
@@ -98,7 +98,7 @@ final class SiteScanner {
                 .forEach(file -> aside.add(SkippedFiles.Reason.NOT_LISTED));
     }
 
-    private List<PairFile> listed(String site, Manifest manifest, HeldOut heldOut) {
+    private List<CaseFiles> listed(String site, Manifest manifest, HeldOut heldOut) {
         Map<String, List<Manifest.Row>> sites = manifest.bySite();
         List<Manifest.Row> rows = sites.getOrDefault(manifest.has("site") ? site : "", List.of());
         if (rows.isEmpty()) {
@@ -117,7 +117,7 @@ final class SiteScanner {
                                 + " both name image " + base(row.file()) + " of site " + site + ". Keep one of them.");
             }
         }
-        List<PairFile> pairs = new ArrayList<>();
+        List<CaseFiles> pairs = new ArrayList<>();
         Map<String, Integer> patients = new HashMap<>();
         Map<Path, Manifest.Row> labelled = new HashMap<>();
         ordered.forEach((base, row) -> {
@@ -128,7 +128,7 @@ final class SiteScanner {
                     .or(() -> NnUnet.split(folder, image))
                     .orElseGet(() ->
                             heldOut.of(SiteFolder.turnOf(row.field("patient").orElse(""), pairs.size(), patients)));
-            pairs.add(new PairFile(base, image, label, split, row.metadata()));
+            pairs.add(new CaseFiles(base, image, label, split, row.metadata()));
         });
         return pairs;
     }
@@ -229,7 +229,7 @@ final class SiteScanner {
         } catch (IOException | UncheckedIOException e) {
             throw new DatasetException(
                     ErrorCode.DATA_FOLDER_MISSING,
-                    "Folder " + folder + " cannot be listed (" + FileTrouble.reason(e)
+                    "Folder " + folder + " cannot be listed (" + FileErrors.reason(e)
                             + "). Give this user read permission.",
                     e);
         }

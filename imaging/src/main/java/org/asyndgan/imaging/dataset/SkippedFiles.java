@@ -74,25 +74,25 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
     }
 
     /** Warnings about entries that were probably meant to be used. */
-    public List<Doubt> doubts(String site) {
-        List<Doubt> doubts = new ArrayList<>();
+    public List<Warning> warnings(String site) {
+        List<Warning> warnings = new ArrayList<>();
         if (count(Reason.BROKEN_LINK) > 0) {
-            doubts.add(Doubt.aside("Site " + site + ": " + count(Reason.BROKEN_LINK)
+            warnings.add(Warning.aside("Site " + site + ": " + count(Reason.BROKEN_LINK)
                     + " images and labels are broken links and are left aside; fetch their content first, such as with"
                     + " git annex get or dvc pull."));
         }
         if (count(Reason.OTHER_TYPE) > 0) {
-            doubts.add(Doubt.aside("Site " + site + ": " + count(Reason.OTHER_TYPE)
+            warnings.add(Warning.aside("Site " + site + ": " + count(Reason.OTHER_TYPE)
                     + " files are of types that are not read (" + typeWords()
                     + ") and are left aside; convert images to PNG or TIFF"
                     + (types.containsKey(WEBP) ? ", WebP such as with dwebp IN.webp -o OUT.png." : ".")));
         }
         if (count(Reason.FOLDER) > 0) {
-            doubts.add(Doubt.aside("Site " + site + ": " + count(Reason.FOLDER)
+            warnings.add(Warning.aside("Site " + site + ": " + count(Reason.FOLDER)
                     + " folders inside images and labels are not looked into; move their files up and give them unique"
                     + " names."));
         }
-        return doubts;
+        return warnings;
     }
 
     /** Counts while a folder is listed. */

@@ -1,7 +1,7 @@
 package org.asyndgan.imaging.dataset;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.RawImage;
@@ -50,7 +50,7 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
         if (Math.min(image.dim(1), image.dim(2)) < settings.imageSize()) {
             throw new DatasetException(
                     ErrorCode.IMAGE_TOO_SMALL,
-                    "Image " + file + " is " + LoadedPair.size(raw) + " pixels, too small for a crop of "
+                    "Image " + file + " is " + LoadedCase.size(raw) + " pixels, too small for a crop of "
                             + settings.imageSize() + " x " + settings.imageSize()
                             + ", which the network was trained on. Enlarge it, or use a network trained with --image-fit resize.");
         }

@@ -67,7 +67,7 @@ final class FileTags {
                 return ofJpeg(stream);
             }
             return new FileTags(Format.OTHER, exifOfPng(stream).map(FileTags::exif), false);
-        } catch (EOFException tooShort) {
+        } catch (EOFException e) {
             // The decoder reports files that are not images.
             return new FileTags(Format.OTHER, Optional.empty(), false);
         } finally {
@@ -84,11 +84,11 @@ final class FileTags {
     private static Directory exif(byte[] content) {
         try {
             return first(new TIFFReader().read(new MemoryCacheImageInputStream(new ByteArrayInputStream(content))));
-        } catch (IOException damaged) {
+        } catch (IOException e) {
             throw new UnreadableException(
                     "its EXIF data is damaged, so its orientation is unknown",
                     "Save it again without EXIF, upright.",
-                    damaged);
+                    e);
         }
     }
 

@@ -24,7 +24,7 @@ import javax.imageio.ImageReader;
 import javax.imageio.ImageTypeSpecifier;
 import javax.imageio.spi.ImageReaderSpi;
 import javax.imageio.stream.ImageInputStream;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.FileErrors;
 
 /**
  * Decodes PNG, JPEG and TIFF files.
@@ -78,8 +78,8 @@ public final class ImageDecoder {
             } finally {
                 reader.dispose();
             }
-        } catch (UnreadableException told) {
-            throw told;
+        } catch (UnreadableException e) {
+            throw e;
         } catch (IOException | RuntimeException e) {
             // Decoders throw arbitrary runtime exceptions on damaged files.
             String told = String.valueOf(e.getMessage());
@@ -98,7 +98,7 @@ public final class ImageDecoder {
             return new UnreadableException("it is not a PNG, TIFF or JPEG", SAVE_AGAIN);
         } catch (IOException e) {
             return new UnreadableException(
-                    "it cannot be opened (" + FileTrouble.reason(e) + ")", "Give this user read permission.", e);
+                    "it cannot be opened (" + FileErrors.reason(e) + ")", "Give this user read permission.", e);
         }
     }
 
@@ -139,9 +139,9 @@ public final class ImageDecoder {
                 }
                 png.seek(next);
             }
-        } catch (EOFException early) {
+        } catch (EOFException e) {
             return true;
-        } catch (IOException refused) {
+        } catch (IOException e) {
             return false;
         }
     }

@@ -10,7 +10,7 @@ import org.asyndgan.base.FloatTensor;
  */
 public final class LabelMap {
 
-    public static final int MOST_CLASSES = 128;
+    public static final int MAX_CLASSES = 128;
 
     private final int height;
     private final int width;
@@ -22,9 +22,9 @@ public final class LabelMap {
             throw new IllegalArgumentException(
                     "A label map of " + height + " x " + width + " pixels cannot have " + indices.length + " indices");
         }
-        if (classes < 2 || classes > MOST_CLASSES) {
+        if (classes < 2 || classes > MAX_CLASSES) {
             throw new IllegalArgumentException(
-                    "A label map has 2 to " + MOST_CLASSES + " classes, the background included, not " + classes);
+                    "A label map has 2 to " + MAX_CLASSES + " classes, the background included, not " + classes);
         }
         for (byte index : indices) {
             if (index < 0 || index >= classes) {
@@ -41,7 +41,7 @@ public final class LabelMap {
     /**
      * A label map with a copy of these indices.
      *
-     * @param classes K, the background included, 2 … {@link #MOST_CLASSES}
+     * @param classes K, the background included, 2 … {@link #MAX_CLASSES}
      * @param indices row-major, height · width of them, each 0 … K - 1
      */
     public static LabelMap of(int height, int width, int classes, byte[] indices) {

@@ -16,7 +16,7 @@ public final class MaskRecombination {
     private static final double SCALE = 0.1;
     private static final double SHIFT = 0.05;
     private static final double ELASTIC = 0.03;
-    private static final int FEWEST_CLASSES = 3;
+    private static final int MIN_CLASSES = 3;
 
     private MaskRecombination() {}
 
@@ -27,7 +27,7 @@ public final class MaskRecombination {
      * @param found provides the lesion; called only with three or more classes
      */
     public static LabelMap of(LabelMap outline, Supplier<LabelMap> found, SplittableRandom random) {
-        LabelMap mask = outline.classes() < FEWEST_CLASSES ? outline : joined(outline, found.get());
+        LabelMap mask = outline.classes() < MIN_CLASSES ? outline : joined(outline, found.get());
         return warp(mask, random).of(mask);
     }
 

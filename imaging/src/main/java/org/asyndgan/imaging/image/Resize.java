@@ -18,7 +18,7 @@ import org.asyndgan.base.FloatTensor;
 public record Resize(int height, int width) {
 
     /** Share of a pixel's area under which an object is noise. */
-    private static final double LEAST_OBJECT = 0.25;
+    private static final double MIN_OBJECT = 0.25;
 
     public Resize {
         if (height < 1 || width < 1) {
@@ -185,7 +185,7 @@ public record Resize(int height, int width) {
         Map<Integer, Map<Integer, Integer>> lost = new HashMap<>();
         for (int p = 0; p < labels.size(); p++) {
             int object = objects.at(p);
-            if (object > 0 && !kept[object] && objects.area(object) >= LEAST_OBJECT * pixelArea) {
+            if (object > 0 && !kept[object] && objects.area(object) >= MIN_OBJECT * pixelArea) {
                 lost.computeIfAbsent(object, none -> new HashMap<>()).merge(target(labels, p), 1, Integer::sum);
             }
         }

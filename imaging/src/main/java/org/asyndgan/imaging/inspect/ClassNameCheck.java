@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.Doubt;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Warning;
 
 /** Checks the class names of {@code dataset.json} against the label values and across sites. */
 final class ClassNameCheck {
@@ -17,14 +17,14 @@ final class ClassNameCheck {
     private static final String IGNORED = "ignore";
 
     private final Map<String, Use> first = new HashMap<>();
-    private final List<Doubt> doubts = new ArrayList<>();
+    private final List<Warning> warnings = new ArrayList<>();
 
     private record Use(String site, int value) {}
 
     private ClassNameCheck() {}
 
     /** @param summary of the same sites, in their order */
-    static List<Doubt> doubts(DatasetFolder folder, DatasetSummary summary) {
+    static List<Warning> warnings(DatasetFolder folder, DatasetSummary summary) {
         ClassNameCheck classes = new ClassNameCheck();
         for (int i = 0; i < folder.sites().size(); i++) {
             SiteFolder site = folder.sites().get(i);
@@ -34,13 +34,13 @@ final class ClassNameCheck {
                 classes.requireNames(site.name(), names, summary.sites().get(i).labelValues());
             }
         }
-        return classes.doubts;
+        return classes.warnings;
     }
 
     private void compare(String name, Use use) {
         Use before = first.putIfAbsent(name.toLowerCase(Locale.ROOT), use);
         if (before != null && before.value != use.value) {
-            doubts.add(Doubt.serious("Sites " + before.site + " and " + use.site + " give the class " + name
+            warnings.add(Warning.serious("Sites " + before.site + " and " + use.site + " give the class " + name
                     + " the values "
                     + before.value + " and " + use.value + ". Remap one of them with --label-map, such as "
                     + use.site + ":" + use.value + "=" + before.value + "."));
@@ -53,12 +53,12 @@ final class ClassNameCheck {
                 .map(String::valueOf)
                 .collect(Collectors.joining(", "));
         if (!unnamed.isEmpty()) {
-            doubts.add(Doubt.serious("Site " + site + ": its dataset.json names no class of the label values " + unnamed
-                    + ". Name them, or map them with --label-map."));
+            warnings.add(Warning.serious("Site " + site + ": its dataset.json names no class of the label values "
+                    + unnamed + ". Name them, or map them with --label-map."));
         }
         for (int value : values) {
             if (IGNORED.equals(names.get(value))) {
-                doubts.add(Doubt.serious("Site " + site + ": nnU-Net ignores the pixels of label value " + value
+                warnings.add(Warning.serious("Site " + site + ": nnU-Net ignores the pixels of label value " + value
                         + ", and here they would be a class. Make them background with --label-map " + value
                         + "=0, or another class."));
             }

@@ -1,22 +1,22 @@
 package org.asyndgan.imaging.inspect;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.Doubt;
 import org.asyndgan.imaging.dataset.LabelReader;
-import org.asyndgan.imaging.dataset.LoadedPair;
-import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
@@ -25,15 +25,15 @@ import org.asyndgan.imaging.image.LabelMap;
  * @param sites in the order of names
  * @param classes all label values that occur at any site, and 0
  * @param channels 3 if any image is in colour, else 1
- * @param doubts about single sites and duplicate images
+ * @param warnings about single sites and duplicate images
  * @param notes the first few duplicates
  */
 public record DatasetSummary(
-        List<Site> sites, ClassTable classes, int channels, List<Doubt> doubts, List<String> notes) {
+        List<Site> sites, ClassTable classes, int channels, List<Warning> warnings, List<String> notes) {
 
     public DatasetSummary {
         sites = List.copyOf(sites);
-        doubts = List.copyOf(doubts);
+        warnings = List.copyOf(warnings);
         notes = List.copyOf(notes);
     }
 
@@ -45,14 +45,14 @@ public record DatasetSummary(
      */
     public static DatasetSummary of(DatasetFolder folder) {
         List<Site> sites = new ArrayList<>();
-        List<Doubt> doubts = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         DuplicateImages twins = new DuplicateImages();
         SortedSet<Integer> values = new TreeSet<>();
         for (SiteFolder site : folder.sites()) {
             Site found = survey(site, twins);
             sites.add(found);
             values.addAll(found.labelValues());
-            doubts.addAll(found.doubts());
+            warnings.addAll(found.warnings());
         }
         if (values.stream().noneMatch(value -> value > 0)) {
             throw new DatasetException(
@@ -61,26 +61,26 @@ public record DatasetSummary(
                             + " must mark something with another value.");
         }
         int classes = values.size() + (values.contains(0) ? 0 : 1);
-        if (classes > LabelMap.MOST_CLASSES) {
+        if (classes > LabelMap.MAX_CLASSES) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
                     "The labels under " + folder.root() + " hold " + values.size() + " different values"
                             + (values.contains(0) ? "" : " beside 0") + ", but each value is a class and the limit is "
-                            + LabelMap.MOST_CLASSES
+                            + LabelMap.MAX_CLASSES
                             + ". Use the same values for the same classes at all sites; --label-map changes those of"
                             + " one.");
         }
-        doubts.addAll(twins.doubts());
+        warnings.addAll(twins.warnings());
         int channels = sites.stream().mapToInt(Site::channels).max().orElse(1);
         return new DatasetSummary(
-                sites, ClassTable.of(values).named(folder.classNames()), channels, doubts, twins.notes());
+                sites, ClassTable.of(values).named(folder.classNames()), channels, warnings, twins.notes());
     }
 
     private static Site survey(SiteFolder site, DuplicateImages twins) {
         LabelReader reading = LabelReader.of(site);
         SiteSurvey survey = new SiteSurvey(site, reading);
-        for (PairFile file : site.pairs()) {
-            LoadedPair pair = LoadedPair.read(file, reading);
+        for (CaseFiles file : site.pairs()) {
+            LoadedCase pair = LoadedCase.read(file, reading);
             survey.add(pair);
             twins.add(site.name(), file, pair.image(), pair.label());
         }
@@ -98,12 +98,12 @@ public record DatasetSummary(
     }
 
     /** The least shorter side of any image, pixels. */
-    public int leastShorterSide() {
+    public int minShorterSide() {
         return shorterSides().firstKey();
     }
 
     /** The median shorter side, pixels. */
-    public int usualShorterSide() {
+    public int medianShorterSide() {
         TreeMap<Integer, Integer> all = shorterSides();
         int images = all.values().stream().mapToInt(Integer::intValue).sum();
         int seen = 0;
@@ -154,7 +154,7 @@ public record DatasetSummary(
             double foreground,
             OrientationEvidence uprightness,
             List<String> notes,
-            List<Doubt> doubts) {
+            List<Warning> warnings) {
 
         int pairs(Split split) {
             return switch (split) {

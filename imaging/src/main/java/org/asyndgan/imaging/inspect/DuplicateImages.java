@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.imaging.dataset.Doubt;
-import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.RawImage;
 
 /** Finds duplicate images and shared masks by hashing their pixels. Constant images are not counted as duplicates. */
 final class DuplicateImages {
 
-    private static final int MOST_NOTES = 3;
+    private static final int MAX_NOTES = 3;
 
     private final Map<BigInteger, Place> seen = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
@@ -33,7 +33,7 @@ final class DuplicateImages {
         }
     }
 
-    void add(String site, PairFile file, RawImage image, RawImage label) {
+    void add(String site, CaseFiles file, RawImage image, RawImage label) {
         BigInteger digest = digest(image);
         masks.add(file.split(), digest, label);
         if (image.isUniform()) {
@@ -47,7 +47,7 @@ final class DuplicateImages {
         boolean isAcross = (twin.split() == Split.TEST) != (place.split() == Split.TEST);
         across += isAcross ? 1 : 0;
         within += isAcross ? 0 : 1;
-        if (notes.size() < MOST_NOTES) {
+        if (notes.size() < MAX_NOTES) {
             notes.add("The same picture twice: " + twin + " and " + place);
         }
     }
@@ -58,8 +58,8 @@ final class DuplicateImages {
             digest.update(image.toString().getBytes(StandardCharsets.UTF_8));
             image.digestInto(digest);
             return new BigInteger(1, digest.digest());
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("Every Java has SHA-256", impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every Java has SHA-256", e);
         }
     }
 
@@ -69,16 +69,17 @@ final class DuplicateImages {
     }
 
     /** The warnings name no images, so they are safe to log. */
-    List<Doubt> doubts() {
-        List<Doubt> doubts = new ArrayList<>();
+    List<Warning> warnings() {
+        List<Warning> warnings = new ArrayList<>();
         if (across > 0) {
-            doubts.add(Doubt.serious(across + " images are pixel for pixel the same in training and test; this leakage"
-                    + " inflates test scores. Remove the duplicates."));
+            warnings.add(
+                    Warning.serious(across + " images are pixel for pixel the same in training and test; this leakage"
+                            + " inflates test scores. Remove the duplicates."));
         }
         if (within > 0) {
-            doubts.add(Doubt.aside(within + " images are there more than once, pixel for pixel."));
+            warnings.add(Warning.aside(within + " images are there more than once, pixel for pixel."));
         }
-        masks.doubt().ifPresent(doubts::add);
-        return doubts;
+        masks.warning().ifPresent(warnings::add);
+        return warnings;
     }
 }

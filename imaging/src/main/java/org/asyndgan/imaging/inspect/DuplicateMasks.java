@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.imaging.dataset.Doubt;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.RawImage;
 
 /**
@@ -17,10 +17,10 @@ import org.asyndgan.imaging.image.RawImage;
 final class DuplicateMasks {
 
     /** Smaller masks, in pixels, may be alike by chance. */
-    private static final int LEAST_LABELLED = 100;
+    private static final int MIN_LABELLED = 100;
 
     /** A mask shared by more images is not patient-specific; it may be a camera's field of view. */
-    private static final int MOST_IMAGES = 8;
+    private static final int MAX_IMAGES = 8;
 
     private final Map<BigInteger, Group> groups = new HashMap<>();
 
@@ -34,7 +34,7 @@ final class DuplicateMasks {
 
     /** @param image its digest */
     void add(Split split, BigInteger image, RawImage label) {
-        if (label.size() - label.histogram()[0] < LEAST_LABELLED) {
+        if (label.size() - label.histogram()[0] < MIN_LABELLED) {
             return;
         }
         Group group = groups.computeIfAbsent(DuplicateImages.digest(label), none -> new Group());
@@ -44,15 +44,15 @@ final class DuplicateMasks {
         }
     }
 
-    Optional<Doubt> doubt() {
+    Optional<Warning> warning() {
         int shared = groups.values().stream()
-                .filter(group -> group.learned > 0 && group.images.size() <= MOST_IMAGES)
+                .filter(group -> group.learned > 0 && group.images.size() <= MAX_IMAGES)
                 .mapToInt(group -> group.tested)
                 .sum();
         return shared == 0
                 ? Optional.empty()
-                : Optional.of(
-                        Doubt.serious(shared + " test images have, pixel for pixel, the mask of a training image, which"
+                : Optional.of(Warning.serious(
+                        shared + " test images have, pixel for pixel, the mask of a training image, which"
                                 + " suggests the same patient; this leakage inflates test scores. Give scans of one patient the"
                                 + " same name in the column patient of a manifest.csv, or keep one scan of each."));
     }

@@ -8,10 +8,10 @@ import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetSettings;
-import org.asyndgan.imaging.dataset.Doubt;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Warning;
 
 /**
  * A site's loaded pairs and their inspection.
@@ -37,10 +37,10 @@ public record InspectedSite(SiteDataset dataset, Inspection inspection) {
             twins.add(folder.name(), pair.file(), pair.image(), pair.label());
         });
         DatasetSummary.Site site = survey.site();
-        List<Doubt> doubts = new ArrayList<>(site.doubts());
-        doubts.addAll(twins.doubts());
+        List<Warning> warnings = new ArrayList<>(site.warnings());
+        warnings.addAll(twins.warnings());
         DatasetSummary summary =
-                new DatasetSummary(List.of(site), table, dataset.settings().channels(), doubts, twins.notes());
+                new DatasetSummary(List.of(site), table, dataset.settings().channels(), warnings, twins.notes());
         return new InspectedSite(dataset, Inspection.of(alone, summary));
     }
 }

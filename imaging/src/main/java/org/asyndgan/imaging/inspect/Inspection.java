@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.inspect;
 
-import org.asyndgan.base.ErrorCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,23 +9,24 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.Doubt;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.SiteName;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
 
 /**
  * The inspection report of a data set.
  *
  * @param lines the summary
  * @param remarks the lines about decoding and skipped files, prefixed with their site
- * @param doubts warnings
+ * @param warnings warnings
  * @param refusal the error that makes the data set unusable, if any
  */
-public record Inspection(List<String> lines, List<String> remarks, List<Doubt> doubts, Optional<String> refusal) {
+public record Inspection(List<String> lines, List<String> remarks, List<Warning> warnings, Optional<String> refusal) {
 
     private static final int FEW_PAIRS = 20;
     private static final double LITTLE_FOREGROUND = 0.005;
@@ -34,7 +34,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
     public Inspection {
         lines = List.copyOf(lines);
         remarks = List.copyOf(remarks);
-        doubts = List.copyOf(doubts);
+        warnings = List.copyOf(warnings);
     }
 
     /** Reads every image; a {@link DatasetException} becomes the refusal. */
@@ -42,8 +42,8 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
         try {
             DatasetFolder folder = DatasetFolder.open(root).with(mapping);
             return of(folder, DatasetSummary.of(folder));
-        } catch (DatasetException wrong) {
-            return new Inspection(List.of(), List.of(), List.of(), Optional.of(wrong.getMessage()));
+        } catch (DatasetException e) {
+            return new Inspection(List.of(), List.of(), List.of(), Optional.of(e.getMessage()));
         }
     }
 
@@ -67,7 +67,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
             lines.add("  " + note);
             remarks.add(note);
         }
-        return new Inspection(lines, remarks, doubts(folder, summary), Optional.empty());
+        return new Inspection(lines, remarks, warnings(folder, summary), Optional.empty());
     }
 
     private static List<String> ofAllSites(DatasetFolder folder, DatasetSummary summary) {
@@ -96,31 +96,31 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
     /** The full report: summary, warnings and refusal. */
     public List<String> all() {
         List<String> all = new ArrayList<>(lines);
-        doubts.forEach(doubt -> all.add(doubt.text()));
+        warnings.forEach(warning -> all.add(warning.text()));
         refusal.ifPresent(all::add);
-        if (isUsable() && doubts.isEmpty()) {
+        if (isUsable() && warnings.isEmpty()) {
             all.add("Nothing looks wrong.");
         }
         return all;
     }
 
-    /** The doubts that make scores unreliable. */
-    public List<Doubt> seriousDoubts() {
-        return doubts.stream().filter(Doubt::spoilsScores).toList();
+    /** The warnings that make scores unreliable. */
+    public List<Warning> seriousWarnings() {
+        return warnings.stream().filter(Warning::spoilsScores).toList();
     }
 
     /**
-     * Requires serious doubts to be accepted.
+     * Requires serious warnings to be accepted.
      *
      * @param how the flag to name in the message
      * @throws DatasetException ADG-220 if they are not
      */
     public void requireAccepted(boolean isAccepted, String how) {
-        if (!isAccepted && !seriousDoubts().isEmpty()) {
+        if (!isAccepted && !seriousWarnings().isEmpty()) {
             throw new DatasetException(
                     ErrorCode.DATA_WARNINGS,
                     "The data set can be used, but scores would be unreliable: "
-                            + seriousDoubts().stream().map(Doubt::text).collect(Collectors.joining(" "))
+                            + seriousWarnings().stream().map(Warning::text).collect(Collectors.joining(" "))
                             + " Fix that, or continue with " + how + ".");
         }
     }
@@ -154,18 +154,18 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
                 .orElseThrow();
     }
 
-    private static List<Doubt> doubts(DatasetFolder folder, DatasetSummary summary) {
-        List<Doubt> doubts = new ArrayList<>(summary.doubts());
+    private static List<Warning> warnings(DatasetFolder folder, DatasetSummary summary) {
+        List<Warning> warnings = new ArrayList<>(summary.warnings());
         if (summary.pairs(Split.TEST) == 0) {
-            doubts.add(Doubt.aside("There is no test pair, so that nothing can be scored."));
+            warnings.add(Warning.aside("There is no test pair, so that nothing can be scored."));
         }
-        doubts.addAll(PatientOverlap.doubts(folder));
-        doubts.addAll(conventions(summary));
-        doubts.addAll(ClassNameCheck.doubts(folder, summary));
+        warnings.addAll(PatientOverlap.warnings(folder));
+        warnings.addAll(conventions(summary));
+        warnings.addAll(ClassNameCheck.warnings(folder, summary));
         for (DatasetSummary.Site site : summary.sites()) {
             if (site.train() > 0 && site.train() < FEW_PAIRS) {
-                doubts.add(
-                        Doubt.aside(
+                warnings.add(
+                        Warning.aside(
                                 "Site " + site.name() + " has " + site.train()
                                         + " training pairs, few for a discriminator; use --image-fit crop with --image-views above 1."));
             }
@@ -173,18 +173,18 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
                     .containsAll(summary.classes()
                             .values()
                             .subList(1, summary.classes().classes()))) {
-                doubts.add(Doubt.aside("Site " + site.name() + " has only the label values " + site.labelValues()
+                warnings.add(Warning.aside("Site " + site.name() + " has only the label values " + site.labelValues()
                         + " of " + summary.classes() + "."));
             }
             if (site.foreground() < LITTLE_FOREGROUND) {
-                doubts.add(Doubt.aside(String.format(
+                warnings.add(Warning.aside(String.format(
                         Locale.ROOT,
                         "Site %s has labels above 0 in %.2f %% of the pixels; small images may lose them.",
                         site.name(),
                         site.foreground() * 100)));
             }
             if (!SiteName.isAllowed(site.name())) {
-                doubts.add(Doubt.aside(SiteName.refusal(site.name())
+                warnings.add(Warning.aside(SiteName.refusal(site.name())
                         + ". A worker can be given another name with --name; for train, rename the folder."));
             }
         }
@@ -193,35 +193,35 @@ public record Inspection(List<String> lines, List<String> remarks, List<Doubt> d
                 .map(DatasetSummary.Site::name)
                 .collect(Collectors.joining(", "));
         if (!grey.isEmpty()) {
-            doubts.add(Doubt.aside("Grey where other sites are in colour: " + grey + "."));
+            warnings.add(Warning.aside("Grey where other sites are in colour: " + grey + "."));
         }
         long bits = summary.sites().stream()
                 .map(DatasetSummary.Site::bits)
                 .distinct()
                 .count();
         if (bits > 1) {
-            doubts.add(Doubt.aside("Some sites have 8 and some 16 bits a sample; use --image-scaling percentile."));
+            warnings.add(Warning.aside("Some sites have 8 and some 16 bits a sample; use --image-scaling percentile."));
         }
-        return doubts;
+        return warnings;
     }
 
     /** Sites with disjoint foreground values probably encode the same class differently. */
-    private static List<Doubt> conventions(DatasetSummary summary) {
-        List<Doubt> doubts = new ArrayList<>();
+    private static List<Warning> conventions(DatasetSummary summary) {
+        List<Warning> warnings = new ArrayList<>();
         List<DatasetSummary.Site> marked =
                 summary.sites().stream().filter(site -> !marks(site).isEmpty()).toList();
         for (int i = 1; i < marked.size(); i++) {
             DatasetSummary.Site first = marked.get(0);
             DatasetSummary.Site other = marked.get(i);
             if (Collections.disjoint(marks(first), marks(other))) {
-                doubts.add(Doubt.serious("Sites " + first.name() + " and " + other.name()
+                warnings.add(Warning.serious("Sites " + first.name() + " and " + other.name()
                         + " have no label value above 0 in common (" + first.labelValues() + " and "
                         + other.labelValues() + "). If they mean the same classes, say so with --label-map, such as "
                         + other.name() + ":" + marks(other).get(marks(other).size() - 1) + "="
                         + marks(first).get(marks(first).size() - 1) + "."));
             }
         }
-        return doubts;
+        return warnings;
     }
 
     private static List<Integer> marks(DatasetSummary.Site site) {

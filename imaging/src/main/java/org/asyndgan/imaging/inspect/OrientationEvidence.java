@@ -14,7 +14,7 @@ import org.asyndgan.imaging.dataset.Augmentation;
 public record OrientationEvidence(int images, int overUpsideDown, int overTurned) {
 
     /** Between the share among heads (0.89 and more of brain_lgg's sites) and that among cells (0.69 and less). */
-    private static final double LEAST_SHARE = 0.75;
+    private static final double MIN_SHARE = 0.75;
 
     /** The largest augmentation that keeps the orientation realistic. */
     static Augmentation symmetryOf(Collection<OrientationEvidence> sites) {
@@ -29,6 +29,6 @@ public record OrientationEvidence(int images, int overUpsideDown, int overTurned
 
     /** The fraction must also exceed chance by two standard deviations, 1 / sqrt(n). */
     private static boolean isTold(int agreeing, int images) {
-        return images > 0 && agreeing >= Math.max(LEAST_SHARE, 0.5 + 1 / Math.sqrt(images)) * images;
+        return images > 0 && agreeing >= Math.max(MIN_SHARE, 0.5 + 1 / Math.sqrt(images)) * images;
     }
 }

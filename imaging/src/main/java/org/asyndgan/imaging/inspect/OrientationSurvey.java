@@ -14,7 +14,7 @@ final class OrientationSurvey {
     /** Thumbnail size: it resolves a head, but hardly a microscope's vignetting. */
     private static final int SIDE = 16;
 
-    private static final int MOST = 512;
+    private static final int MAX_COUNT = 512;
     private static final Dihedral QUARTER_TURN = new Dihedral(1);
 
     private final List<Small> images = new ArrayList<>();
@@ -40,7 +40,7 @@ final class OrientationSurvey {
         }
         if (offered++ % stride == 0) {
             images.add(new Small(patient, small(image)));
-            if (images.size() == MOST) {
+            if (images.size() == MAX_COUNT) {
                 thin();
             }
         }

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.Doubt;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
 
 /** Detects patient leakage between training and test, within and across sites. */
 final class PatientOverlap {
@@ -21,9 +21,9 @@ final class PatientOverlap {
 
     private PatientOverlap() {}
 
-    /** A doubt for each site, and one for patients whom two sites share. */
-    static List<Doubt> doubts(DatasetFolder folder) {
-        List<Doubt> doubts = new ArrayList<>();
+    /** A warning for each site, and one for patients whom two sites share. */
+    static List<Warning> warnings(DatasetFolder folder) {
+        List<Warning> warnings = new ArrayList<>();
         Set<String> learned = new TreeSet<>();
         Set<String> tested = new TreeSet<>();
         Set<String> told = new TreeSet<>();
@@ -35,22 +35,23 @@ final class PatientOverlap {
             both.retainAll(ofSite);
             told.addAll(both);
             if (!both.isEmpty()) {
-                doubts.add(Doubt.serious("Site " + site.name() + ": " + both.size()
+                warnings.add(Warning.serious("Site " + site.name() + ": " + both.size()
                         + " patients are both in and outside the test set; this leakage inflates test scores."));
             }
         }
-        folder.sites().forEach(site -> inNames(site).ifPresent(doubts::add));
+        folder.sites().forEach(site -> inNames(site).ifPresent(warnings::add));
         tested.retainAll(learned);
         tested.removeAll(told);
         if (!tested.isEmpty()) {
-            doubts.add(Doubt.serious(tested.size() + " patients have test pairs at one site and others at another; this"
-                    + " leakage inflates test scores. If they are different people, give them different ids."));
+            warnings.add(
+                    Warning.serious(tested.size() + " patients have test pairs at one site and others at another; this"
+                            + " leakage inflates test scores. If they are different people, give them different ids."));
         }
-        return doubts;
+        return warnings;
     }
 
     /** Without patient ids, file names that differ only in a trailing number may belong to one patient. */
-    private static Optional<Doubt> inNames(SiteFolder site) {
+    private static Optional<Warning> inNames(SiteFolder site) {
         if (site.pairs().stream().anyMatch(pair -> pair.patient().isPresent())) {
             return Optional.empty();
         }
@@ -68,7 +69,7 @@ final class PatientOverlap {
                         || groups.size() == 1
                         || groups.size() * 2 > site.pairs().size()
                 ? Optional.empty()
-                : Optional.of(Doubt.aside("Site " + site.name() + ": if names that begin with " + both.get(0)
+                : Optional.of(Warning.aside("Site " + site.name() + ": if names that begin with " + both.get(0)
                         + " are one patient's, that patient is both in and outside the test set, and so are "
                         + (both.size() - 1)
                         + " more; a column patient in a manifest.csv keeps patients together."));

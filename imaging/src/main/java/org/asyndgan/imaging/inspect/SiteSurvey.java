@@ -1,19 +1,19 @@
 package org.asyndgan.imaging.inspect;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetException;
-import org.asyndgan.imaging.dataset.Doubt;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LabelSurvey;
-import org.asyndgan.imaging.dataset.LoadedPair;
-import org.asyndgan.imaging.dataset.PairFile;
+import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 
@@ -48,10 +48,10 @@ final class SiteSurvey {
     }
 
     /** @throws DatasetException ADG-214 if the labels hold more values than there can be classes */
-    void add(LoadedPair pair) {
+    void add(LoadedCase pair) {
         RawImage image = pair.image();
         pairs++;
-        sizes.merge(LoadedPair.size(image), 1, Integer::sum);
+        sizes.merge(LoadedCase.size(image), 1, Integer::sum);
         shorterSides.merge(Math.min(image.width(), image.height()), 1, Integer::sum);
         channels = Math.max(channels, image.channels());
         bits = Math.max(bits, image.bits());
@@ -73,13 +73,13 @@ final class SiteSurvey {
         return 1 - (double) label.histogram()[0] / label.size();
     }
 
-    private void requireFewValues(PairFile file) {
+    private void requireFewValues(CaseFiles file) {
         int found = labels.values().size();
-        if (found > LabelMap.MOST_CLASSES) {
+        if (found > LabelMap.MAX_CLASSES) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
                     "With label " + file.label() + " the labels of its site hold " + found
-                            + " different values, but each value is a class and the limit is " + LabelMap.MOST_CLASSES
+                            + " different values, but each value is a class and the limit is " + LabelMap.MAX_CLASSES
                             + ". If values number single objects (instance masks), make them one class with"
                             + " --label-map 1-65535=1; if they are parts of an anatomy, join or leave out some, such as with"
                             + " --label-map 1-90=1,91-65535=0; if the labels went through a JPEG or were scaled, export them"
@@ -103,7 +103,7 @@ final class SiteSurvey {
                 foreground / pairs,
                 uprightness.found(),
                 notes(),
-                doubts());
+                warnings());
     }
 
     private List<String> notes() {
@@ -130,22 +130,24 @@ final class SiteSurvey {
         return notes;
     }
 
-    private List<Doubt> doubts() {
+    private List<Warning> warnings() {
         String site = "Site " + folder.name();
-        List<Doubt> doubts = new ArrayList<>(folder.leftAside().doubts(folder.name()));
+        List<Warning> warnings = new ArrayList<>(folder.leftAside().warnings(folder.name()));
         if (uniform == pairs) {
-            doubts.add(Doubt.serious(site + ": every image has one value throughout. Export the images again."));
+            warnings.add(Warning.serious(site + ": every image has one value throughout. Export the images again."));
         } else if (uniform > 0) {
-            doubts.add(Doubt.aside(site + ": " + uniform + " of " + pairs + " images have one value throughout."));
+            warnings.add(Warning.aside(site + ": " + uniform + " of " + pairs + " images have one value throughout."));
         }
         if (labels.isEmpty() && !folder.pairs(Split.TRAIN).isEmpty()) {
-            doubts.add(Doubt.serious(site + ": no label marks anything, so that its discriminator sees empty masks."));
+            warnings.add(
+                    Warning.serious(site + ": no label marks anything, so that its discriminator sees empty masks."));
         }
         if (labels.lacksBackground()) {
-            doubts.add(Doubt.serious(site + ": no label holds 0, which is the background; map the background to 0 with"
-                    + " --label-map, such as 1=0."));
+            warnings.add(
+                    Warning.serious(site + ": no label holds 0, which is the background; map the background to 0 with"
+                            + " --label-map, such as 1=0."));
         } else if (foreground / pairs > MOSTLY_MARKED) {
-            doubts.add(Doubt.aside(String.format(
+            warnings.add(Warning.aside(String.format(
                     Locale.ROOT,
                     "%s has labels above 0 in %.1f %% of the pixels; if background and foreground are swapped, use"
                             + " --label-map, such as 0=255,255=0.",
@@ -153,30 +155,31 @@ final class SiteSurvey {
                     foreground / pairs * 100)));
         }
         if (labels.hasTwoConventions()) {
-            doubts.add(Doubt.serious(
+            warnings.add(Warning.serious(
                     site + " stores the foreground as 1 in some labels and as 255 in others; if they are one"
                             + " class, say so with --label-map 255=1."));
         }
         int framed = labels.framed();
         if (framed >= SWAPPED * pairs && framed <= (1 - SWAPPED) * pairs) {
-            doubts.add(
-                    Doubt.aside(site + ": " + framed + " of " + pairs + " labels are marked all along their edge, the"
+            warnings.add(
+                    Warning.aside(site + ": " + framed + " of " + pairs + " labels are marked all along their edge, the"
                             + " others are not; if they are inverted, export them again."));
         }
         if (labels.looksLikeJpeg()) {
-            doubts.add(Doubt.serious(site + ": label values lie close to 0 and to 255, which suggests JPEG artefacts."
-                    + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255."));
+            warnings.add(
+                    Warning.serious(site + ": label values lie close to 0 and to 255, which suggests JPEG artefacts."
+                            + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255."));
         } else if (labels.looksLikeObjects()) {
-            doubts.add(Doubt.serious(site + ": the " + labels.values().size()
+            warnings.add(Warning.serious(site + ": the " + labels.values().size()
                     + " label values look like instance ids, not classes; make them one class with"
                     + " --label-map 1-65535=1. If they are parts of an anatomy, join those that belong together, such as with"
                     + " --label-map 1-36=1,37-90=2."));
         } else if (!labels.softValues().isEmpty()) {
-            doubts.add(Doubt.serious(site + ": the label values "
+            warnings.add(Warning.serious(site + ": the label values "
                     + labels.softValues().stream().map(String::valueOf).collect(Collectors.joining(", "))
                     + " lie only between others, as the soft edges of a scaled mask do. Export the labels again without"
                     + " smoothing, or map them with --label-map, such as 1-127=0,128-255=255."));
         }
-        return doubts;
+        return warnings;
     }
 }

@@ -17,7 +17,7 @@ import org.asyndgan.imaging.image.LabelMap;
 public final class MaskContrast {
 
     /** Smaller classes are ignored. */
-    private static final int LEAST_PIXELS = 12;
+    private static final int MIN_PIXELS = 12;
 
     private MaskContrast() {}
 
@@ -25,13 +25,13 @@ public final class MaskContrast {
      * The contrast of one pair.
      *
      * @param image in [-1, 1], shape [C, H, W]
-     * @return at least 0; nothing if the mask has no class, or no background, of {@value #LEAST_PIXELS} pixels
+     * @return at least 0; nothing if the mask has no class, or no background, of {@value #MIN_PIXELS} pixels
      */
     public static OptionalDouble of(FloatTensor image, LabelMap labels) {
         int channels = image.dim(0);
         int plane = labels.size();
         int[] counts = labels.histogram();
-        if (counts[0] < LEAST_PIXELS) {
+        if (counts[0] < MIN_PIXELS) {
             return OptionalDouble.empty();
         }
         double[][] maps = new double[channels + 1][];
@@ -45,7 +45,7 @@ public final class MaskContrast {
         double sum = 0;
         int classes = 0;
         for (int k = 1; k < counts.length; k++) {
-            if (counts[k] >= LEAST_PIXELS) {
+            if (counts[k] >= MIN_PIXELS) {
                 double most = 0;
                 for (double[] map : maps) {
                     most = Math.max(most, effect(map, labels, k));

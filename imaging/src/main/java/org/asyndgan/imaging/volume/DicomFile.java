@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,7 +19,9 @@ import java.util.Set;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
 /**
  * Parses the top-level pixel and geometry elements of a DICOM file (PS3.5, PS3.10).
@@ -32,12 +32,12 @@ import org.asyndgan.base.FileTrouble;
 final class DicomFile {
 
     private static final int PREAMBLE = 128;
-    private static final long MOST_BYTES = 1L << 28;
+    private static final long MAX_BYTES = 1L << 28;
     private static final int DEEPEST = 64;
     private static final int META_GROUP = 0x0002;
     private static final int FIRST_GROUP = 0x0008;
     private static final int LAST_FIRST_ELEMENT = 0x0018;
-    private static final int LONGEST_FIRST_VALUE = 128;
+    private static final int MAX_FIRST_VALUE = 128;
     private static final int ITEM = 0xfffee000;
     private static final int ITEM_END = 0xfffee00d;
     private static final int SEQUENCE_END = 0xfffee0dd;
@@ -59,7 +59,7 @@ final class DicomFile {
             byte[] start = in.readNBytes(PREAMBLE + 4);
             return hasPreamble(start) || beginsWithAnElement(start);
         } catch (IOException e) {
-            throw new DicomFile(path).refused("it cannot be read (" + FileTrouble.reason(e) + ")", e);
+            throw new DicomFile(path).refused("it cannot be read (" + FileErrors.reason(e) + ")", e);
         }
     }
 
@@ -75,7 +75,7 @@ final class DicomFile {
         int group = start.getShort(0) & 0xffff;
         int element = start.getShort(2) & 0xffff;
         int length = start.getInt(4);
-        boolean isImplicit = length >= 0 && length <= LONGEST_FIRST_VALUE && length % 2 == 0;
+        boolean isImplicit = length >= 0 && length <= MAX_FIRST_VALUE && length % 2 == 0;
         return group == META_GROUP
                 ? element <= LAST_FIRST_ELEMENT && isExplicit(start, 0)
                 : group == FIRST_GROUP && element <= LAST_FIRST_ELEMENT && (isExplicit(start, 0) || isImplicit);
@@ -95,7 +95,7 @@ final class DicomFile {
         DicomFile file = new DicomFile(path);
         try {
             long size = Files.size(path);
-            if (size > MOST_BYTES) {
+            if (size > MAX_BYTES) {
                 throw file.refused("its " + size + " bytes exceed the limit for one slice");
             }
             byte[] content = Files.readAllBytes(path);
@@ -105,7 +105,7 @@ final class DicomFile {
         } catch (BufferUnderflowException | IndexOutOfBoundsException | ZipException e) {
             throw file.refused("it ends too early or is damaged", e);
         } catch (IOException e) {
-            throw file.refused("it cannot be read (" + FileTrouble.reason(e) + ")", e);
+            throw file.refused("it cannot be read (" + FileErrors.reason(e) + ")", e);
         }
     }
 
@@ -151,7 +151,7 @@ final class DicomFile {
         byte[] rest = new byte[bytes.remaining()];
         bytes.get(rest);
         try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(rest), new Inflater(true))) {
-            byte[] whole = in.readNBytes((int) MOST_BYTES);
+            byte[] whole = in.readNBytes((int) MAX_BYTES);
             return ByteBuffer.wrap(whole).order(ByteOrder.LITTLE_ENDIAN);
         }
     }
@@ -272,7 +272,8 @@ final class DicomFile {
     }
 
     CodedException refused(String why, Throwable cause) {
-        return new CodedException(ErrorCode.DICOM_INVALID, "DICOM file " + path + " cannot be used: " + why + ".", cause);
+        return new CodedException(
+                ErrorCode.DICOM_INVALID, "DICOM file " + path + " cannot be used: " + why + ".", cause);
     }
 
     /** The decoded elements and their tags. */

@@ -1,10 +1,10 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.CodedException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.volume.DicomFile.Element;
 
 /**

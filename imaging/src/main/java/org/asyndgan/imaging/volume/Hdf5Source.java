@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import io.jhdf.HdfFile;
 import io.jhdf.api.Attribute;
 import io.jhdf.api.Dataset;
@@ -15,6 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.UnusedFiles.Reason;
 
 /**
@@ -37,17 +37,17 @@ final class Hdf5Source {
     }
 
     /** @throws CodedException ADG-632 if the file is not laid out like that */
-    void read(Consumer<Scan> taker) {
+    void read(Consumer<Scan> consumer) {
         try (HdfFile hdf = new HdfFile(file)) {
             Map<String, Node> root = hdf.getChildren();
             if (root.containsKey("train")) {
                 for (String split : new String[] {"train", "test"}) {
                     if (root.get(split) instanceof Group slices) {
-                        brain(slices, split, taker);
+                        brain(slices, split, consumer);
                     }
                 }
             } else if (root.get("images") instanceof Group images && root.get("labels") instanceof Group labels) {
-                nuclei(images, labels, taker);
+                nuclei(images, labels, consumer);
             } else {
                 throw wrong("it has the groups " + root.keySet() + ", but neither train nor images and labels");
             }
@@ -61,7 +61,7 @@ final class Hdf5Source {
         }
     }
 
-    private void brain(Group slices, String split, Consumer<Scan> taker) {
+    private void brain(Group slices, String split, Consumer<Scan> consumer) {
         new TreeMap<>(slices.getChildren()).forEach((name, node) -> {
             if (!(node instanceof Group slice)
                     || !(slice.getChild(modality) instanceof Dataset image)
@@ -71,7 +71,7 @@ final class Hdf5Source {
                                 ? ", but " + group.getChildren().keySet()
                                 : ""));
             }
-            taker.accept(scan(patient(seg).orElse(name), split, 1, image, seg));
+            consumer.accept(scan(patient(seg).orElse(name), split, 1, image, seg));
         });
     }
 
@@ -83,7 +83,7 @@ final class Hdf5Source {
         });
     }
 
-    private void nuclei(Group images, Group labels, Consumer<Scan> taker) {
+    private void nuclei(Group images, Group labels, Consumer<Scan> consumer) {
         new TreeMap<>(labels.getChildren())
                 .keySet().stream().filter(name -> images.getChild(name) == null).forEach(name -> findings.unused()
                         .add(Reason.NO_IMAGE, "labels/" + name));
@@ -91,7 +91,7 @@ final class Hdf5Source {
             if (!(node instanceof Dataset image) || !(labels.getChild(name) instanceof Dataset label)) {
                 throw wrong("image " + name + " has no label of that name");
             }
-            taker.accept(scan(name, "", image.getDimensions().length == 3 ? 3 : 1, image, label));
+            consumer.accept(scan(name, "", image.getDimensions().length == 3 ? 3 : 1, image, label));
         });
     }
 

@@ -7,10 +7,10 @@ import java.util.List;
  * Notes collected during an import.
  *
  * @param unused skipped files
- * @param doubts warnings for the user
+ * @param warnings warnings for the user
  * @param facts the processing of each patient, for {@code intake.txt}
  */
-record ImportNotes(UnusedFiles unused, List<String> doubts, List<String> facts) {
+record ImportNotes(UnusedFiles unused, List<String> warnings, List<String> facts) {
 
     ImportNotes() {
         this(new UnusedFiles(), new ArrayList<>(), new ArrayList<>());

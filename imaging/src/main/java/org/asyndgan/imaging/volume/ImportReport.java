@@ -11,18 +11,18 @@ import java.util.List;
  * @param of slices in the source
  * @param folder the site's
  * @param leftAside files that were not used, counted under their reasons; empty if there are none
- * @param doubts in sentences without their full stop
+ * @param warnings in sentences without their full stop
  */
-public record ImportReport(int slices, int of, Path folder, String leftAside, List<String> doubts) {
+public record ImportReport(int slices, int of, Path folder, String leftAside, List<String> warnings) {
 
     public ImportReport {
-        doubts = List.copyOf(doubts);
+        warnings = List.copyOf(warnings);
     }
 
     /** Safe to log: it names no image or patient. */
     @Override
     public String toString() {
-        return "slices=" + slices + " of=" + of + " folder=" + folder + " doubts=" + doubts.size();
+        return "slices=" + slices + " of=" + of + " folder=" + folder + " warnings=" + warnings.size();
     }
 
     /** The report for the console. */
@@ -32,7 +32,7 @@ public record ImportReport(int slices, int of, Path folder, String leftAside, Li
         if (!leftAside.isEmpty()) {
             lines.add("Left aside: " + leftAside + ".");
         }
-        doubts.forEach(doubt -> lines.add("Doubt: " + doubt + "."));
+        warnings.forEach(warning -> lines.add("Warning: " + warning + "."));
         return lines;
     }
 }

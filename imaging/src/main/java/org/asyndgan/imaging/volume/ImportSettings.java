@@ -26,7 +26,7 @@ public record ImportSettings(
         boolean overwrite) {
 
     /** The paper's rule. */
-    public static final int LEAST_LABELLED = 10;
+    public static final int MIN_LABELLED = 10;
 
     public ImportSettings {
         if (!SiteName.isAllowed(site)) {
@@ -39,6 +39,6 @@ public record ImportSettings(
 
     /** The defaults, except that an earlier import is overwritten. */
     static ImportSettings usual(String site) {
-        return new ImportSettings(site, LEAST_LABELLED, false, true, "t2", Optional.empty(), false, true);
+        return new ImportSettings(site, MIN_LABELLED, false, true, "t2", Optional.empty(), false, true);
     }
 }

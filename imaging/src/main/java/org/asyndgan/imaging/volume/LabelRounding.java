@@ -1,9 +1,9 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.Locale;
 import java.util.function.IntFunction;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * Rounds label voxels to integers.
@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
 final class LabelRounding {
 
     private static final double OF_FLOATS = 1e-3;
-    private static final double MOST = 0.05;
+    private static final double MAX_COUNT = 0.05;
 
     /** Float32 rounding error, which is not reported. */
     private static final double UNSAID = 1e-6;
@@ -28,7 +28,7 @@ final class LabelRounding {
      * @throws CodedException ADG-631 if a value is not an integer in 0 … 65535
      */
     static int[][] of(int slices, IntFunction<float[]> slice, double step, Object where, ImportNotes findings) {
-        double tolerance = Math.min(MOST, step + OF_FLOATS);
+        double tolerance = Math.min(MAX_COUNT, step + OF_FLOATS);
         int[][] classes = new int[slices][];
         double farthest = 0;
         for (int z = 0; z < slices; z++) {

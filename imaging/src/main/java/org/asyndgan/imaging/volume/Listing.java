@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.imaging.volume.UnusedFiles.Reason;
 
 /** Lists folders, sorted by NFC-normalised name. */
@@ -54,7 +54,9 @@ final class Listing {
             return all;
         } catch (IOException | UncheckedIOException e) {
             throw new CodedException(
-                    ErrorCode.NOTHING_TO_IMPORT, "Folder " + folder + " cannot be listed: " + FileTrouble.reason(e) + ".", e);
+                    ErrorCode.NOTHING_TO_IMPORT,
+                    "Folder " + folder + " cannot be listed: " + FileErrors.reason(e) + ".",
+                    e);
         }
     }
 

@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,7 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
 /**
  * Reads a single-volume NIfTI-1 or NIfTI-2 file in either byte order.
@@ -30,7 +30,7 @@ import org.asyndgan.base.FileTrouble;
 public final class NiftiFile {
 
     private static final Pattern NAME = Pattern.compile("(.+?)\\.nii(\\.gz)?", Pattern.CASE_INSENSITIVE);
-    private static final long MOST_VOXELS = (1L << 28) - 1;
+    private static final long MAX_VOXELS = (1L << 28) - 1;
     private static final int CHUNK_VOXELS = 1 << 14;
     private static final int GZIP_1 = 0x1f;
     private static final int GZIP_2 = 0x8b;
@@ -57,7 +57,7 @@ public final class NiftiFile {
         } catch (EOFException | ZipException e) {
             throw file.broken("it ends too early or is damaged", e);
         } catch (IOException e) {
-            throw file.broken("it cannot be read (" + FileTrouble.reason(e) + ")", e);
+            throw file.broken("it cannot be read (" + FileErrors.reason(e) + ")", e);
         }
     }
 
@@ -138,14 +138,14 @@ public final class NiftiFile {
         boolean isSize = axes >= 2 && axes <= 7;
         long count = 1;
         for (int axis = 1; isSize && axis <= Math.min(3, axes); axis++) {
-            isSize = dimensions[axis] >= 1 && dimensions[axis] <= MOST_VOXELS / count;
+            isSize = dimensions[axis] >= 1 && dimensions[axis] <= MAX_VOXELS / count;
             size[axis - 1] = isSize ? (int) dimensions[axis] : 1;
             count *= size[axis - 1];
         }
         if (!isSize) {
             throw broken(
                     "its " + axes + " axes would be " + dimensions[1] + " x " + dimensions[2] + " x " + dimensions[3]
-                            + " voxels; 2 to 7 axes and at most " + MOST_VOXELS + " voxels are read",
+                            + " voxels; 2 to 7 axes and at most " + MAX_VOXELS + " voxels are read",
                     null);
         }
         for (int axis = 4; axis <= axes; axis++) {

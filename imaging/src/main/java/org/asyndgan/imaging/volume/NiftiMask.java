@@ -13,7 +13,7 @@ final class NiftiMask {
 
     private static final int UINT8 = 2;
     private static final int UINT16 = 512;
-    private static final int LARGEST_BYTE = 255;
+    private static final int MAX_BYTE = 255;
     private static final int LABELS = 1002;
     /** Four bytes say that no extension follows. */
     private static final int NO_EXTENSION = 4;
@@ -28,7 +28,7 @@ final class NiftiMask {
      * @param largest of the voxels
      */
     static void write(Path volume, Path to, int[] voxels, int largest) throws IOException {
-        boolean isWide = largest > LARGEST_BYTE;
+        boolean isWide = largest > MAX_BYTE;
         int bytes = isWide ? Short.BYTES : 1;
         ByteBuffer header = NiftiFile.header(volume);
         int offset = header.capacity() + NO_EXTENSION;

@@ -1,14 +1,14 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.imaging.dataset.NnUnet;
 
 /** Imports nnU-Net data sets of NIfTI volumes on demand and caches their slices. */
@@ -67,8 +67,8 @@ public final class SliceCache {
                 Files.write(cutOf, files);
             }
             return cut;
-        } catch (IOException refused) {
-            throw unwritable(slices, refused);
+        } catch (IOException e) {
+            throw unwritable(slices, e);
         }
     }
 
@@ -90,15 +90,15 @@ public final class SliceCache {
             Files.createDirectories(link.getParent());
             Files.deleteIfExists(link);
             Files.createSymbolicLink(link, entry.toRealPath());
-        } catch (IOException refused) {
-            throw unwritable(link.getParent(), refused);
+        } catch (IOException e) {
+            throw unwritable(link.getParent(), e);
         }
     }
 
     private static CodedException unwritable(Path slices, IOException refused) {
         return new CodedException(
                 ErrorCode.SLICES_NOT_WRITTEN,
-                "The slices of volumes cannot be written to " + slices + ": " + FileTrouble.reason(refused) + ".",
+                "The slices of volumes cannot be written to " + slices + ": " + FileErrors.reason(refused) + ".",
                 refused);
     }
 }

@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -15,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 
 /**
  * Stages a site folder under a hidden name and renames it when complete, so an interrupted import leaves no partial
@@ -94,11 +94,11 @@ final class StagedFolder {
         }
         try {
             Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             if (isReplaced) {
                 Files.move(former, folder, StandardCopyOption.ATOMIC_MOVE);
             }
-            throw failed;
+            throw e;
         }
         List<String> left = new ArrayList<>();
         if (isReplaced) {
@@ -112,7 +112,7 @@ final class StagedFolder {
                     .map(name -> "An import that was stopped, or still runs, has left " + out.resolve(name)
                             + "; nothing reads it, and it can be removed")
                     .forEach(left::add);
-        } catch (IOException | UncheckedIOException unlisted) {
+        } catch (IOException | UncheckedIOException e) {
             // The import has succeeded; only the warnings about leftovers are lost.
         }
         return left;
@@ -123,8 +123,8 @@ final class StagedFolder {
         try {
             delete(former);
             return Optional.empty();
-        } catch (IOException kept) {
-            return Optional.of("The folder that was replaced could not be removed (" + FileTrouble.reason(kept)
+        } catch (IOException e) {
+            return Optional.of("The folder that was replaced could not be removed (" + FileErrors.reason(e)
                     + ") and lies in " + former + "; nothing reads it, and it can be removed");
         }
     }
@@ -162,7 +162,7 @@ final class StagedFolder {
     CodedException unwritable(IOException e) {
         return new CodedException(
                 ErrorCode.SLICES_NOT_WRITTEN,
-                "The slices cannot be written to " + folder + ": " + FileTrouble.reason(e)
+                "The slices cannot be written to " + folder + ": " + FileErrors.reason(e)
                         + ". Make room or take another folder with --out; no folder of the"
                         + " site was left behind.",
                 e);

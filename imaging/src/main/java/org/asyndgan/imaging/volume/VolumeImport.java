@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.NnUnet;
 import org.asyndgan.imaging.dataset.PngFile;
@@ -59,15 +59,15 @@ public final class VolumeImport {
         try {
             read(from);
             finish(from);
-            findings.doubts().addAll(target.keep());
+            findings.warnings().addAll(target.keep());
             return report();
-        } catch (OutOfMemoryError exhausted) {
+        } catch (OutOfMemoryError e) {
             throw new CodedException(
                     ErrorCode.VOLUME_TOO_LARGE,
                     "A volume of " + from + " does not fit into the "
                             + (Runtime.getRuntime().maxMemory() >> 20)
                             + " MiB that Java has. Give Java more with JDK_JAVA_OPTIONS=-Xmx4g and import again.",
-                    exhausted);
+                    e);
         } catch (UncheckedIOException e) {
             throw target.unwritable(e.getCause());
         } catch (IOException e) {
@@ -120,7 +120,7 @@ public final class VolumeImport {
             findings.facts().add(scan.patient() + ": window " + whole);
         }
         if (flat > flatBefore) {
-            findings.doubts()
+            findings.warnings()
                     .add("labelled slices of patient " + scan.patient()
                             + " that show one value only and were left out: " + (flat - flatBefore));
         }
@@ -236,7 +236,7 @@ public final class VolumeImport {
         }
         patients.removeAll(writtenPatients);
         if (!patients.isEmpty()) {
-            findings.doubts()
+            findings.warnings()
                     .add("patients without a slice of " + settings.leastLabelled()
                             + " labelled pixels (--least-labelled), of whom nothing was written: " + patients.size()
                             + " ("
@@ -273,7 +273,7 @@ public final class VolumeImport {
         lines.add("labels aligned to images by position, at most " + Geometry.TOLERANCE
                 + " of a voxel's shortest edge off");
         lines.addAll(findings.facts());
-        findings.doubts().forEach(doubt -> lines.add("doubt: " + doubt));
+        findings.warnings().forEach(warning -> lines.add("warning: " + warning));
         if (!findings.unused().isEmpty()) {
             lines.add("left aside: " + findings.unused());
         }
@@ -286,6 +286,6 @@ public final class VolumeImport {
                 scans,
                 target.folder(),
                 findings.unused().isEmpty() ? "" : findings.unused().toString(),
-                findings.doubts());
+                findings.warnings());
     }
 }

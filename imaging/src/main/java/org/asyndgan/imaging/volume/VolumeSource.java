@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.NnUnet;
 import org.asyndgan.imaging.dataset.Split;
@@ -56,7 +56,7 @@ final class VolumeSource {
     }
 
     /** @throws CodedException ADG-630, 631, 634 or 635 if a volume is broken, lacks its labels or differs from them */
-    void read(Consumer<Scan> taker) {
+    void read(Consumer<Scan> consumer) {
         Set<String> used = new HashSet<>(Set.of(DatasetJson.FILE_NAME));
         NnUnet.endings(from).forEach(end -> used.addAll(List.of("images" + end, "labels" + end)));
         for (Path other : Listing.of(from, "", findings.unused())) {
@@ -67,11 +67,11 @@ final class VolumeSource {
         }
         for (String end : NnUnet.endings(from)) {
             ending = end;
-            readPart(taker);
+            readPart(consumer);
         }
     }
 
-    private void readPart(Consumer<Scan> taker) {
+    private void readPart(Consumer<Scan> consumer) {
         Map<String, Path> images = patients("images");
         Map<String, Path> labels = patients("labels");
         labels.forEach((patient, file) -> {
@@ -87,7 +87,7 @@ final class VolumeSource {
                             + ": no PATIENT.nii or .nii.gz (pairs of .hdr and .img are not read), and no folder PATIENT with DICOM files in it."
                             + (findings.unused().isEmpty() ? "" : " Left aside: " + findings.unused() + "."));
         }
-        images.forEach((patient, file) -> taker.accept(scan(patient, file, partner(patient, file, labels))));
+        images.forEach((patient, file) -> consumer.accept(scan(patient, file, partner(patient, file, labels))));
     }
 
     /** Rejects a label whose image exists in an unsupported format. */
@@ -202,7 +202,7 @@ final class VolumeSource {
         Volume volume = Files.isDirectory(path)
                 ? DicomSeries.read(path, under + Listing.name(path) + "/", use, findings.unused())
                 : NiftiFile.read(path);
-        findings.doubts().addAll(volume.remarks());
+        findings.warnings().addAll(volume.remarks());
         return volume;
     }
 
@@ -241,7 +241,7 @@ final class VolumeSource {
                             + " separate folder, without --plane, or resample the volume.");
         }
         if (!geometry.isSquareAcross(axis, SQUARE)) {
-            findings.doubts()
+            findings.warnings()
                     .add("The pictures of patient " + patient + " are stretched: its voxels are " + geometry.spacings()
                             + " mm");
         }

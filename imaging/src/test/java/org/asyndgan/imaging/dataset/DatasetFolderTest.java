@@ -47,7 +47,7 @@ class DatasetFolderTest {
                 root.resolve("Manifest.csv"), "file,site,split", "00.png,mercy,Testing", "01.png,mercy,Training");
 
         assertThat(DatasetFolder.open(root).sites().get(0).pairs())
-                .extracting(PairFile::split)
+                .extracting(CaseFiles::split)
                 .containsExactly(Split.TEST, Split.TRAIN);
     }
 
@@ -58,7 +58,7 @@ class DatasetFolderTest {
         manifest("invoice;amount", "7;12");
 
         assertThat(SiteFolder.open(root.resolve("mercy")).pairs())
-                .extracting(PairFile::split)
+                .extracting(CaseFiles::split)
                 .containsExactly(Split.TEST, Split.TRAIN);
     }
 
@@ -76,7 +76,7 @@ class DatasetFolderTest {
         TestImages.site(root.resolve("mercy"), 11);
 
         assertThat(SiteFolder.open(root.resolve("mercy")).pairs(Split.TEST))
-                .extracting(PairFile::name)
+                .extracting(CaseFiles::name)
                 .containsExactly("04", "09");
     }
 
@@ -87,7 +87,7 @@ class DatasetFolderTest {
         TestImages.text(root.resolve("images/Thumbs.db"), "x");
         TestImages.text(root.resolve("images/.a.png"), "x");
 
-        PairFile pair = SiteFolder.open(root).pairs().get(0);
+        CaseFiles pair = SiteFolder.open(root).pairs().get(0);
 
         assertThat(pair.name()).isEqualTo("a.b");
         assertThat(pair.label()).isEqualTo(root.resolve("labels/a.b.png"));
@@ -106,8 +106,8 @@ class DatasetFolderTest {
         DatasetFolder folder = DatasetFolder.open(root);
 
         SiteFolder mercy = folder.sites().get(0);
-        assertThat(mercy.pairs()).extracting(PairFile::name).containsExactly("00", "02");
-        assertThat(mercy.pairs()).extracting(PairFile::split).containsExactly(Split.TRAIN, Split.TEST);
+        assertThat(mercy.pairs()).extracting(CaseFiles::name).containsExactly("00", "02");
+        assertThat(mercy.pairs()).extracting(CaseFiles::split).containsExactly(Split.TRAIN, Split.TEST);
         assertThat(mercy.pairs().get(0).metadata()).isEqualTo(Map.of("patient", "p2, again"));
     }
 
@@ -125,7 +125,7 @@ class DatasetFolderTest {
                 "06.png,mercy,p5");
 
         assertThat(DatasetFolder.open(root).sites().get(0).pairs(Split.TEST))
-                .extracting(PairFile::name)
+                .extracting(CaseFiles::name)
                 .containsExactly("05", "06");
     }
 
@@ -135,7 +135,7 @@ class DatasetFolderTest {
         manifest("file,site,split", "01.png,mercy,test");
 
         assertThat(SiteFolder.open(root.resolve("mercy")).pairs(Split.TEST))
-                .extracting(PairFile::name)
+                .extracting(CaseFiles::name)
                 .containsExactly("01");
     }
 
@@ -171,7 +171,7 @@ class DatasetFolderTest {
         assertThat(folder.sites()).containsExactly(mercy);
         assertThat(mercy.patients(Split.TRAIN)).containsExactly("p1", "p3", "p6");
         assertThat(mercy.patients(Split.VALIDATION)).containsExactly("p5");
-        assertThat(mercy.pairs(Split.TEST)).extracting(PairFile::name).containsExactly("03", "04");
+        assertThat(mercy.pairs(Split.TEST)).extracting(CaseFiles::name).containsExactly("03", "04");
     }
 
     @Test
@@ -179,7 +179,7 @@ class DatasetFolderTest {
         TestImages.site(root.resolve("mercy"), 10);
 
         assertThat(SiteFolder.open(root.resolve("mercy")).forTuning().pairs(Split.TEST))
-                .extracting(PairFile::name)
+                .extracting(CaseFiles::name)
                 .containsExactly("02", "08");
     }
 
@@ -189,7 +189,7 @@ class DatasetFolderTest {
         TestImages.grey(root.resolve("images").resolve("gr\u00f6\u00dfe.png"), 8, pixels);
         TestImages.grey(root.resolve("labels").resolve("gro\u0308\u00dfe.png"), 8, pixels);
 
-        assertThat(SiteFolder.open(root).pairs()).extracting(PairFile::name).containsExactly("gr\u00f6\u00dfe");
+        assertThat(SiteFolder.open(root).pairs()).extracting(CaseFiles::name).containsExactly("gr\u00f6\u00dfe");
     }
 
     @Test
@@ -218,7 +218,7 @@ class DatasetFolderTest {
         manifest("file,site,fold", "00.png,mercy,2", "01.png,mercy,0", "02.png,mercy,10", "03.png,mercy,0");
 
         assertThat(DatasetFolder.open(root).sites().get(0).pairs(Split.TEST))
-                .extracting(PairFile::name)
+                .extracting(CaseFiles::name)
                 .containsExactly("01", "03");
     }
 

@@ -27,8 +27,8 @@ class NnUnetTest {
         SiteFolder site = DatasetFolder.open(mercy).sites().get(0);
 
         assertThat(site.name()).isEqualTo("mercy");
-        assertThat(site.pairs()).extracting(PairFile::name).containsExactly("c_0", "c_1", "c_2", "c_3", "c_4");
-        assertThat(site.pairs(Split.TEST)).extracting(PairFile::name).containsExactly("c_4");
+        assertThat(site.pairs()).extracting(CaseFiles::name).containsExactly("c_0", "c_1", "c_2", "c_3", "c_4");
+        assertThat(site.pairs(Split.TEST)).extracting(CaseFiles::name).containsExactly("c_4");
         assertThat(site.pairs().get(1).image()).isEqualTo(mercy.resolve("imagesTr/c_1_0000.png"));
         assertThat(site.pairs().get(1).label()).isEqualTo(mercy.resolve("labelsTr/c_1.png"));
         assertThat(site.classNames()).isEqualTo(Map.of(0, "background", 1, "edema", 2, "core"));
@@ -43,7 +43,7 @@ class NnUnetTest {
         SiteFolder site = DatasetFolder.open(mercy).sites().get(0);
 
         assertThat(site.pairs(Split.TRAIN)).hasSize(5);
-        assertThat(site.pairs(Split.TEST)).extracting(PairFile::name).containsExactly("t_9");
+        assertThat(site.pairs(Split.TEST)).extracting(CaseFiles::name).containsExactly("t_9");
     }
 
     @Test
@@ -74,7 +74,9 @@ class NnUnetTest {
         Path mercy = dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"cell\": 1");
         TestImages.text(mercy.resolve("manifest.csv"), "file,split", "c_0_0000.png,test", "c_1_0000.png,train");
 
-        assertThat(SiteFolder.open(mercy).pairs()).extracting(PairFile::split).containsExactly(Split.TEST, Split.TRAIN);
+        assertThat(SiteFolder.open(mercy).pairs())
+                .extracting(CaseFiles::split)
+                .containsExactly(Split.TEST, Split.TRAIN);
     }
 
     @Nested
@@ -105,24 +107,24 @@ class NnUnetTest {
     }
 
     @Nested
-    class Doubts {
+    class Warnings {
 
         @Test
         void aClassThatHasAnotherValueAtAnotherSite() throws IOException {
             dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"edema\": 1, \"core\": 2");
             dataset("Dataset002_North", "Tr", 2, "\"background\": 0, \"Core\": 1, \"edema\": 2");
 
-            assertThat(seriousDoubts())
+            assertThat(seriousWarnings())
                     .contains("Sites mercy and north give the class Core the values 2 and 1. Remap one of them with"
                             + " --label-map, such as north:1=2.");
-            assertThat(seriousDoubts("north:1=2", "north:2=1")).isEmpty();
+            assertThat(seriousWarnings("north:1=2", "north:2=1")).isEmpty();
         }
 
         @Test
         void valuesWithoutANameAndThoseThatNnUNetIgnores() throws IOException {
             dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"ignore\": 1");
 
-            assertThat(seriousDoubts())
+            assertThat(seriousWarnings())
                     .contains(
                             "Site mercy: its dataset.json names no class of the label values 2. Name them, or map them"
                                     + " with --label-map.")
@@ -131,9 +133,9 @@ class NnUnetTest {
                                     + " them background with --label-map 1=0, or another class.");
         }
 
-        private List<String> seriousDoubts(String... rules) {
-            return Inspection.of(root, LabelMapping.parse(List.of(rules))).seriousDoubts().stream()
-                    .map(Doubt::text)
+        private List<String> seriousWarnings(String... rules) {
+            return Inspection.of(root, LabelMapping.parse(List.of(rules))).seriousWarnings().stream()
+                    .map(Warning::text)
                     .toList();
         }
     }

@@ -42,7 +42,7 @@ public class SamplesTest {
         assertThat(site.trainSize()).isEqualTo(28);
         assertThat(site.testSize()).isEqualTo(10);
         // 128 x 128 pixels take 2 x 2 windows each.
-        assertThat(site.testPairs()).hasSize(40);
+        assertThat(site.testSamples()).hasSize(40);
         assertThat(site.pair(0, 1).image().shape()).containsExactly(1, 64, 64);
     }
 }

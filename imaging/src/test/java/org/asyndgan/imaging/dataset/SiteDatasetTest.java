@@ -32,10 +32,10 @@ class SiteDatasetTest {
     /** 3 · 30,000 · 30,000 is 2.7 thousand million, above the 2,147,483,647 that an array holds. */
     @Test
     void refusesAnImageOfMoreSamplesThanCanBeHeld() {
-        PairFile file = new PairFile("0", root.resolve("0.png"), root.resolve("0.png"), Split.TRAIN, Map.of());
+        CaseFiles file = new CaseFiles("0", root.resolve("0.png"), root.resolve("0.png"), Split.TRAIN, Map.of());
 
-        assertThat(WorkingPair.samples(file, 1, 30_000, 30_000)).isEqualTo(900_000_000);
-        assertThatThrownBy(() -> WorkingPair.samples(file, 3, 30_000, 30_000))
+        assertThat(WorkingCase.samples(file, 1, 30_000, 30_000)).isEqualTo(900_000_000);
+        assertThatThrownBy(() -> WorkingCase.samples(file, 3, 30_000, 30_000))
                 .isInstanceOf(DatasetException.class)
                 .hasMessage(
                         "Image " + root.resolve("0.png") + " is 30000 x 30000 pixels, more in 3 channels than can be"
@@ -63,7 +63,7 @@ class SiteDatasetTest {
             SiteDataset site = load(PLAIN);
 
             for (long seed = 0; seed < 20; seed++) {
-                TrainingPair pair = site.pair(0, seed);
+                TrainingSample pair = site.pair(0, seed);
                 for (int p = 0; p < 64; p++) {
                     // Column 5 holds 100, which is 100 / 127.5 - 1.
                     boolean isColumn5 = Math.abs(pair.image().at(p) - (100 / 127.5 - 1)) < 1e-4;
@@ -90,8 +90,8 @@ class SiteDatasetTest {
             assertThat(site.trainSize()).isEqualTo(2);
             assertThat(site.testSize()).isEqualTo(1);
             // Two windows of 8 x 8 cover an image of 8 x 12.
-            assertThat(site.validationPairs()).hasSize(4);
-            assertThat(SiteDataset.pooled("both", List.of(site, site)).validationPairs())
+            assertThat(site.validationSamples()).hasSize(4);
+            assertThat(SiteDataset.pooled("both", List.of(site, site)).validationSamples())
                     .hasSize(8);
         }
 
@@ -118,7 +118,7 @@ class SiteDatasetTest {
 
         @Test
         void testsOnTheFewestWindowsThatCoverAnImage() {
-            List<TrainingPair> pairs = load(PLAIN).testPairs();
+            List<TrainingSample> pairs = load(PLAIN).testSamples();
 
             // 12 columns take two windows of 8, at 0 and 4: the first begins with 0, the second with 80.
             assertThat(pairs).extracting(SiteDatasetTest::firstSample).containsExactly(0L, 80L);
@@ -134,8 +134,8 @@ class SiteDatasetTest {
             SiteDataset site = load(resized);
 
             // The test pair is 4.png, already of the right height: columns 2 to 9.
-            assertThat(site.testPairs()).hasSize(1);
-            assertThat(firstSample(site.testPairs().get(0))).isEqualTo(40);
+            assertThat(site.testSamples()).hasSize(1);
+            assertThat(firstSample(site.testSamples().get(0))).isEqualTo(40);
             assertThat(site.pair(4, 0).image().shape()).containsExactly(1, 8, 8);
         }
 
@@ -268,7 +268,7 @@ class SiteDatasetTest {
         assertThat(mask.at(5 * 8 + 5)).isEqualTo(1);
     }
 
-    private static long firstSample(TrainingPair pair) {
+    private static long firstSample(TrainingSample pair) {
         return Math.round((pair.image().at(0) + 1) * 127.5);
     }
 
@@ -279,10 +279,10 @@ class SiteDatasetTest {
 
         // Kept: 3 pairs of 64 pixels in 2 bytes and 1. While one is read: twice 64 samples, 8 bytes a pixel for its
         // label.
-        assertThat(PairMemory.of(folder, PLAIN).loading()).isEqualTo(3 * 64 * 3 + 2 * 64 + 8 * 64);
+        assertThat(CaseMemory.of(folder, PLAIN).loading()).isEqualTo(3 * 64 * 3 + 2 * 64 + 8 * 64);
         // Scaled to 16 pixels a side the kept ones are four times as large.
         DatasetSettings scaled = new DatasetSettings(16, Fit.RESIZE, 0, 1, IntensityScaling.NONE, Augmentation.NONE);
-        assertThat(PairMemory.of(folder, scaled).loading()).isEqualTo(3 * 256 * 3 + 2 * 64 + 8 * 64);
+        assertThat(CaseMemory.of(folder, scaled).loading()).isEqualTo(3 * 256 * 3 + 2 * 64 + 8 * 64);
     }
 
     private SiteDataset load(DatasetSettings settings) {

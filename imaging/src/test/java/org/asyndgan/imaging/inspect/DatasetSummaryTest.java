@@ -77,8 +77,8 @@ class DatasetSummaryTest {
         TestImages.grey(root.resolve("st-mary/images/b.png"), 16, new int[16 * 20]);
         TestImages.grey(root.resolve("st-mary/labels/b.png"), 16, new int[16 * 20]);
 
-        assertThat(summary().leastShorterSide()).isEqualTo(4);
-        assertThat(summary().usualShorterSide()).isEqualTo(8);
+        assertThat(summary().minShorterSide()).isEqualTo(4);
+        assertThat(summary().medianShorterSide()).isEqualTo(8);
     }
 
     @Test

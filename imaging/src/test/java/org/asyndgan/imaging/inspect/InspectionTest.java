@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.asyndgan.imaging.dataset.DatasetException;
-import org.asyndgan.imaging.dataset.Doubt;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SamplesTest;
 import org.asyndgan.imaging.dataset.TestImages;
+import org.asyndgan.imaging.dataset.Warning;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +73,7 @@ class InspectionTest {
     }
 
     @Nested
-    class TellsADoubtThatMustBeAccepted {
+    class TellsAWarningThatMustBeAccepted {
 
         @Test
         void ofAPatientWhoTrainsAndTestsAtOneSite() throws IOException {
@@ -228,7 +228,7 @@ class InspectionTest {
                             "Site mercy: label values lie close to 0 and to 255, which suggests JPEG artefacts."
                                     + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255.");
             assertThat(Inspection.of(root, LabelMapping.parse(List.of("1-127=0", "128-255=255")))
-                            .seriousDoubts())
+                            .seriousWarnings())
                     .isEmpty();
         }
 
@@ -259,7 +259,7 @@ class InspectionTest {
         }
 
         private List<String> serious() {
-            return inspection().seriousDoubts().stream().map(Doubt::text).toList();
+            return inspection().seriousWarnings().stream().map(Warning::text).toList();
         }
     }
 
@@ -301,7 +301,7 @@ class InspectionTest {
         TestImages.grey(root.resolve("mercy/images/a.png"), 8, image(3));
         TestImages.grey(root.resolve("mercy/labels/a.png"), 8, label);
 
-        assertThat(inspection().seriousDoubts()).isEmpty();
+        assertThat(inspection().seriousWarnings()).isEmpty();
     }
 
     @Test
@@ -340,17 +340,17 @@ class InspectionTest {
     }
 
     @Test
-    void refusesSeriousDoubtsThatNobodyAccepted() {
+    void refusesSeriousWarningsThatNobodyAccepted() {
         sharpSite("mercy", 10, 255);
         sharpSite("st-mary", 90, 1);
 
-        assertThatThrownBy(() -> inspection().requireAccepted(false, "--accept-doubts"))
+        assertThatThrownBy(() -> inspection().requireAccepted(false, "--ignore-warnings"))
                 .isInstanceOf(DatasetException.class)
                 .hasMessage("The data set can be used, but scores would be unreliable: Sites mercy and st-mary have no"
                         + " label value above 0 in common ([0, 255] and [0, 1]). If they mean the same classes, say so"
                         + " with --label-map, such as st-mary:1=255. Fix that, or continue with"
-                        + " --accept-doubts. (ADG-220)");
-        assertThatCode(() -> inspection().requireAccepted(true, "--accept-doubts"))
+                        + " --ignore-warnings. (ADG-220)");
+        assertThatCode(() -> inspection().requireAccepted(true, "--ignore-warnings"))
                 .doesNotThrowAnyException();
     }
 

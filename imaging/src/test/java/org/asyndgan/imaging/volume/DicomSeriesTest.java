@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.asyndgan.base.CodedException;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -282,7 +282,7 @@ class DicomSeriesTest {
             }
 
             assertThat(read().slices()).isEqualTo(3);
-            assertThat(findings.doubts())
+            assertThat(findings.warnings())
                     .contains("Slices i2 and i4 of " + folder.resolve("images/p1")
                             + " are 4.00 mm apart, others 2.00: a slice may be missing");
         }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.PairFile;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -52,9 +52,9 @@ class SliceCacheTest {
 
         assertThat(site.name()).isEqualTo("mercy");
         assertThat(site.pairs(Split.TRAIN))
-                .extracting(PairFile::patient)
+                .extracting(CaseFiles::patient)
                 .containsExactly(Optional.of("p_1"), Optional.of("p_1"), Optional.of("p_2"), Optional.of("p_2"));
-        assertThat(site.pairs(Split.TEST)).extracting(PairFile::patient).containsExactly(Optional.of("p_3"));
+        assertThat(site.pairs(Split.TEST)).extracting(CaseFiles::patient).containsExactly(Optional.of("p_3"));
         assertThat(site.classNames()).isEqualTo(Map.of(0, "background", 1, "tumour"));
         assertThat(site.leftAside().words()).isEmpty();
     }

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,8 +21,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.PairFile;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.junit.jupiter.api.Nested;
@@ -106,7 +106,7 @@ class VolumeImportTest {
 
             assertThat(said.lines())
                     .contains(
-                            "Doubt: patients without a slice of 10 labelled pixels (--least-labelled), of whom nothing was"
+                            "Warning: patients without a slice of 10 labelled pixels (--least-labelled), of whom nothing was"
                                     + " written: 1 (p2).");
         }
 
@@ -163,7 +163,7 @@ class VolumeImportTest {
             assertThat(intake.take(folder.resolve("in")).lines())
                     .containsExactly(
                             "1 of 3 slices written to " + folder.resolve("out/ours"),
-                            "Doubt: labelled slices of patient p1 that show one value only and were left out: 1.");
+                            "Warning: labelled slices of patient p1 that show one value only and were left out: 1.");
         }
 
         @Test
@@ -334,12 +334,12 @@ class VolumeImportTest {
             assertThat(said.lines())
                     .containsExactly(
                             "2 of 3 slices written to " + folder.resolve("out/ours"),
-                            "Doubt: patients without a slice of 10 labelled pixels (--least-labelled), of whom nothing was"
+                            "Warning: patients without a slice of 10 labelled pixels (--least-labelled), of whom nothing was"
                                     + " written: 1 (patient-2).");
             DatasetFolder read = DatasetFolder.open(folder.resolve("out"));
             assertThat(DatasetSummary.of(read).classes().toString()).isEqualTo("0, 4");
             assertThat(read.sites().get(0).pairs(Split.TEST))
-                    .extracting(PairFile::patient)
+                    .extracting(CaseFiles::patient)
                     .containsExactly(Optional.of("patient-3"));
         }
 

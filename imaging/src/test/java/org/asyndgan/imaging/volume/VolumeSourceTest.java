@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import org.asyndgan.base.CodedException;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -190,7 +190,7 @@ class VolumeSourceTest {
             pair(volume, volume);
 
             assertThat(read().slices()).isEqualTo(3);
-            assertThat(findings.doubts())
+            assertThat(findings.warnings())
                     .containsExactly(
                             "The pictures of patient p1 are stretched: its voxels are 3.000 x 1.000 x 1.000 mm");
         }
@@ -476,7 +476,7 @@ class VolumeSourceTest {
         Files.write(file, bytes.array());
 
         assertThat(read().slices()).isEqualTo(2);
-        assertThat(findings.doubts())
+        assertThat(findings.warnings())
                 .containsExactly("The sform and the qform of " + file + " differ in place: corresponding voxels are"
                         + " 5.00 mm apart. The sform was taken");
     }
@@ -512,8 +512,6 @@ class VolumeSourceTest {
 
     /** @param message the whole of it, or what it is about */
     private void refuses(String message) {
-        assertThatThrownBy(() -> read(PLAIN))
-                .isInstanceOf(CodedException.class)
-                .hasMessageContaining(message);
+        assertThatThrownBy(() -> read(PLAIN)).isInstanceOf(CodedException.class).hasMessageContaining(message);
     }
 }

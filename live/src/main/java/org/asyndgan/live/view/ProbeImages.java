@@ -21,7 +21,7 @@ final class ProbeImages {
     }
 
     void put(Preview preview) {
-        bySteps.computeIfAbsent(preview.drawnBy().step(), step -> new TreeMap<>())
+        bySteps.computeIfAbsent(preview.generatedBy().step(), step -> new TreeMap<>())
                 .put(preview.probe(), preview);
         long bytesEach =
                 (long) Float.BYTES * preview.image().size() + preview.labels().size();
@@ -41,11 +41,11 @@ final class ProbeImages {
         return List.copyOf(bySteps.keySet());
     }
 
-    /** The probes of the newest step. */
+    /** The probes of the latest step. */
     List<RunSummary.ProbeMask> probes() {
-        Collection<Preview> newest =
+        Collection<Preview> latest =
                 bySteps.isEmpty() ? List.of() : bySteps.lastEntry().getValue().values();
-        return newest.stream()
+        return latest.stream()
                 .map(one -> new RunSummary.ProbeMask(
                         one.probe(),
                         one.site().slug(),

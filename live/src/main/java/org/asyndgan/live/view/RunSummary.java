@@ -9,17 +9,17 @@ import org.asyndgan.core.convergence.Convergence;
  * since 1970.
  *
  * @param state waiting for sites, training, no step, finished, released or scored
- * @param idleMillis since the newest record of generator or trainer
- * @param scores one map for each segmentation network, the newest last; keys such as {@code dice} and {@code dice.mercy}
+ * @param idleMillis since the latest record of generator or trainer
+ * @param scores one map for each segmentation network, the latest last; keys such as {@code dice} and {@code dice.mercy}
  * @param alerts sentences, the most urgent first
- * @param activities the newest first
+ * @param activities the latest first
  */
 public record RunSummary(
         String run,
         String state,
         long step,
         long steps,
-        int incarnation,
+        int epoch,
         Double stepsPerSecond,
         Long idleMillis,
         List<Map<String, Double>> scores,
@@ -39,10 +39,10 @@ public record RunSummary(
      * @param state not joined, active, no answer, finished, suspended, or a state that the site has stated, such as declined
      * @param reason that the site gives for its state; may be empty
      * @param idleMillis since it joined or last answered
-     * @param lag of the newest folded gradient, in steps
+     * @param staleness of the latest folded gradient, in steps
      * @param tripP50 median time from drawing a batch to folding its gradient, in milliseconds
      * @param dropped batches closed without a gradient, by reason
-     * @param weight of the newest folded gradient
+     * @param weight of the latest folded gradient
      * @param privacy the budget that it states; null without differential privacy
      */
     public record SiteRow(
@@ -51,7 +51,7 @@ public record RunSummary(
             String reason,
             Integer images,
             Long idleMillis,
-            Long lag,
+            Long staleness,
             Long tripP50,
             Long tripP95,
             long folded,

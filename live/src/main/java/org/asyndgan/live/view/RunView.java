@@ -42,7 +42,7 @@ public final class RunView {
     private final Map<String, SiteStatistics> sites = new TreeMap<>();
     private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
     private GeneratorVersion version = GeneratorVersion.INITIAL;
-    private boolean isReleased;
+    private boolean isPublished;
     private Optional<String> stall = Optional.empty();
     private Optional<Double> stepsPerSecond = Optional.empty();
     private Optional<Instant> lastStep = Optional.empty();
@@ -89,7 +89,7 @@ public final class RunView {
                                         event.texts().getOrDefault("reason", "")));
             case "stalled" -> stall = Optional.ofNullable(event.texts().get("reason"));
             case "unstalled", "started" -> stall = Optional.empty();
-            case "released" -> isReleased = true;
+            case "published" -> isPublished = true;
             default -> {}
         }
     }
@@ -154,7 +154,7 @@ public final class RunView {
                 state(now),
                 version.step(),
                 run.steps(),
-                version.incarnation(),
+                version.epoch(),
                 stepsPerSecond.orElse(null),
                 lastRecord
                         .map(at -> Math.max(0, Duration.between(at, now).toMillis()))
@@ -165,7 +165,7 @@ public final class RunView {
                 previews.probes(),
                 alerts(now, rows, convergence),
                 convergence,
-                messages.newest(),
+                messages.latest(),
                 provenance,
                 series.names(),
                 segmentation.names());
@@ -185,7 +185,7 @@ public final class RunView {
             return "scored";
         }
         if (isFinished()) {
-            return isReleased ? "released" : "finished";
+            return isPublished ? "published" : "finished";
         }
         if (lastStep.isEmpty()) {
             return "waiting for sites";

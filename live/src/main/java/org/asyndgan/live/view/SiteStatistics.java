@@ -23,7 +23,7 @@ final class SiteStatistics {
     private FoldRecord.Status status = FoldRecord.Status.JOINED;
     private Optional<Integer> images = Optional.empty();
     private Optional<Instant> heard = Optional.empty();
-    private Optional<FoldRecord.Fold> newest = Optional.empty();
+    private Optional<FoldRecord.Fold> latest = Optional.empty();
     private Optional<String> privacy = Optional.empty();
     private Optional<String> absence = Optional.empty();
     private String reason = "";
@@ -50,7 +50,7 @@ final class SiteStatistics {
 
     void folded(FoldRecord.Fold fold, Instant at) {
         folded++;
-        newest = Optional.of(fold);
+        latest = Optional.of(fold);
         heard = Optional.of(at);
         if (open.containsKey(fold.batch())) {
             tripMillis.addLast(Duration.between(open.get(fold.batch()), at).toMillis());
@@ -83,12 +83,12 @@ final class SiteStatistics {
                 images.orElse(null),
                 heard.map(at -> Math.max(0, Duration.between(at, now).toMillis()))
                         .orElse(null),
-                newest.map(FoldRecord.Fold::lag).orElse(null),
+                latest.map(FoldRecord.Fold::staleness).orElse(null),
                 tripQuantile(0.5).orElse(null),
                 tripQuantile(0.95).orElse(null),
                 folded,
                 Map.copyOf(drops),
-                newest.map(FoldRecord.Fold::weight).orElse(null),
+                latest.map(FoldRecord.Fold::weight).orElse(null),
                 privacy.orElse(null));
     }
 

@@ -24,7 +24,7 @@ final class WorkerMessages {
 
     /** Too frequent for the feed. */
     private static final Set<String> HIDDEN =
-            Set.of("stepped", "answered", "trained", "releasing", "snapshotted", "validated");
+            Set.of("stepped", "answered", "trained", "publishing", "snapshotted", "validated");
 
     private final Map<String, Deque<RunSummary.Activity>> activities = new TreeMap<>();
     private final Map<String, Map<String, String>> provenance = new TreeMap<>();
@@ -54,7 +54,7 @@ final class WorkerMessages {
         }
     }
 
-    List<RunSummary.Activity> newest() {
+    List<RunSummary.Activity> latest() {
         return activities.values().stream()
                 .flatMap(Deque::stream)
                 .sorted(Comparator.comparingLong(RunSummary.Activity::at).reversed())

@@ -59,9 +59,9 @@ async function refresh() {
   try {
     do {
       isStale = false;
-      const newest = await json('api/run');
-      if (run && run.run !== newest.run) location.reload();
-      run = newest;
+      const latest = await json('api/run');
+      if (run && run.run !== latest.run) location.reload();
+      run = latest;
       showRun();
       const { names, from } = wanted();
       table = names.length ? await json(from) : undefined;
@@ -84,7 +84,7 @@ function showBadge(text, tone) {
 function showRun() {
   find('run-name').textContent = run.run;
   document.title = `${run.run}: step ${run.step} – AsynDGAN live`;
-  const tone = { training: 'good', scored: 'good', released: 'good', finished: 'good', 'no step': 'bad' }[run.state] ?? 'warn';
+  const tone = { training: 'good', scored: 'good', published: 'good', finished: 'good', 'no step': 'bad' }[run.state] ?? 'warn';
   showBadge(run.state, tone);
   find('age').textContent = run.idleMillis === null ? 'no event yet' : `last event ${duration(run.idleMillis)} ago`;
   find('big-step').textContent = number(run.step) + (run.steps ? ` / ${number(run.steps)}` : '');
@@ -92,13 +92,13 @@ function showRun() {
   const score = run.scores.at(-1);
   find('big-dice').textContent = number(score?.dice ?? null);
   find('big-dice-label').textContent = (score ? `Dice on ${number(score.images ?? null)} test images` : 'Dice')
-    + (run.scores.length > 1 ? `, newest of ${run.scores.length} networks` : '');
+    + (run.scores.length > 1 ? `, latest of ${run.scores.length} networks` : '');
   const isOver = run.step >= run.steps;
   const present = run.sites.filter((site) => site.state === (isOver ? 'finished' : 'active'));
   find('big-sites').textContent = `${present.length} of ${run.sites.length}`;
   find('big-sites-label').textContent = isOver ? 'sites took part to the end' : 'sites answering';
   sites.show(run.sites);
-  strip.show(run.previewSteps, run.probes, `${run.run}.${run.incarnation}`);
+  strip.show(run.previewSteps, run.probes, `${run.run}.${run.epoch}`);
   const alerts = find('alerts');
   alerts.hidden = run.alerts.length === 0;
   alerts.firstElementChild.replaceChildren(...run.alerts.slice(0, 20).map((text) => element('li', text)));

@@ -7,7 +7,7 @@ const columns = [
   ['Site', (r) => r.site],
   ['State', (r) => (r.reason ? `${r.state}: ${r.reason}` : r.state), (r) => `${tones[r.state] ?? 'warn'}${r.reason ? ' wraps' : ''}`],
   ['Last answer', (r) => (r.idleMillis === null ? '–' : `${duration(r.idleMillis)} ago`)],
-  ['Lag, steps', (r) => number(r.lag)],
+  ['Staleness, steps', (r) => number(r.staleness)],
   ['Round trip p50', (r) => duration(r.tripP50)],
   ['p95', (r) => duration(r.tripP95)],
   ['Folded', (r) => number(r.folded)],

@@ -40,7 +40,7 @@ class RunViewTest {
         assertThat(summary.sites())
                 .extracting(
                         RunSummary.SiteRow::state,
-                        RunSummary.SiteRow::lag,
+                        RunSummary.SiteRow::staleness,
                         RunSummary.SiteRow::tripP50,
                         RunSummary.SiteRow::weight)
                 .containsExactly(
@@ -75,7 +75,7 @@ class RunViewTest {
 
     @Test
     void believesNoSiteWhatGeneratorAndTrainerTell() {
-        for (String type : List.of("stepped", "released", "scored", "trained", "configured")) {
+        for (String type : List.of("stepped", "published", "scored", "trained", "configured")) {
             view.event(new RunEvent(
                     "site/mercy",
                     START,

@@ -20,7 +20,7 @@ import org.bytedeco.pytorch.global.torch.ScalarType;
  */
 final class ConvolutionCheck {
 
-    private static final double MOST_ERROR = 1e-3;
+    private static final double MAX_ERROR = 1e-3;
     private static final int[] KERNELS = {3, 4, 7};
     private static final int[] STRIDES = {1, 2};
     private static final int[] CHANNELS = {1, 3, 8, 16};
@@ -98,6 +98,6 @@ final class ConvolutionCheck {
     /** False for NaN. */
     private static boolean isClose(Tensor actual, Tensor expected) {
         double error = actual.to(ScalarType.Double).sub(expected).norm().item_double();
-        return error <= MOST_ERROR * expected.norm().item_double();
+        return error <= MAX_ERROR * expected.norm().item_double();
     }
 }

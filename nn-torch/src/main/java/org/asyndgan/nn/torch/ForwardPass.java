@@ -33,7 +33,7 @@ final class ForwardPass {
     private static final int CHANNELS = 1;
     private static final int HEIGHT = 2;
     private static final int WIDTH = 3;
-    private static final double LEAST_NORM = 1e-12;
+    private static final double MIN_NORM = 1e-12;
 
     private final Libtorch libtorch;
     private final TorchWeights weights;
@@ -143,12 +143,12 @@ final class ForwardPass {
             v = unit(detached.t().mv(u));
             u = unit(detached.mv(v));
         }
-        Tensor sigma = u.dot(matrix.mv(v)).clamp_min(new Scalar(LEAST_NORM));
+        Tensor sigma = u.dot(matrix.mv(v)).clamp_min(new Scalar(MIN_NORM));
         return w.mul(sigma.reciprocal());
     }
 
     private static Tensor unit(Tensor vector) {
-        return vector.div(vector.norm().clamp_min(new Scalar(LEAST_NORM)));
+        return vector.div(vector.norm().clamp_min(new Scalar(MIN_NORM)));
     }
 
     /**

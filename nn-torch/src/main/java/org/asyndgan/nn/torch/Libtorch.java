@@ -1,8 +1,8 @@
 package org.asyndgan.nn.torch;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.function.Supplier;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.kernel.Threads;
 import org.bytedeco.javacpp.FloatPointer;
@@ -77,13 +77,13 @@ final class Libtorch {
                 ConvolutionCheck.configure(context);
             }
             return new Libtorch(device, type);
-        } catch (LinkageError broken) {
+        } catch (LinkageError e) {
             throw new CodedException(
                     ErrorCode.LIBTORCH_NOT_LOADED,
-                    "libtorch cannot be loaded: " + broken.getMessage() + ". It needs glibc 2.35 or later"
+                    "libtorch cannot be loaded: " + e.getMessage() + ". It needs glibc 2.35 or later"
                             + (device.equals(CUDA) ? ", CUDA 13 and cuDNN 9" : "")
                             + "; see docs/gpu.md, or leave --engine out.",
-                    broken);
+                    e);
         }
     }
 
@@ -96,8 +96,8 @@ final class Libtorch {
             } else {
                 Loader.load(org.bytedeco.pytorch.presets.torch.class);
             }
-        } catch (LinkageError absent) {
-            throw noGpu(absent);
+        } catch (LinkageError e) {
+            throw noGpu(e);
         }
         if (!torch.cuda_is_available()) {
             throw noGpu(null);
@@ -146,14 +146,14 @@ final class Libtorch {
         var scope = new PointerScope();
         try (scope) {
             return work.get();
-        } catch (RuntimeException failed) {
-            String message = String.valueOf(failed.getMessage());
+        } catch (RuntimeException e) {
+            String message = String.valueOf(e.getMessage());
             if (message.contains("can't allocate memory") || message.contains("out of memory")) {
                 var exhausted = new OutOfMemoryError(message.lines().findFirst().orElse(""));
-                exhausted.initCause(failed);
+                exhausted.initCause(e);
                 throw exhausted;
             }
-            throw failed;
+            throw e;
         }
     }
 

@@ -57,8 +57,8 @@ final class TorchVector implements StoredVector {
     }
 
     @Override
-    public void updateAverage(StoredVector newest, double keep) {
-        libtorch.run(() -> numbers().lerp_(((TorchVector) newest).numbers(), new Scalar(1 - keep)));
+    public void updateAverage(StoredVector latest, double keep) {
+        libtorch.run(() -> numbers().lerp_(((TorchVector) latest).numbers(), new Scalar(1 - keep)));
         content = new Object();
     }
 

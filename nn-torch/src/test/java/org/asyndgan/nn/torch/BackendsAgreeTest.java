@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.OasisSettings;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.Perceptron;
@@ -16,7 +17,6 @@ import org.asyndgan.nn.architecture.PerceptronSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
 import org.asyndgan.nn.architecture.SegmentingDiscriminator;
-import org.asyndgan.nn.architecture.SegmentingSettings;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.backend.Engine;
@@ -63,7 +63,7 @@ class BackendsAgreeTest {
                         "segmenting discriminator",
                         1,
                         () -> new SegmentingDiscriminator(
-                                new SegmentingSettings(1, 3, 8, DiscriminatorKind.CLASSWISE_PATCH), 3)),
+                                new OasisSettings(1, 3, 8, DiscriminatorKind.CLASSWISE_PATCH), 3)),
                 new NetworkCase("U-Net", 1, () -> new UNet(new UNetSettings(1, 3, 8, 2), 4)),
                 new NetworkCase("perceptron", 2, () -> new Perceptron(new PerceptronSettings(2, 3, 8, 2, 2, true), 5)));
     }

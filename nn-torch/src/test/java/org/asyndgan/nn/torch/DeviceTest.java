@@ -1,10 +1,10 @@
 package org.asyndgan.nn.torch;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import org.asyndgan.base.CodedException;
 import org.asyndgan.nn.backend.Engine;
 import org.bytedeco.pytorch.global.torch;
 import org.junit.jupiter.api.AfterEach;

@@ -23,7 +23,7 @@ public enum AdversarialLoss {
         }
 
         @Override
-        double slope(double z, boolean real) {
+        double derivative(double z, boolean real) {
             return real ? -sigmoid(-z) : sigmoid(z);
         }
 
@@ -41,7 +41,7 @@ public enum AdversarialLoss {
         }
 
         @Override
-        double slope(double z, boolean real) {
+        double derivative(double z, boolean real) {
             return 2 * (real ? z - 1 : z);
         }
     },
@@ -54,7 +54,7 @@ public enum AdversarialLoss {
         }
 
         @Override
-        double slope(double z, boolean real) {
+        double derivative(double z, boolean real) {
             if (loss(z, real) == 0) {
                 return 0;
             }
@@ -67,7 +67,7 @@ public enum AdversarialLoss {
         }
 
         @Override
-        double generatorSlope(double z) {
+        double generatorDerivative(double z) {
             return -1;
         }
     };
@@ -79,7 +79,7 @@ public enum AdversarialLoss {
 
     /** ∂{@link #value}/∂logits, of the same shape. */
     public FloatTensor gradient(FloatTensor logits, boolean real) {
-        return slopes(logits, z -> slope(z, real));
+        return slopes(logits, z -> derivative(z, real));
     }
 
     /** The mean loss of the generator on its synthetic images. */
@@ -89,19 +89,19 @@ public enum AdversarialLoss {
 
     /** ∂{@link #generatorValue}/∂logits, of the same shape. */
     public FloatTensor generatorGradient(FloatTensor logits) {
-        return slopes(logits, this::generatorSlope);
+        return slopes(logits, this::generatorDerivative);
     }
 
     abstract double loss(double z, boolean real);
 
-    abstract double slope(double z, boolean real);
+    abstract double derivative(double z, boolean real);
 
     double generatorLoss(double z) {
         return loss(z, true);
     }
 
-    double generatorSlope(double z) {
-        return slope(z, true);
+    double generatorDerivative(double z) {
+        return derivative(z, true);
     }
 
     private static double mean(FloatTensor logits, DoubleUnaryOperator loss) {

@@ -24,10 +24,10 @@ public enum DiscriminatorKind {
         return this == SEGMENTING_PATCH || this == CLASSWISE_PATCH;
     }
 
-    private SegmentingLoss.Synthetic synthetic() {
+    private OasisLoss.Synthetic synthetic() {
         return this == CLASSWISE || this == CLASSWISE_PATCH
-                ? SegmentingLoss.Synthetic.CLASS_BY_CLASS
-                : SegmentingLoss.Synthetic.ONE_CLASS;
+                ? OasisLoss.Synthetic.CLASS_BY_CLASS
+                : OasisLoss.Synthetic.ONE_CLASS;
     }
 
     /**
@@ -43,11 +43,11 @@ public enum DiscriminatorKind {
      * The training loss for this kind.
      *
      * @param ofPatches the loss on patch logits
-     * @param pixels pixel count per class over the site's masks, for the class weights of {@link SegmentingLoss}
+     * @param pixels pixel count per class over the site's masks, for the class weights of {@link OasisLoss}
      */
     public DiscriminatorLoss loss(AdversarialLoss ofPatches, long[] pixels) {
         return segments()
-                ? new SegmentingLoss(synthetic(), pixels, Optional.of(ofPatches).filter(loss -> hasPatchHead()))
+                ? new OasisLoss(synthetic(), pixels, Optional.of(ofPatches).filter(loss -> hasPatchHead()))
                 : new PatchLoss(ofPatches);
     }
 
@@ -62,7 +62,7 @@ public enum DiscriminatorKind {
      */
     public DiscriminatorNetwork network(int classes, int channels, int width, int layers) {
         return segments()
-                ? new SegmentingSettings(channels, classes, width, this)
+                ? new OasisSettings(channels, classes, width, this)
                 : new PatchSettings(classes + channels, width, layers);
     }
 }

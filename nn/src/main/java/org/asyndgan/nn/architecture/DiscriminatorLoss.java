@@ -3,7 +3,7 @@ package org.asyndgan.nn.architecture;
 import org.asyndgan.base.FloatTensor;
 
 /** The discriminator and generator losses, computed from discriminator logits and, for some kinds, the masks. */
-public sealed interface DiscriminatorLoss permits PatchLoss, SegmentingLoss {
+public sealed interface DiscriminatorLoss permits PatchLoss, OasisLoss {
 
     /**
      * The discriminator's loss on images that are all real or all synthetic.

@@ -1,10 +1,10 @@
 package org.asyndgan.nn.architecture;
 
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 
 /** A discriminator architecture with its hyperparameters. */
-public sealed interface DiscriminatorNetwork permits PatchSettings, SegmentingSettings {
+public sealed interface DiscriminatorNetwork permits PatchSettings, OasisSettings {
 
     DiscriminatorKind kind();
 
@@ -12,5 +12,5 @@ public sealed interface DiscriminatorNetwork permits PatchSettings, SegmentingSe
     Network open(long seed);
 
     /** Estimates the training memory for one input shape. */
-    MemoryNeed memory(int batch, int height, int imageWidth);
+    MemoryEstimate memory(int batch, int height, int imageWidth);
 }

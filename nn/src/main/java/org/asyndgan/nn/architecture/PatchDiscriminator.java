@@ -12,7 +12,7 @@ import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.Pointwise;
 import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.network.LayeredNetwork;
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * A site's discriminator (PatchGAN): mask and image [B, K + C, H, W] to a map of logits [B, 1, H', W'], one for each
@@ -34,7 +34,7 @@ public final class PatchDiscriminator extends LayeredNetwork {
     }
 
     /** Estimates the training memory for one input shape. */
-    public static MemoryNeed memory(PatchSettings settings, int batch, int height, int width) {
+    public static MemoryEstimate memory(PatchSettings settings, int batch, int height, int width) {
         return need(vector -> layers(settings, vector), batch, settings.inputChannels(), height, width);
     }
 

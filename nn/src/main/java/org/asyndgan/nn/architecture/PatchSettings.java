@@ -1,6 +1,6 @@
 package org.asyndgan.nn.architecture;
 
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 
 /**
@@ -30,7 +30,7 @@ public record PatchSettings(int inputChannels, int width, int layers) implements
     }
 
     @Override
-    public MemoryNeed memory(int batch, int height, int imageWidth) {
+    public MemoryEstimate memory(int batch, int height, int imageWidth) {
         return PatchDiscriminator.memory(this, batch, height, imageWidth);
     }
 }

@@ -17,7 +17,7 @@ import org.asyndgan.nn.layer.Residual;
 import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.layer.Upsample;
 import org.asyndgan.nn.network.LayeredNetwork;
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * The generator: masks [B, K, H, W] to images [B, C, H, W] in [−1, 1]; H and W divisible by 4.
@@ -38,7 +38,7 @@ public final class ResnetGenerator extends LayeredNetwork {
     }
 
     /** Estimates the training memory for one input shape. */
-    public static MemoryNeed memory(ResnetSettings settings, int batch, int height, int width) {
+    public static MemoryEstimate memory(ResnetSettings settings, int batch, int height, int width) {
         return need(vector -> new Builder(settings, vector).build(), batch, settings.inputChannels(), height, width);
     }
 

@@ -14,7 +14,7 @@ import org.asyndgan.nn.layer.Skip;
 import org.asyndgan.nn.layer.SpectralConv2d;
 import org.asyndgan.nn.layer.Upsample;
 import org.asyndgan.nn.network.LayeredNetwork;
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * A U-Net discriminator: images [B, C, H, W] to per-pixel logits; H and W divisible by 8. The mask is its target, not
@@ -36,16 +36,16 @@ public final class SegmentingDiscriminator extends LayeredNetwork {
     private static final int SHUFFLED = 4;
 
     /** Initialises weights from the seed: N(0, 2 / (fan-in + fan-out)) (Glorot and Bengio 2010), biases 0. */
-    public SegmentingDiscriminator(SegmentingSettings settings, long seed) {
+    public SegmentingDiscriminator(OasisSettings settings, long seed) {
         super("segmenting discriminator", settings.inputChannels(), vector -> layers(settings, vector), seed);
     }
 
     /** Estimates the training memory for one input shape. */
-    public static MemoryNeed memory(SegmentingSettings settings, int batch, int height, int width) {
+    public static MemoryEstimate memory(OasisSettings settings, int batch, int height, int width) {
         return need(vector -> layers(settings, vector), batch, settings.inputChannels(), height, width);
     }
 
-    private static Layer layers(SegmentingSettings settings, ParameterVector vector) {
+    private static Layer layers(OasisSettings settings, ParameterVector vector) {
         int width = settings.width();
         int wider = 2 * width;
         int widest = 4 * width;
@@ -74,7 +74,7 @@ public final class SegmentingDiscriminator extends LayeredNetwork {
     }
 
     /** Routes the patch logits, the last channel, around a layer. */
-    private static Layer bypassPatchMap(SegmentingSettings settings, Layer layer) {
+    private static Layer bypassPatchMap(OasisSettings settings, Layer layer) {
         return settings.kind().hasPatchHead() ? new ChannelBypass(layer, 1) : layer;
     }
 

@@ -12,7 +12,7 @@ import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.layer.Skip;
 import org.asyndgan.nn.layer.Upsample;
 import org.asyndgan.nn.network.LayeredNetwork;
-import org.asyndgan.nn.network.MemoryNeed;
+import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * The segmentation network: images [B, C, H, W] to logits [B, K, H, W]; H and W divisible by 2^depth.
@@ -31,7 +31,7 @@ public final class UNet extends LayeredNetwork {
     }
 
     /** Estimates the training memory for one input shape. */
-    public static MemoryNeed memory(UNetSettings settings, int batch, int height, int width) {
+    public static MemoryEstimate memory(UNetSettings settings, int batch, int height, int width) {
         return need(vector -> new Builder(settings, vector).build(), batch, settings.inputChannels(), height, width);
     }
 

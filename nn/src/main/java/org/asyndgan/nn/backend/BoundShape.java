@@ -49,9 +49,9 @@ final class BoundShape implements AutoCloseable {
         try {
             Signal signal = Signal.allocate(workspace, shape[0], shape[1], shape[2], shape[3]);
             return new Bound(this, workspace, signal, layer.bind(workspace, signal));
-        } catch (RuntimeException | Error failed) {
+        } catch (RuntimeException | Error e) {
             workspace.close();
-            throw failed;
+            throw e;
         }
     }
 

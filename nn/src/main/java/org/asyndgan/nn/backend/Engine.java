@@ -1,11 +1,11 @@
 package org.asyndgan.nn.backend;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.nn.kernel.Threads;
 
 /**
@@ -83,9 +83,11 @@ public final class Engine {
         var found = new TreeMap<String, Backend.Provider>();
         try {
             ServiceLoader.load(Backend.Provider.class).forEach(provider -> found.put(provider.name(), provider));
-        } catch (ServiceConfigurationError broken) {
+        } catch (ServiceConfigurationError e) {
             throw new CodedException(
-                    ErrorCode.UNKNOWN_ENGINE, "An engine on the class path cannot be loaded: " + broken.getMessage() + ".", broken);
+                    ErrorCode.UNKNOWN_ENGINE,
+                    "An engine on the class path cannot be loaded: " + e.getMessage() + ".",
+                    e);
         }
         return found;
     }

@@ -39,9 +39,9 @@ final class HeapVector implements StoredVector {
     }
 
     @Override
-    public void updateAverage(StoredVector newest, double keep) {
+    public void updateAverage(StoredVector latest, double keep) {
         float[] own = asArray();
-        float[] other = newest.asArray();
+        float[] other = latest.asArray();
         share((from, to) -> {
             for (int i = from; i < to; i++) {
                 own[i] = (float) (keep * own[i] + (1 - keep) * other[i]);

@@ -22,8 +22,8 @@ public interface StoredVector extends AutoCloseable {
     /** An independent copy; the caller closes it. */
     StoredVector copy();
 
-    /** Updates an exponential moving average: this ← keep · this + (1 − keep) · newest. */
-    void updateAverage(StoredVector newest, double keep);
+    /** Updates an exponential moving average: this ← keep · this + (1 − keep) · latest. */
+    void updateAverage(StoredVector latest, double keep);
 
     boolean isFinite();
 

@@ -1,13 +1,13 @@
 package org.asyndgan.nn.kernel;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.nd4j.linalg.factory.Nd4j;
 import org.nd4j.nativeblas.NativeOps;
 import org.nd4j.nativeblas.NativeOpsHolder;
@@ -99,7 +99,7 @@ public final class NativeLibrary {
                     && cpu.contains(" avx512vl")
                     && cpu.contains(" avx512bw")
                     && cpu.contains(" avx512dq");
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             return false;
         }
     }

@@ -33,8 +33,8 @@ final class OneDnn {
         System.setProperty(loads, "false");
         try {
             Class.forName("org.bytedeco.dnnl.presets.dnnl");
-        } catch (ClassNotFoundException missing) {
-            throw new IllegalStateException("oneDNN is not on the class path", missing);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("oneDNN is not on the class path", e);
         } finally {
             if (before == null) {
                 System.clearProperty(loads);

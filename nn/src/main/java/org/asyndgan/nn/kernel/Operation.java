@@ -39,8 +39,8 @@ final class Operation implements AutoCloseable {
     public void close() {
         try {
             context.close();
-        } catch (Exception broken) {
-            throw new IllegalStateException("The native operation " + name + " could not be released", broken);
+        } catch (Exception e) {
+            throw new IllegalStateException("The native operation " + name + " could not be released", e);
         }
     }
 }

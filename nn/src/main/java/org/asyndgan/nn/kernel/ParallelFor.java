@@ -104,8 +104,8 @@ public final class ParallelFor {
             for (int part = next.getAndIncrement(); part < parts; part = next.getAndIncrement()) {
                 try {
                     loop.run((int) ((long) count * part / parts), (int) ((long) count * (part + 1) / parts));
-                } catch (RuntimeException | Error broken) {
-                    failure = broken;
+                } catch (RuntimeException | Error e) {
+                    failure = e;
                 } finally {
                     unfinished.decrementAndGet();
                 }

@@ -1,7 +1,5 @@
 package org.asyndgan.nn.kernel;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +7,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * The buffers of one network for one input shape: allocated at binding, reused by every pass, freed together.
@@ -153,8 +153,8 @@ public final class Workspace implements AutoCloseable {
         while (!owned.isEmpty()) {
             try {
                 owned.pop().close();
-            } catch (Exception broken) {
-                throw new IllegalStateException("Native memory of a network could not be released", broken);
+            } catch (Exception e) {
+                throw new IllegalStateException("Native memory of a network could not be released", e);
             }
         }
     }

@@ -1,10 +1,10 @@
 package org.asyndgan.nn.network;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.Backend;
 import org.asyndgan.nn.backend.Engine;
@@ -22,7 +22,7 @@ public class LayeredNetwork implements Network {
     private final NetworkDefinition declaration;
     private final Execution execution;
     private final NetworkParameters parameters;
-    private final KeptPassBudget keptPassBudget;
+    private final SavedPassBudget keptPassBudget;
 
     /** The last forward pass; null if none is available for a backward pass. */
     private Evaluation last;
@@ -40,7 +40,7 @@ public class LayeredNetwork implements Network {
         this.declaration = new NetworkDefinition(name, channels, vector, layer.apply(vector));
         this.execution = Engine.backend().open(declaration, seed);
         this.parameters = new NetworkParameters(vector.tensors(), execution.weights());
-        this.keptPassBudget = new KeptPassBudget(declaration);
+        this.keptPassBudget = new SavedPassBudget(declaration);
     }
 
     @Override
@@ -51,8 +51,8 @@ public class LayeredNetwork implements Network {
         FloatTensor output;
         try {
             output = execution.forward(input, sampleSeeds);
-        } catch (OutOfMemoryError exhausted) {
-            throw noMemory(input, exhausted);
+        } catch (OutOfMemoryError e) {
+            throw noMemory(input, e);
         }
         last = new Evaluation(input, output, execution.weights().content());
         return output;
@@ -72,7 +72,7 @@ public class LayeredNetwork implements Network {
     }
 
     private CodedException noMemory(FloatTensor input, OutOfMemoryError exhausted) {
-        MemoryNeed need = need(
+        MemoryEstimate need = need(
                 declaration.parameters(), declaration.layer(), input.dim(0), input.dim(1), input.dim(2), input.dim(3));
         return new CodedException(
                 ErrorCode.NETWORK_TOO_LARGE,
@@ -82,13 +82,13 @@ public class LayeredNetwork implements Network {
     }
 
     @Override
-    public final Optional<KeptPass> keep() {
+    public final Optional<SavedPass> keep() {
         requireOpen();
         return last != null && keptPassBudget.hasRoomFor(last.inputShape) ? Optional.of(keepLast()) : Optional.empty();
     }
 
-    private KeptPass keepLast() {
-        KeptPass kept = new Kept(last, execution.keep(), keptPassBudget.take(last.inputShape));
+    private SavedPass keepLast() {
+        SavedPass kept = new Kept(last, execution.keep(), keptPassBudget.take(last.inputShape));
         last = null;
         return kept;
     }
@@ -147,19 +147,19 @@ public class LayeredNetwork implements Network {
      *
      * @throws CodedException ADG-612 if a tensor is too large for an array
      */
-    protected static MemoryNeed need(
+    protected static MemoryEstimate need(
             Function<ParameterVector, Layer> layer, int batch, int channels, int height, int width) {
         ParameterVector vector = new ParameterVector();
         return need(vector, layer.apply(vector), batch, channels, height, width);
     }
 
-    private static MemoryNeed need(
+    private static MemoryEstimate need(
             ParameterVector vector, Layer layer, int batch, int channels, int height, int width) {
         try (var workspace = Workspace.measuring()) {
             layer.bind(workspace, Signal.allocate(workspace, batch, channels, height, width));
             Backend.Memory memory = Engine.backend()
                     .memory(vector.count(), vector.largest(), workspace.heapBytes(), workspace.nativeBytes());
-            return new MemoryNeed(memory.heapBytes(), memory.nativeBytes());
+            return new MemoryEstimate(memory.heapBytes(), memory.nativeBytes());
         }
     }
 
@@ -187,26 +187,26 @@ public class LayeredNetwork implements Network {
         }
     }
 
-    private final class Kept implements KeptPass {
+    private final class Kept implements SavedPass {
 
         private final Evaluation evaluation;
         private final Execution.Kept activations;
-        private final MemoryNeed memory;
+        private final MemoryEstimate memory;
         private boolean isOver;
 
-        Kept(Evaluation evaluation, Execution.Kept activations, MemoryNeed memory) {
+        Kept(Evaluation evaluation, Execution.Kept activations, MemoryEstimate memory) {
             this.evaluation = evaluation;
             this.activations = activations;
             this.memory = memory;
         }
 
         @Override
-        public Optional<KeptPass> resume() {
+        public Optional<SavedPass> resume() {
             requireOpen();
             if (isOver) {
                 throw new IllegalStateException("This pass of the " + name() + " is no longer kept");
             }
-            Optional<KeptPass> before = last == null ? Optional.empty() : Optional.of(keepLast());
+            Optional<SavedPass> before = last == null ? Optional.empty() : Optional.of(keepLast());
             end();
             activations.resume();
             last = evaluation;

@@ -38,12 +38,12 @@ public interface Network extends AutoCloseable {
     void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use);
 
     /**
-     * Saves the activations of the last forward pass for later. A backward pass then needs {@link KeptPass#resume} or a
+     * Saves the activations of the last forward pass for later. A backward pass then needs {@link SavedPass#resume} or a
      * new forward pass.
      *
      * @return empty if memory is short or there is no pass; otherwise the caller resumes or closes it
      */
-    default Optional<KeptPass> keep() {
+    default Optional<SavedPass> keep() {
         return Optional.empty();
     }
 

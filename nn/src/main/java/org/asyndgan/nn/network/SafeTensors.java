@@ -34,7 +34,7 @@ public final class SafeTensors {
     private static final String FLOAT_TYPE = "F32";
     private static final String METADATA = "__metadata__";
     private static final int ALIGNMENT = 8;
-    private static final int LARGEST_HEADER = 100_000_000;
+    private static final int MAX_HEADER = 100_000_000;
     private static final int FLOATS_AT_ONCE = 1 << 14;
 
     private final Path file;
@@ -129,7 +129,7 @@ public final class SafeTensors {
         }
         try (InputStream in = Files.newInputStream(file)) {
             long length = Long.reverseBytes(new DataInputStream(in).readLong());
-            if (length < 2 || length > Math.min(size - Long.BYTES, LARGEST_HEADER)) {
+            if (length < 2 || length > Math.min(size - Long.BYTES, MAX_HEADER)) {
                 throw malformed(file, "its header would have " + length + " bytes", null);
             }
             SafeTensors opened = new SafeTensors(file);

@@ -1,8 +1,8 @@
 package org.asyndgan.nn.backend;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.asyndgan.base.CodedException;
 import org.junit.jupiter.api.Test;
 
 class EngineTest {

@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.AdversarialLoss;
+import org.asyndgan.nn.architecture.DiceCeLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
+import org.asyndgan.nn.architecture.OasisSettings;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.architecture.SegmentationLoss;
 import org.asyndgan.nn.architecture.SegmentingDiscriminator;
-import org.asyndgan.nn.architecture.SegmentingSettings;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.kernel.CounterRandom;
@@ -71,7 +71,7 @@ class GoldenTest {
         var loss = new Loss(z -> judge.ofGenerator(z, masks).value(), z -> judge.ofGenerator(z, masks)
                 .gradient());
 
-        try (var network = new SegmentingDiscriminator(new SegmentingSettings(1, 3, 4, kind), 1)) {
+        try (var network = new SegmentingDiscriminator(new OasisSettings(1, 3, 4, kind), 1)) {
             compare(lower(kind), network, uniform(2, 0, 2, 1, 16, 16), loss, AdamSettings.GAN);
         }
     }
@@ -104,8 +104,8 @@ class GoldenTest {
             classes[i] = (int) Math.floor((draws.at(i) + 1) * 1.5f);
         }
         var loss = new Loss(
-                z -> SegmentationLoss.BOTH.evaluate(z, classes).value(),
-                z -> SegmentationLoss.BOTH.evaluate(z, classes).gradient());
+                z -> DiceCeLoss.BOTH.evaluate(z, classes).value(),
+                z -> DiceCeLoss.BOTH.evaluate(z, classes).gradient());
 
         try (var network = new UNet(new UNetSettings(1, 3, 4, 2), 1)) {
             compare("unet", network, uniform(2, 0, 2, 1, 16, 16), loss, AdamSettings.SUPERVISED);

@@ -26,7 +26,7 @@ class MemoryTest {
         // with their gradients 2 · 80; all weights, and once more turned.
         var settings = new PatchSettings(1, 1, 1);
 
-        MemoryNeed need = PatchDiscriminator.memory(settings, 1, 8, 8);
+        MemoryEstimate need = PatchDiscriminator.memory(settings, 1, 8, 8);
 
         assertThat(need.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
         assertThat(need.nativeBytes()).isEqualTo(4 * (2 * 88 + 32 + 2 * 312 + 38 + 160));
@@ -34,8 +34,8 @@ class MemoryTest {
 
     @Test
     void theNeedGrowsWithTheBatchButTheParametersDoNot() {
-        MemoryNeed one = ResnetGenerator.memory(PAPER, 1, 256, 256);
-        MemoryNeed two = ResnetGenerator.memory(PAPER, 2, 256, 256);
+        MemoryEstimate one = ResnetGenerator.memory(PAPER, 1, 256, 256);
+        MemoryEstimate two = ResnetGenerator.memory(PAPER, 2, 256, 256);
 
         // 20 bytes a parameter on the heap, whatever the batch
         long fixed = one.heapBytes() * 2 - two.heapBytes();
@@ -60,7 +60,7 @@ class MemoryTest {
 
     @Test
     void saysWhatIsMissing() {
-        var need = new MemoryNeed(800 * MEBIBYTE, 300 * MEBIBYTE);
+        var need = new MemoryEstimate(800 * MEBIBYTE, 300 * MEBIBYTE);
 
         assertThat(need.shortage(1000 * MEBIBYTE, 2000 * MEBIBYTE)).isEmpty();
         assertThat(need.shortage(512 * MEBIBYTE, 2000 * MEBIBYTE))
@@ -73,7 +73,7 @@ class MemoryTest {
 
     @Test
     void countsImagesOnTheHeap() {
-        var need = new MemoryNeed(100 * MEBIBYTE, 300 * MEBIBYTE).plusImages(2900 * MEBIBYTE);
+        var need = new MemoryEstimate(100 * MEBIBYTE, 300 * MEBIBYTE).plusImages(2900 * MEBIBYTE);
 
         // 3000 MiB and a quarter to spare are 3.7 GiB.
         assertThat(need.shortage(1000 * MEBIBYTE, 9000 * MEBIBYTE))
@@ -84,16 +84,18 @@ class MemoryTest {
 
     @Test
     void leavesRoomForAQuarterOfTheHeapsRestAndAnEighthOfTheMachines() {
-        var need = new MemoryNeed(200 * MEBIBYTE, 100 * MEBIBYTE);
+        var need = new MemoryEstimate(200 * MEBIBYTE, 100 * MEBIBYTE);
 
-        assertThat(need.leavesRoomFor(new MemoryNeed(200 * MEBIBYTE, 0), 1000 * MEBIBYTE, 9000 * MEBIBYTE))
+        assertThat(need.leavesRoomFor(new MemoryEstimate(200 * MEBIBYTE, 0), 1000 * MEBIBYTE, 9000 * MEBIBYTE))
                 .isTrue();
-        assertThat(need.leavesRoomFor(new MemoryNeed(201 * MEBIBYTE, 0), 1000 * MEBIBYTE, 9000 * MEBIBYTE))
+        assertThat(need.leavesRoomFor(new MemoryEstimate(201 * MEBIBYTE, 0), 1000 * MEBIBYTE, 9000 * MEBIBYTE))
                 .isFalse();
         // (1900 - 300) / 8 = 200.
-        assertThat(need.leavesRoomFor(new MemoryNeed(100 * MEBIBYTE, 100 * MEBIBYTE), 1000 * MEBIBYTE, 1900 * MEBIBYTE))
+        assertThat(need.leavesRoomFor(
+                        new MemoryEstimate(100 * MEBIBYTE, 100 * MEBIBYTE), 1000 * MEBIBYTE, 1900 * MEBIBYTE))
                 .isTrue();
-        assertThat(need.leavesRoomFor(new MemoryNeed(100 * MEBIBYTE, 101 * MEBIBYTE), 1000 * MEBIBYTE, 1900 * MEBIBYTE))
+        assertThat(need.leavesRoomFor(
+                        new MemoryEstimate(100 * MEBIBYTE, 101 * MEBIBYTE), 1000 * MEBIBYTE, 1900 * MEBIBYTE))
                 .isFalse();
     }
 }

@@ -3,12 +3,12 @@ package org.asyndgan.nn.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.OasisSettings;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
 import org.asyndgan.nn.architecture.SegmentingDiscriminator;
-import org.asyndgan.nn.architecture.SegmentingSettings;
 import org.junit.jupiter.api.Test;
 
 /** The reference's parameter counts, and a bias for each map before a norm: its BatchNorm makes them needless. */
@@ -26,8 +26,8 @@ class ParameterCountTest {
     void theLightNetworksHave349553And152788() {
         var light = new ResnetSettings(3, 1, 16, 4, 0, ResnetSettings.Decoder.NEAREST_MASK);
         try (var generator = new ResnetGenerator(light, 1);
-                var discriminator = new SegmentingDiscriminator(
-                        new SegmentingSettings(1, 3, 24, DiscriminatorKind.SEGMENTING), 1)) {
+                var discriminator =
+                        new SegmentingDiscriminator(new OasisSettings(1, 3, 24, DiscriminatorKind.SEGMENTING), 1)) {
             assertThat(generator.parameters().count()).isEqualTo(349_553);
             assertThat(discriminator.parameters().count()).isEqualTo(152_788);
         }

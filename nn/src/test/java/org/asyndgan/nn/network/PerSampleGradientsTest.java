@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.OasisSettings;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
 import org.asyndgan.nn.architecture.SegmentingDiscriminator;
-import org.asyndgan.nn.architecture.SegmentingSettings;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,12 +34,11 @@ class PerSampleGradientsTest {
                 network("patch", PerSampleGradientsTest::patch),
                 network(
                         "segmenting",
-                        () -> new SegmentingDiscriminator(
-                                new SegmentingSettings(2, 8, 2, DiscriminatorKind.SEGMENTING), 1)),
+                        () -> new SegmentingDiscriminator(new OasisSettings(2, 8, 2, DiscriminatorKind.SEGMENTING), 1)),
                 network(
                         "segmenting class by class, and patches",
                         () -> new SegmentingDiscriminator(
-                                new SegmentingSettings(2, 8, 2, DiscriminatorKind.CLASSWISE_PATCH), 1)),
+                                new OasisSettings(2, 8, 2, DiscriminatorKind.CLASSWISE_PATCH), 1)),
                 network("generator, transposed", () -> generator(ResnetSettings.Decoder.TRANSPOSED)),
                 network("generator, nearest, mask again", () -> generator(ResnetSettings.Decoder.NEAREST_MASK)));
     }

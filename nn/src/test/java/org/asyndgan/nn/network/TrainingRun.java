@@ -3,11 +3,11 @@ package org.asyndgan.nn.network;
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.AdversarialLoss;
+import org.asyndgan.nn.architecture.DiceCeLoss;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.architecture.SegmentationLoss;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.kernel.CounterRandom;
@@ -69,7 +69,7 @@ public final class TrainingRun {
             classes[i] = masks.at(i) > 0 ? 1 : 0;
         }
         u.accumulateGradients(
-                SegmentationLoss.BOTH.evaluate(u.forward(images), classes).gradient());
+                DiceCeLoss.BOTH.evaluate(u.forward(images), classes).gradient());
     }
 
     private static void stepAndClear(Adam adam, Network network) {

@@ -37,7 +37,7 @@ class LossGradientTest {
     @ParameterizedTest
     @CsvSource({"1, 0", "0, 1", "0.3, 2"})
     void ofASegmentation(double crossEntropy, double dice) {
-        var loss = new SegmentationLoss(crossEntropy, dice);
+        var loss = new DiceCeLoss(crossEntropy, dice);
         DoubleTensor logits = logits(2, 3, 2, 3);
         int[] classes = {0, 1, 2, 2, 1, 0, 1, 1, 0, 0, 0, 2};
 
@@ -47,8 +47,8 @@ class LossGradientTest {
 
     @ParameterizedTest
     @CsvSource({"ONE_CLASS,true", "ONE_CLASS,false", "CLASS_BY_CLASS,true", "CLASS_BY_CLASS,false"})
-    void ofADiscriminatorThatSegments(SegmentingLoss.Synthetic synthetic, boolean judgesPatches) {
-        var loss = new SegmentingLoss(
+    void ofADiscriminatorThatSegments(OasisLoss.Synthetic synthetic, boolean judgesPatches) {
+        var loss = new OasisLoss(
                 synthetic,
                 new long[] {6, 3, 1},
                 judgesPatches ? Optional.of(AdversarialLoss.LEAST_SQUARES) : Optional.empty());
@@ -71,7 +71,7 @@ class LossGradientTest {
 
     @Test
     void rareClassesWeighMoreButAtMostTwenty() {
-        var loss = new SegmentingLoss(SegmentingLoss.Synthetic.ONE_CLASS, new long[] {960, 39, 1, 0}, Optional.empty());
+        var loss = new OasisLoss(OasisLoss.Synthetic.ONE_CLASS, new long[] {960, 39, 1, 0}, Optional.empty());
 
         // 1000 / (3 · count): 0.347, 8.547, 333 cut to 20; nobody has seen the last.
         assertThat(loss.weights()).containsExactly(new double[] {1000 / 2880.0, 1000 / 117.0, 20, 1}, within(1e-12));
@@ -79,8 +79,8 @@ class LossGradientTest {
 
     @Test
     void realnessIsTheProbabilityOfNotBeingSynthetic() {
-        var ofOneClass = new SegmentingLoss(SegmentingLoss.Synthetic.ONE_CLASS, new long[] {1, 1}, Optional.empty());
-        var ofEach = new SegmentingLoss(SegmentingLoss.Synthetic.CLASS_BY_CLASS, new long[] {1, 1}, Optional.empty());
+        var ofOneClass = new OasisLoss(OasisLoss.Synthetic.ONE_CLASS, new long[] {1, 1}, Optional.empty());
+        var ofEach = new OasisLoss(OasisLoss.Synthetic.CLASS_BY_CLASS, new long[] {1, 1}, Optional.empty());
 
         // Odds 1 : 1 : 2, and 1 : 1 : 2 : 4.
         assertThat(ofOneClass.realness(DoubleTensor.of(new double[] {0, 0, Math.log(2)}, 1, 3, 1, 1)))
@@ -92,7 +92,7 @@ class LossGradientTest {
     /** The best discriminator of a class that synthetic images draw as real ones do has equal logits for both. */
     @Test
     void classByClassAsksForNoMoreThanRealImagesHave() {
-        var loss = new SegmentingLoss(SegmentingLoss.Synthetic.CLASS_BY_CLASS, new long[] {1, 3}, Optional.empty());
+        var loss = new OasisLoss(OasisLoss.Synthetic.CLASS_BY_CLASS, new long[] {1, 3}, Optional.empty());
         DoubleTensor second = DoubleTensor.of(new double[] {0, 1}, 1, 2, 1, 1);
 
         // Real and synthetic have odds 1 : 1 however sure the class is; the second's weight is 4 / (2 · 3).

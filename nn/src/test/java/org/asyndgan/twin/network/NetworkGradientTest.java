@@ -1,6 +1,7 @@
 package org.asyndgan.twin.network;
 
 import org.asyndgan.twin.architecture.DiscriminatorKind;
+import org.asyndgan.twin.architecture.OasisSettings;
 import org.asyndgan.twin.architecture.PatchDiscriminator;
 import org.asyndgan.twin.architecture.PatchSettings;
 import org.asyndgan.twin.architecture.Perceptron;
@@ -8,7 +9,6 @@ import org.asyndgan.twin.architecture.PerceptronSettings;
 import org.asyndgan.twin.architecture.ResnetGenerator;
 import org.asyndgan.twin.architecture.ResnetSettings;
 import org.asyndgan.twin.architecture.SegmentingDiscriminator;
-import org.asyndgan.twin.architecture.SegmentingSettings;
 import org.asyndgan.twin.architecture.UNet;
 import org.asyndgan.twin.architecture.UNetSettings;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class NetworkGradientTest {
     @ParameterizedTest
     @EnumSource(value = DiscriminatorKind.class, mode = EnumSource.Mode.EXCLUDE, names = "PATCH")
     void theSegmentingDiscriminatorsPathToTheImage(DiscriminatorKind kind) {
-        try (var network = new SegmentingDiscriminator(new SegmentingSettings(1, 2, 4, kind), 1)) {
+        try (var network = new SegmentingDiscriminator(new OasisSettings(1, 2, 4, kind), 1)) {
             CentralDifferences.checkInput(network, NO_DROPOUT, 2, 1, 16, 16);
         }
     }

@@ -1,7 +1,5 @@
 package org.asyndgan.segmentation.prediction;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.imaging.dataset.ClassTable;
 
@@ -79,15 +79,15 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         try {
             Files.createDirectories(out);
             return Files.createTempDirectory(out.toAbsolutePath().normalize(), ".new");
-        } catch (IOException refused) {
-            throw notWritten(out, FileTrouble.reason(refused), refused);
+        } catch (IOException e) {
+            throw notWritten(out, FileErrors.reason(e), e);
         }
     }
 
     private static void discard(Path fresh) {
         try {
             FolderTree.remove(fresh);
-        } catch (IOException | UncheckedIOException refused) {
+        } catch (IOException | UncheckedIOException e) {
             // A hidden folder is left. This must not hide the failure that led here.
         }
     }
@@ -95,8 +95,8 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
     private void segment(Path file, Segmenter network, Path fresh) {
         try {
             kind.segment(file, network, fresh.resolve(kind.mask(file)));
-        } catch (UncheckedIOException refused) {
-            throw notWritten(fresh, FileTrouble.reason(refused), refused);
+        } catch (UncheckedIOException e) {
+            throw notWritten(fresh, FileErrors.reason(e), e);
         }
     }
 
@@ -110,8 +110,8 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
                         StandardCopyOption.ATOMIC_MOVE,
                         StandardCopyOption.REPLACE_EXISTING);
             }
-        } catch (IOException refused) {
-            throw notWritten(out, FileTrouble.reason(refused), refused);
+        } catch (IOException e) {
+            throw notWritten(out, FileErrors.reason(e), e);
         }
     }
 
@@ -184,15 +184,15 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
                     .normalize()
                     .equals(images.toAbsolutePath().normalize());
             return isSameName || (Files.exists(out) && Files.isSameFile(out, images));
-        } catch (IOException unreadable) {
-            throw unreadable(images, unreadable);
+        } catch (IOException e) {
+            throw unreadable(images, e);
         }
     }
 
     private static CodedException unreadable(Path images, Exception why) {
         return new CodedException(
                 ErrorCode.PREDICTION_INPUT_INVALID,
-                "Folder " + images + " cannot be read (" + FileTrouble.reason(why)
+                "Folder " + images + " cannot be read (" + FileErrors.reason(why)
                         + "). Name a folder of images that you may read with --predict.",
                 why);
     }

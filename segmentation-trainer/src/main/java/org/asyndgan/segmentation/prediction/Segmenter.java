@@ -1,10 +1,10 @@
 package org.asyndgan.segmentation.prediction;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.AveragedPrediction;
@@ -37,7 +37,7 @@ public final class Segmenter implements AutoCloseable {
         try {
             file = NetworkFile.read(weights);
         } catch (IOException e) {
-            throw unusable(weights, FileTrouble.reason(e), e);
+            throw unusable(weights, FileErrors.reason(e), e);
         }
         RunSettings run = file.run().orElseThrow(() -> unusable(weights, "they come without a run file", null));
         UNet network = new UNet(run.uNet(), 0);

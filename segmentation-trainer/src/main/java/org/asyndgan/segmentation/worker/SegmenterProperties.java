@@ -22,7 +22,7 @@ public record SegmenterProperties(
                         "Folders without a manifest hold training pairs too, all but every fifth. One more U-Net learns from them, and"
                                 + " one from them and the synthetic pairs; these two networks may reveal real images.")
                 @Bindable(defaultValue = "false")
-                boolean ownPairs,
+                boolean ownCases,
         @Flag(label = "RULE", value = "Maps label values, such as 255=1; SITE:255=1 in one folder alone.") @Nullable
                 List<String> labelMap,
         @Flag(label = "FILE", value = "Safetensors that the U-Nets begin with, instead of random weights.") @Nullable

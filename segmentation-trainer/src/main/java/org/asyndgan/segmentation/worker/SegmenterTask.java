@@ -1,6 +1,5 @@
 package org.asyndgan.segmentation.worker;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -11,20 +10,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.checkpoint.NetworkFile;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.segmentation.ReleaseCollector;
+import org.asyndgan.core.segmentation.SampleCollector;
 import org.asyndgan.core.segmentation.SampleInbox;
 import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.core.segmentation.TestSet;
 import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.worker.InitialWeights;
 import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.WorkerException;
@@ -46,12 +46,12 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private final SegmentationData real;
     private final TestSet test;
     private final Instant start = Instant.now();
-    private final ReleaseCollector collector = new ReleaseCollector();
+    private final SampleCollector collector = new SampleCollector();
     private final List<UNetScore> scores = new ArrayList<>();
-    private List<TrainingPair> release = List.of();
-    private PairSource source = PairSource.SYNTHETIC;
+    private List<TrainingSample> release = List.of();
+    private SampleSource source = SampleSource.SYNTHETIC;
     private SegmentationTraining training;
-    private SnapshotCadence snapshots;
+    private SnapshotSchedule snapshots;
     private Optional<String> initialWeights;
 
     /** Reads the test folders; {@link #recover} comes next. */
@@ -74,7 +74,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         telemetry.started(real);
     }
 
-    /** Gives the present U-Net its initial weights, then the state of its newest snapshot. */
+    /** Gives the present U-Net its initial weights, then the state of its latest snapshot. */
     void recover() {
         initialWeights = InitialWeights.keptIn(state, "--initial-weights", properties.initialWeights())
                 .assignTo(
@@ -85,14 +85,14 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                 .with("label map", properties.labelMap())
                 .with("validation pairs", real.validation().size());
         // Other real pairs get another folder, and so a new training.
-        Path folder = source == PairSource.SYNTHETIC ? state : state.resolve(source.prefix + real.trainingHash());
-        snapshots =
-                new SnapshotCadence(new SnapshotFolder(folder, identity, telemetry::warn), System::nanoTime, telemetry);
+        Path folder = source == SampleSource.SYNTHETIC ? state : state.resolve(source.prefix + real.trainingHash());
+        snapshots = new SnapshotSchedule(
+                new SnapshotFolder(folder, identity, telemetry::warn), System::nanoTime, telemetry);
         training.recover(snapshots);
     }
 
     @Override
-    public int turn() {
+    public int pollOnce() {
         if (release.isEmpty()) {
             return gather();
         }
@@ -132,27 +132,27 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         scores.add(score);
         telemetry.scored(score);
         if (!isDone()) {
-            source = source == PairSource.SYNTHETIC ? PairSource.REAL : PairSource.BOTH;
+            source = source == SampleSource.SYNTHETIC ? SampleSource.REAL : SampleSource.BOTH;
             training.close();
             training = new SegmentationTraining(run, real.validation());
             recover();
-            training.learnFrom(source == PairSource.BOTH ? release : List.of(), real.training());
+            training.learnFrom(source == SampleSource.BOTH ? release : List.of(), real.training());
         }
     }
 
     private void write(UNetScore score) {
         Map<String, String> metadata = new TreeMap<>(Map.of("step", Long.toString(training.chosenStep())));
         initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
-        String file = source == PairSource.SYNTHETIC ? SegmentationTrainer.NETWORK_FILE : name() + ".safetensors";
+        String file = source == SampleSource.SYNTHETIC ? SegmentationTrainer.NETWORK_FILE : name() + ".safetensors";
         try {
             NetworkFile.write(state.resolve(file), "segmentation", run, training.parameters(), metadata);
-            if (source == PairSource.SYNTHETIC) {
+            if (source == SampleSource.SYNTHETIC) {
                 score.writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
             }
         } catch (IOException e) {
             throw new WorkerException(
                     ErrorCode.TRAINER_RESULT_NOT_WRITTEN,
-                    "The result of the training cannot be written to " + state + " (" + FileTrouble.reason(e)
+                    "The result of the training cannot be written to " + state + " (" + FileErrors.reason(e)
                             + "). Free space or fix the folder's permissions, and start the trainer again.",
                     e);
         }
@@ -160,19 +160,19 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     private String name() {
         return source.prefix
-                + (source == PairSource.SYNTHETIC
+                + (source == SampleSource.SYNTHETIC
                         ? ""
                         : String.join("+", real.trainingBySite().keySet()));
     }
 
     @Override
     public boolean isDone() {
-        return scores.size() == (real.trainingBySite().isEmpty() ? 1 : PairSource.values().length);
+        return scores.size() == (real.trainingBySite().isEmpty() ? 1 : SampleSource.values().length);
     }
 
     @Override
     public void finish() {
-        Map<String, List<TrainingPair>> bySite = new TreeMap<>(real.test());
+        Map<String, List<TrainingSample>> bySite = new TreeMap<>(real.test());
         bySite.replaceAll((site, pairs) ->
                 Stream.concat(real.training(site).stream(), pairs.stream()).toList());
         report.ifPresent(page ->
@@ -192,14 +192,14 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         training.close();
     }
 
-    private enum PairSource {
+    private enum SampleSource {
         SYNTHETIC(UNetScore.ASYNDGAN),
         REAL(UNetScore.REAL),
         BOTH(UNetScore.BOTH);
 
         private final String prefix;
 
-        PairSource(String prefix) {
+        SampleSource(String prefix) {
             this.prefix = prefix;
         }
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.UNetScore;
@@ -14,7 +14,7 @@ import org.asyndgan.worker.telemetry.Pace;
 import org.asyndgan.worker.telemetry.Telemetry;
 
 /** The trainer's events. Those of U-Nets that learn from real pairs reach the log and the health page only. */
-final class SegmenterTelemetry implements SnapshotCadence.Observer {
+final class SegmenterTelemetry implements SnapshotSchedule.Observer {
 
     private static final String STEP = "segmentationStep";
     private static final String ALL = "all";
@@ -43,9 +43,9 @@ final class SegmenterTelemetry implements SnapshotCadence.Observer {
     private static final EventType SCORE_LINE = EventType.info("scored");
     private static final EventType MEASURED =
             EventType.debug("measured").gauge("asyndgan.segmenter.score", "value", "measure", "site", "class");
-    private static final EventType SNAPSHOTTED = EventType.debug("snapshotted").trouble("snapshots", "");
-    private static final EventType UNSNAPSHOTTED =
-            EventType.warn("unsnapshotted").published().trouble("snapshots", "{reason}");
+    private static final EventType SNAPSHOTTED = EventType.debug("snapshotted").problem("snapshots", "");
+    private static final EventType SNAPSHOT_FAILED =
+            EventType.warn("snapshotFailed").published().problem("snapshots", "{reason}");
     private static final EventType SNAPSHOT_WARNING = EventType.warn("snapshots");
     private static final EventType STOPPED = EventType.info("stopped").published();
 
@@ -65,7 +65,7 @@ final class SegmenterTelemetry implements SnapshotCadence.Observer {
                         "testPairs",
                         real.test().values().stream().mapToInt(List::size).sum())
                 .with("validationPairs", real.validation().size())
-                .local("ownPairs", real.training().size())
+                .local("ownCases", real.training().size())
                 .emit();
     }
 
@@ -142,8 +142,8 @@ final class SegmenterTelemetry implements SnapshotCadence.Observer {
     }
 
     @Override
-    public void notSnapshotted(long step, String why) {
-        telemetry.event(UNSNAPSHOTTED).local(STEP, step).local("reason", why).emit();
+    public void snapshotFailed(long step, String why) {
+        telemetry.event(SNAPSHOT_FAILED).local(STEP, step).local("reason", why).emit();
     }
 
     void warn(String sentence) {

@@ -12,7 +12,7 @@ import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.volume.SliceCache;
-import org.asyndgan.worker.EnoughMemory;
+import org.asyndgan.worker.MemoryCheck;
 import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,11 +36,11 @@ final class TestFolders {
         List<SiteFolder> sites = find(properties, state);
         List<String> toTrainOn =
                 withTraining ? sites.stream().map(SiteFolder::name).toList() : List.of();
-        EnoughMemory.require(
+        MemoryCheck.require(
                 SegmentationTraining.memory(run).plusImages(SegmentationData.heapBytes(run, sites, toTrainOn)));
         SegmentationData data = SegmentationData.load(run, sites, toTrainOn);
-        if (properties.ownPairs() && data.training().isEmpty()) {
-            throw SettingsException.refused("--own-pairs asks to learn from the training pairs of the test folders, and"
+        if (properties.ownCases() && data.training().isEmpty()) {
+            throw SettingsException.refused("--own-cases asks to learn from the training pairs of the test folders, and"
                     + " they have none; mark some \"train\" in the manifest, or leave the flag out");
         }
         return data;
@@ -49,7 +49,7 @@ final class TestFolders {
     private static List<SiteFolder> find(SegmenterProperties properties, Path state) {
         Map<String, SiteFolder> sites = new TreeMap<>();
         List<String> folders = properties.testFolders();
-        HeldOut heldOut = properties.ownPairs() ? HeldOut.FIFTH : HeldOut.ALL;
+        HeldOut heldOut = properties.ownCases() ? HeldOut.FIFTH : HeldOut.ALL;
         for (int i = 0; i < folders.size(); i++) {
             Path slices = state.resolve("slices").resolve(Integer.toString(i));
             Path images = SliceCache.of(

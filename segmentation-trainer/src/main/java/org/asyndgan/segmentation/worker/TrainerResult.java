@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
  * What a report is made from, once all U-Nets are scored.
@@ -23,5 +23,5 @@ public record TrainerResult(
         Instant start,
         List<String> testFolders,
         List<UNetScore> scores,
-        List<TrainingPair> release,
-        Map<String, List<TrainingPair>> real) {}
+        List<TrainingSample> release,
+        Map<String, List<TrainingSample>> real) {}

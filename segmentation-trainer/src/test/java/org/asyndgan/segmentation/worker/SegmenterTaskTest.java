@@ -64,7 +64,7 @@ class SegmenterTaskTest {
     void takesAllStepsOnceTheReleaseIsWholeAndScoresOnAllPairs() throws IOException {
         try (SegmenterTask task = open("state", false)) {
             SyntheticSample last = topic.removeLast();
-            assertThat(IntStream.range(0, 4).map(turn -> task.turn())).containsExactly(1, 1, 0, 0);
+            assertThat(IntStream.range(0, 4).map(turn -> task.pollOnce())).containsExactly(1, 1, 0, 0);
 
             topic.add(last);
             finish(task);
@@ -100,7 +100,7 @@ class SegmenterTaskTest {
 
         for (int turns = 0; turns < allTurns; turns++) {
             try (SegmenterTask task = open("state" + turns, true)) {
-                IntStream.range(0, turns).forEach(turn -> task.turn());
+                IntStream.range(0, turns).forEach(turn -> task.pollOnce());
                 if (turns % 2 == 0) {
                     task.stop();
                 }
@@ -130,7 +130,7 @@ class SegmenterTaskTest {
 
         runToEnd("state", false);
 
-        assertThat(events).extracting(RunEvent::type).containsSubsequence("unsnapshotted", "scored");
+        assertThat(events).extracting(RunEvent::type).containsSubsequence("snapshotFailed", "scored");
     }
 
     @Test
@@ -165,7 +165,7 @@ class SegmenterTaskTest {
         var properties = new SegmenterProperties(List.of(site.toString()), true, null, null);
 
         assertThatThrownBy(() -> TestFolders.read(RUN, properties, folder, true))
-                .hasMessage("--own-pairs asks to learn from the training pairs of the test folders, and they have none;"
+                .hasMessage("--own-cases asks to learn from the training pairs of the test folders, and they have none;"
                         + " mark some \"train\" in the manifest, or leave the flag out. (ADG-503)");
     }
 
@@ -177,8 +177,8 @@ class SegmenterTaskTest {
                 .hasMessage("--test names nowhere, which does not exist; check the path. (ADG-503)");
     }
 
-    private int runToEnd(String state, boolean ownPairs) {
-        try (SegmenterTask task = open(state, ownPairs)) {
+    private int runToEnd(String state, boolean ownCases) {
+        try (SegmenterTask task = open(state, ownCases)) {
             return finish(task);
         }
     }
@@ -187,18 +187,18 @@ class SegmenterTaskTest {
         int turns = 0;
         while (!task.isDone()) {
             assertThat(++turns).isLessThan(100);
-            task.turn();
+            task.pollOnce();
         }
         task.finish();
         return turns;
     }
 
-    private SegmenterTask open(String state, boolean ownPairs) {
+    private SegmenterTask open(String state, boolean ownCases) {
         topic.clear();
         IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index)));
         var task = new SegmenterTask(
                 RUN,
-                new SegmenterProperties(List.of(folder.resolve("data").toString()), ownPairs, null, null),
+                new SegmenterProperties(List.of(folder.resolve("data").toString()), ownCases, null, null),
                 folder.resolve(state),
                 () -> Stream.ofNullable(topic.poll()).toList(),
                 new SegmenterTelemetry(

@@ -33,7 +33,7 @@ record AnswerCodec(PixelCodec pixels, SiteId site) implements Codec<PositionedAn
                 ? new SiteRefusal(batch, Fields.line(message.getRefusal()))
                 : new SiteGradient(
                         batch,
-                        Fields.decode(gradient.getDrawnBy()),
+                        Fields.decode(gradient.getGeneratedBy()),
                         pixels.gradient(gradient.getValues()),
                         report(gradient));
         return new PositionedAnswer(answer, Fields.atLeast(0, "position", message.getPosition()));
@@ -52,7 +52,7 @@ record AnswerCodec(PixelCodec pixels, SiteId site) implements Codec<PositionedAn
     private static GradientField field(SiteGradient gradient) {
         SiteReport report = gradient.report();
         return new GradientField(
-                Fields.encode(gradient.drawnBy()),
+                Fields.encode(gradient.generatedBy()),
                 PixelCodec.encode(gradient),
                 report.discriminatorLoss().isPresent()
                         ? report.discriminatorLoss().getAsDouble()

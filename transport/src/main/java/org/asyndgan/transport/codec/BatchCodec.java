@@ -19,7 +19,7 @@ record BatchCodec(PixelCodec pixels, SiteId site) implements Codec<SyntheticBatc
                 .map(use -> new MaskUseField(use.mask(), use.flip()))
                 .toList();
         return new BatchMessage(
-                batch.id().sequence(), Fields.encode(batch.drawnBy()), masks, PixelCodec.encode(batch.images()));
+                batch.id().sequence(), Fields.encode(batch.generatedBy()), masks, PixelCodec.encode(batch.images()));
     }
 
     @Override
@@ -29,7 +29,7 @@ record BatchCodec(PixelCodec pixels, SiteId site) implements Codec<SyntheticBatc
                 .toList();
         return new SyntheticBatch(
                 new BatchId(site, message.getSequence()),
-                Fields.decode(message.getDrawnBy()),
+                Fields.decode(message.getGeneratedBy()),
                 masks,
                 pixels.images(message.getImages()));
     }

@@ -56,7 +56,7 @@ final class Fields {
     }
 
     static VersionField encode(GeneratorVersion version) {
-        return new VersionField(version.incarnation(), version.step());
+        return new VersionField(version.epoch(), version.step());
     }
 
     static RejectionField encode(Rejection why) {
@@ -76,7 +76,7 @@ final class Fields {
     }
 
     static GeneratorVersion decode(VersionField version) {
-        return new GeneratorVersion(version.getIncarnation(), version.getStep());
+        return new GeneratorVersion(version.getEpoch(), version.getStep());
     }
 
     static Rejection decode(RejectionField why) {

@@ -60,7 +60,7 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
 
     private static FoldField field(FoldRecord.Fold fold) {
         return new FoldField(
-                field(fold.batch()), fold.drawnAt(), fold.lag(), fold.weight(), fold.offset(), fold.norm());
+                field(fold.batch()), fold.generatedAt(), fold.staleness(), fold.weight(), fold.offset(), fold.norm());
     }
 
     private static DropField field(FoldRecord.Drop drop) {
@@ -85,8 +85,8 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
     private static FoldRecord.Fold value(FoldField fold) {
         return new FoldRecord.Fold(
                 value(fold.getBatch()),
-                Fields.atLeast(0, "drawnAt", fold.getDrawnAt()),
-                Fields.atLeast(0, "lag", fold.getLag()),
+                Fields.atLeast(0, "generatedAt", fold.getGeneratedAt()),
+                Fields.atLeast(0, "staleness", fold.getStaleness()),
                 Fields.finite("weight", fold.getWeight()),
                 Fields.atLeast(0, "offset", fold.getOffset()),
                 Fields.finite("norm", fold.getNorm()));

@@ -83,7 +83,7 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         int maps = batchSize * channels;
         Fields.require(factors.length == maps, "there are %d factors for %d maps", factors.length, maps);
         for (double factor : factors) {
-            Fields.require(factor >= 0 && factor <= EightBitGradient.MOST_FACTOR, "factor %s is out of range", factor);
+            Fields.require(factor >= 0 && factor <= EightBitGradient.MAX_FACTOR, "factor %s is out of range", factor);
         }
         return new EightBitGradient(bytes(tensor.getData(), batchSize * imageBytes()), factors).toTensor(shape);
     }

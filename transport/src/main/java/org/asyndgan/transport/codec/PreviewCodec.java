@@ -9,7 +9,7 @@ record PreviewCodec(PixelCodec pixels) implements Codec<Preview, PreviewMessage>
     @Override
     public PreviewMessage encode(Preview preview) {
         return new PreviewMessage(
-                Fields.encode(preview.drawnBy()),
+                Fields.encode(preview.generatedBy()),
                 preview.probe(),
                 preview.site().slug(),
                 PixelCodec.encode(preview.labels()),
@@ -19,7 +19,7 @@ record PreviewCodec(PixelCodec pixels) implements Codec<Preview, PreviewMessage>
     @Override
     public Preview decode(PreviewMessage message) {
         return new Preview(
-                Fields.decode(message.getDrawnBy()),
+                Fields.decode(message.getGeneratedBy()),
                 message.getProbe(),
                 new SiteId(message.getSite()),
                 pixels.labels(message.getLabels()),

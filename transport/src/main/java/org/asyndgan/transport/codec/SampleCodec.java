@@ -13,7 +13,7 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
     public SampleMessage encode(SyntheticSample sample) {
         SampleOrigin origin = sample.origin();
         return new SampleMessage(
-                Fields.encode(sample.drawnBy()),
+                Fields.encode(sample.generatedBy()),
                 sample.id(),
                 sample.index(),
                 sample.count(),
@@ -59,7 +59,7 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 Fields.decode(message.getPrivacy()),
                 Optional.ofNullable(message.getInitialWeights()).map(SampleCodec::decodeOrigin));
         return new SyntheticSample(
-                Fields.decode(message.getDrawnBy()),
+                Fields.decode(message.getGeneratedBy()),
                 Fields.name("sample id", message.getId()),
                 message.getIndex(),
                 message.getCount(),

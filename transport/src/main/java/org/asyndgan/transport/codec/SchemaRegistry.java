@@ -1,6 +1,5 @@
 package org.asyndgan.transport.codec;
 
-import org.asyndgan.base.ErrorCode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.confluent.kafka.schemaregistry.ParsedSchema;
 import io.confluent.kafka.schemaregistry.avro.AvroSchema;
@@ -30,6 +29,7 @@ import org.apache.avro.specific.SpecificDatumWriter;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.avro.util.ClassSecurityValidator;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.schemas.EventMessage;
 import org.asyndgan.transport.Decoded;
 import org.asyndgan.transport.Faults;
@@ -65,7 +65,7 @@ public final class SchemaRegistry implements AutoCloseable {
 
     private final RegistrySettings settings;
     private final SchemaRegistryClient client;
-    private final Map<Channel, Integer> ids = new ConcurrentHashMap<>();
+    private final Map<TopicKind, Integer> ids = new ConcurrentHashMap<>();
 
     /** Does not connect yet. */
     public SchemaRegistry(RegistrySettings settings) {
@@ -94,18 +94,16 @@ public final class SchemaRegistry implements AutoCloseable {
      */
     public void register() {
         requireAnswer();
-        Arrays.stream(Channel.values())
-                .filter(channel -> lookUp(channel).isEmpty())
-                .forEach(this::register);
+        Arrays.stream(TopicKind.values()).filter(kind -> lookUp(kind).isEmpty()).forEach(this::register);
     }
 
-    private void register(Channel channel) {
-        String subject = channel.subject();
+    private void register(TopicKind kind) {
+        String subject = kind.subject();
         String action = "register " + subject;
         // Set before comparing, for the default may be NONE; and after, for some registries have no rule for a new
         // subject.
         ask(action, () -> client.updateCompatibility(subject, COMPATIBILITY));
-        List<String> problems = ask(action, () -> client.testCompatibilityVerbose(subject, contract(channel)))
+        List<String> problems = ask(action, () -> client.testCompatibilityVerbose(subject, contract(kind)))
                 .orElse(List.of());
         if (!problems.isEmpty()) {
             throw failure(
@@ -115,7 +113,7 @@ public final class SchemaRegistry implements AutoCloseable {
                             + ". Use the federation's version of the program, or another registry.",
                     null);
         }
-        if (ask(action, () -> client.register(subject, contract(channel))).isEmpty()) {
+        if (ask(action, () -> client.register(subject, contract(kind))).isEmpty()) {
             throw noRegistry(null);
         }
         ask(action, () -> client.updateCompatibility(subject, COMPATIBILITY));
@@ -129,7 +127,7 @@ public final class SchemaRegistry implements AutoCloseable {
 
     /** @throws TransportException ADG-105 if the schema is not registered, ADG-122 above {@link Topic#maxBytes} */
     public <T> byte[] write(Topic<T> topic, T value) {
-        byte[] bytes = serialise(topic.channel(), topic.encode(value));
+        byte[] bytes = serialise(topic.kind(), topic.encode(value));
         if (bytes.length > topic.maxBytes()) {
             throw new TransportException(
                     ErrorCode.RECORD_TOO_LARGE,
@@ -140,15 +138,15 @@ public final class SchemaRegistry implements AutoCloseable {
         return bytes;
     }
 
-    private byte[] serialise(Channel channel, SpecificRecord message) {
+    private byte[] serialise(TopicKind kind, SpecificRecord message) {
         var bytes = new ByteArrayOutputStream();
         bytes.writeBytes(
-                ByteBuffer.allocate(HEADER_BYTES).put(MAGIC).putInt(id(channel)).array());
+                ByteBuffer.allocate(HEADER_BYTES).put(MAGIC).putInt(id(kind)).array());
         try {
-            new SpecificDatumWriter<>(channel.schema(), DATA)
+            new SpecificDatumWriter<>(kind.schema(), DATA)
                     .write(message, EncoderFactory.get().directBinaryEncoder(bytes, null));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
     }
@@ -165,25 +163,25 @@ public final class SchemaRegistry implements AutoCloseable {
         if (value.length > topic.maxBytes()) {
             return new Decoded.Refused<>("has " + value.length + " bytes, over the limit of " + topic.maxBytes());
         }
-        Channel channel = topic.channel();
+        TopicKind kind = topic.kind();
         int id = ByteBuffer.wrap(value).getInt(1);
         // The proxy answers a negative id with 403, which would end the reader.
         Optional<ParsedSchema> named = id < 0
                 ? Optional.empty()
-                : ask("look up schema " + id, () -> client.getSchemaBySubjectAndId(channel.subject(), id));
+                : ask("look up schema " + id, () -> client.getSchemaBySubjectAndId(kind.subject(), id));
         if (!(named.orElse(null) instanceof AvroSchema writer)
-                || !channel.subject().equals(writer.name())) {
+                || !kind.subject().equals(writer.name())) {
             return new Decoded.Refused<>(
-                    "names schema " + id + ", which is no " + channel.schema().getName());
+                    "names schema " + id + ", which is no " + kind.schema().getName());
         }
         try {
             RecordBounds.check(writer.rawSchema(), value, HEADER_BYTES);
             var bytes = DecoderFactory.get().binaryDecoder(value, HEADER_BYTES, value.length - HEADER_BYTES, null);
-            return topic.decode(new SpecificDatumReader<SpecificRecord>(writer.rawSchema(), channel.schema(), DATA)
-                    .read(null, bytes));
-        } catch (IOException | AvroRuntimeException | UnsupportedOperationException broken) {
-            String why = Objects.requireNonNullElse(broken.getMessage(), "it ends too early");
-            return new Decoded.Refused<>("is no whole " + channel.schema().getName() + ": " + why);
+            return topic.decode(
+                    new SpecificDatumReader<SpecificRecord>(writer.rawSchema(), kind.schema(), DATA).read(null, bytes));
+        } catch (IOException | AvroRuntimeException | UnsupportedOperationException e) {
+            String why = Objects.requireNonNullElse(e.getMessage(), "it ends too early");
+            return new Decoded.Refused<>("is no whole " + kind.schema().getName() + ": " + why);
         }
     }
 
@@ -197,49 +195,49 @@ public final class SchemaRegistry implements AutoCloseable {
     }
 
     /** The schema as in its {@code .avsc} file, without the hints that Avro's compiler adds for Java. */
-    private static AvroSchema contract(Channel channel) {
-        return new AvroSchema(AvroSchemaUtils.getSchema(new GenericData.Record(channel.schema()), false, false, true));
+    private static AvroSchema contract(TopicKind kind) {
+        return new AvroSchema(AvroSchemaUtils.getSchema(new GenericData.Record(kind.schema()), false, false, true));
     }
 
-    private int id(Channel channel) {
-        return ids.computeIfAbsent(channel, key -> lookUp(key).orElseThrow(() -> notRegistered(key)));
+    private int id(TopicKind kind) {
+        return ids.computeIfAbsent(kind, key -> lookUp(key).orElseThrow(() -> notRegistered(key)));
     }
 
-    private Optional<Integer> lookUp(Channel channel) {
-        return ask("look up " + channel.subject(), () -> client.getId(channel.subject(), contract(channel)));
+    private Optional<Integer> lookUp(TopicKind kind) {
+        return ask("look up " + kind.subject(), () -> client.getId(kind.subject(), contract(kind)));
     }
 
     /** Returns nothing if the registry answers "not found". */
     private <T> Optional<T> ask(String action, Request<T> request) {
         try {
             return Optional.ofNullable(request.send());
-        } catch (JsonProcessingException page) {
-            throw noRegistry(page);
-        } catch (IOException away) {
-            throw unreachable(away);
-        } catch (RestClientException answer) {
-            int status = answer.getStatus();
+        } catch (JsonProcessingException e) {
+            throw noRegistry(e);
+        } catch (IOException e) {
+            throw unreachable(e);
+        } catch (RestClientException e) {
+            int status = e.getStatus();
             if (status >= 500 || status == 408 || status == 429) {
-                throw unreachable(answer);
+                throw unreachable(e);
             }
-            if (answer.getErrorCode() == NO_JSON && status != 401 && status != 403) {
-                throw noRegistry(answer);
+            if (e.getErrorCode() == NO_JSON && status != 401 && status != 403) {
+                throw noRegistry(e);
             }
             if (status == 404) {
                 return Optional.empty();
             }
             throw failure(
                     ErrorCode.REGISTRY_REFUSES,
-                    "refused to " + action + ": " + answer.getMessage()
+                    "refused to " + action + ": " + e.getMessage()
                             + ". Check the URL and the kit; after an update of the program the operator repeats provision.",
-                    answer);
+                    e);
         }
     }
 
-    private TransportException notRegistered(Channel channel) {
+    private TransportException notRegistered(TopicKind kind) {
         return failure(
                 ErrorCode.SCHEMA_NOT_REGISTERED,
-                "does not know this program's " + channel.schema().getName()
+                "does not know this program's " + kind.schema().getName()
                         + ". Use the same version as the generator, and let the operator repeat provision with it.",
                 null);
     }

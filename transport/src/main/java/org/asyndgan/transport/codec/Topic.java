@@ -17,14 +17,14 @@ public final class Topic<T> {
     private static final int FRAME_BYTES = 4096;
 
     private final String name;
-    private final Channel channel;
+    private final TopicKind kind;
     private final Optional<SiteId> site;
     private final Codec<T, SpecificRecord> codec;
 
     @SuppressWarnings("unchecked") // Topics pairs each channel with the codec of its message.
-    Topic(String name, Channel channel, Optional<SiteId> site, Codec<T, ?> codec) {
+    Topic(String name, TopicKind kind, Optional<SiteId> site, Codec<T, ?> codec) {
         this.name = name;
-        this.channel = channel;
+        this.kind = kind;
         this.site = site;
         this.codec = (Codec<T, SpecificRecord>) codec;
     }
@@ -33,8 +33,8 @@ public final class Topic<T> {
         return name;
     }
 
-    public Channel channel() {
-        return channel;
+    public TopicKind kind() {
+        return kind;
     }
 
     /** Empty for the topics of the centre and of the federation. */
@@ -65,8 +65,8 @@ public final class Topic<T> {
     public Decoded<T> decode(SpecificRecord message) {
         try {
             return new Decoded.Valid<>(codec.decode(message));
-        } catch (IllegalArgumentException invalid) {
-            return new Decoded.Refused<>("is invalid: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            return new Decoded.Refused<>("is invalid: " + e.getMessage());
         }
     }
 

@@ -41,59 +41,60 @@ public record Topics(String federation, RunSettings run) {
     }
 
     public static Topic<RunStatus> runs(String federation) {
-        return new Topic<>(Channel.RUNS.stem(federation), Channel.RUNS, Optional.empty(), new RunCodec());
+        return new Topic<>(TopicKind.RUNS.stem(federation), TopicKind.RUNS, Optional.empty(), new RunCodec());
     }
 
     /** A value revokes the site of its key; a tombstone admits it again. */
     public static Topic<SiteId> revoked(String federation) {
-        return new Topic<>(Channel.REVOKED.stem(federation), Channel.REVOKED, Optional.empty(), new RevocationCodec());
+        return new Topic<>(
+                TopicKind.REVOKED.stem(federation), TopicKind.REVOKED, Optional.empty(), new RevocationCodec());
     }
 
     public Topic<SiteManifest> sites(SiteId site) {
-        return of(Channel.SITES, Optional.of(site), new ManifestCodec(site));
+        return of(TopicKind.SITES, Optional.of(site), new ManifestCodec(site));
     }
 
     public Topic<SharedMask> masks(SiteId site) {
-        return of(Channel.MASKS, Optional.of(site), new MaskCodec(new PixelCodec(run), site));
+        return of(TopicKind.MASKS, Optional.of(site), new MaskCodec(new PixelCodec(run), site));
     }
 
     public Topic<SyntheticBatch> synthetic(SiteId site) {
-        return of(Channel.SYNTHETIC, Optional.of(site), new BatchCodec(new PixelCodec(run), site));
+        return of(TopicKind.SYNTHETIC, Optional.of(site), new BatchCodec(new PixelCodec(run), site));
     }
 
     public Topic<PositionedAnswer> gradients(SiteId site) {
-        return of(Channel.GRADIENTS, Optional.of(site), new AnswerCodec(new PixelCodec(run), site));
+        return of(TopicKind.GRADIENTS, Optional.of(site), new AnswerCodec(new PixelCodec(run), site));
     }
 
     public Topic<FoldRecord> journal() {
-        return of(Channel.JOURNAL, new FoldCodec());
+        return of(TopicKind.JOURNAL, new FoldCodec());
     }
 
     public Topic<SyntheticSample> samples() {
-        return of(Channel.SAMPLES, new SampleCodec(new PixelCodec(run)));
+        return of(TopicKind.SAMPLES, new SampleCodec(new PixelCodec(run)));
     }
 
     public Topic<Preview> previews() {
-        return of(Channel.PREVIEWS, new PreviewCodec(new PixelCodec(run)));
+        return of(TopicKind.PREVIEWS, new PreviewCodec(new PixelCodec(run)));
     }
 
     /** Of generator and trainer. */
     public Topic<RunEvent> events() {
-        return of(Channel.EVENTS, Optional.empty(), new EventCodec(Optional.empty()));
+        return of(TopicKind.EVENTS, Optional.empty(), new EventCodec(Optional.empty()));
     }
 
     public Topic<RunEvent> events(SiteId site) {
-        return of(Channel.EVENTS, Optional.of(site), new EventCodec(Optional.of(site)));
+        return of(TopicKind.EVENTS, Optional.of(site), new EventCodec(Optional.of(site)));
     }
 
     /** What the generator refused. */
     public Topic<DeadLetter> dead() {
-        return of(Channel.DEAD, Optional.empty(), new DeadLetterCodec(Optional.empty()));
+        return of(TopicKind.DEAD, Optional.empty(), new DeadLetterCodec(Optional.empty()));
     }
 
     /** What a site refused. */
     public Topic<DeadLetter> dead(SiteId site) {
-        return of(Channel.DEAD, Optional.of(site), new DeadLetterCodec(Optional.of(site)));
+        return of(TopicKind.DEAD, Optional.of(site), new DeadLetterCodec(Optional.of(site)));
     }
 
     public List<Topic<?>> ofSite(SiteId site) {
@@ -138,12 +139,12 @@ public record Topics(String federation, RunSettings run) {
         return federation + ".generator.";
     }
 
-    private <T> Topic<T> of(Channel channel, Codec<T, ?> codec) {
-        return new Topic<>(channel.stem(federation) + "." + run.name(), channel, Optional.empty(), codec);
+    private <T> Topic<T> of(TopicKind kind, Codec<T, ?> codec) {
+        return new Topic<>(kind.stem(federation) + "." + run.name(), kind, Optional.empty(), codec);
     }
 
-    private <T> Topic<T> of(Channel channel, Optional<SiteId> site, Codec<T, ?> codec) {
+    private <T> Topic<T> of(TopicKind kind, Optional<SiteId> site, Codec<T, ?> codec) {
         String owner = site.map(SiteId::slug).orElse(CENTRE);
-        return new Topic<>(channel.stem(federation) + "." + owner + "." + run.name(), channel, site, codec);
+        return new Topic<>(kind.stem(federation) + "." + owner + "." + run.name(), kind, site, codec);
     }
 }

@@ -16,7 +16,7 @@ import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.transport.log.LogReader;
 
 /**
- * The newest dead letters of a run, the centre's and every site's.
+ * The latest dead letters of a run, the centre's and every site's.
  *
  * @param entries oldest first; a letter that was written again after a restart appears once
  * @param invalid number of records that hold no dead letter, or one in another site's name
@@ -28,12 +28,12 @@ public record DeadLetters(List<RunTail.Entry<DeadLetter>> entries, int invalid) 
     }
 
     /**
-     * Reads the last {@code most} records of each topic, and keeps the newest {@code most} of all.
+     * Reads the last {@code most} records of each topic, and keeps the latest {@code most} of all.
      *
-     * @param run its name; empty for the newest run
+     * @param run its name; empty for the latest run
      * @throws org.asyndgan.transport.TransportException ADG-130 if there is no such run
      */
-    public static DeadLetters newest(LinkSettings link, Optional<String> run, int most) {
+    public static DeadLetters latest(LinkSettings link, Optional<String> run, int most) {
         Map<DeadLetter, RunTail.Entry<DeadLetter>> letters = new LinkedHashMap<>();
         AtomicInteger invalid = new AtomicInteger();
         try (var catalog = new RunCatalog(link);

@@ -1,6 +1,5 @@
 package org.asyndgan.transport.link;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.Arrival;
 import org.asyndgan.core.generator.Arrival.Source;
 import org.asyndgan.core.generator.GeneratorInbox;
@@ -82,9 +82,9 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
             scanner = resources.add(LogReader.scanning(broker, name + "-gather"));
             inbox = resources.add(LogReader.tailing(broker, name + "-inbox"));
             journal = resources.add(new JournalReader(link, run));
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException e) {
             resources.close();
-            throw fault;
+            throw e;
         }
     }
 
@@ -105,19 +105,19 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
 
     /** Reads one topic after the other, because each poll of Kafka's consumer costs time for every topic that it follows. */
     @Override
-    public void gather(Consumer<Arrival> taker) {
-        gather(revoked, taker);
+    public void gather(Consumer<Arrival> consumer) {
+        gather(revoked, consumer);
         for (SiteId site : sites) {
             Stream.of(topics.sites(site), topics.masks(site))
                     .filter(topic -> inputs.containsKey(topic.name()))
-                    .forEach(topic -> gather(topic, taker));
+                    .forEach(topic -> gather(topic, consumer));
         }
     }
 
-    private void gather(Topic<?> topic, Consumer<Arrival> taker) {
+    private void gather(Topic<?> topic, Consumer<Arrival> consumer) {
         long end = scanner.end(topic);
         inbox.follow(topic, end);
-        scanner.scan(topic, 0, end, record -> arrivalOf(record).ifPresent(taker));
+        scanner.scan(topic, 0, end, record -> arrivalOf(record).ifPresent(consumer));
     }
 
     /** @throws TransportException ADG-127 if a position is of a site that this link was not given */
@@ -143,7 +143,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
 
     /** Hands over one record at most, so in async mode each gradient makes a step. */
     @Override
-    public int poll(Consumer<Arrival> taker) {
+    public int poll(Consumer<Arrival> consumer) {
         watch.check();
         List<Arrival> arrivals = new ArrayList<>();
         Consumer<LogReader.Gap> gaps = gap -> {
@@ -153,7 +153,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
             }
         };
         inbox.poll(LogReader.MOMENT, gaps).flatMap(this::arrivalOf).ifPresent(arrivals::add);
-        arrivals.forEach(taker);
+        arrivals.forEach(consumer);
         return arrivals.size();
     }
 
@@ -172,19 +172,19 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         long offset = record.offset();
         Function<String, Arrival> unreadable = reason -> new Arrival.Unreadable(site, input.source(), offset, reason);
         if (input.source() == Source.MANIFESTS && !site.slug().equals(record.key())) {
-            // Compaction keeps the newest record of each key, so this one would stay for ever.
+            // Compaction keeps the latest record of each key, so this one would stay for ever.
             return unreadable.apply("lies in the topic of site " + site + ", but has another key");
         }
         return switch (input.source()) {
             case MANIFESTS ->
                 registry.read(topics.sites(site), record.value())
-                        .fold(manifest -> new Arrival.Presented(site, manifest, offset), unreadable);
+                        .match(manifest -> new Arrival.Presented(site, manifest, offset), unreadable);
             case MASKS ->
                 registry.read(topics.masks(site), record.value())
-                        .fold(mask -> new Arrival.Shared(site, mask, offset), unreadable);
+                        .match(mask -> new Arrival.Shared(site, mask, offset), unreadable);
             case ANSWERS ->
                 registry.read(topics.gradients(site), record.value())
-                        .fold(read -> new Arrival.Answered(site, read.answer(), offset), unreadable);
+                        .match(read -> new Arrival.Answered(site, read.answer(), offset), unreadable);
         };
     }
 
@@ -212,7 +212,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
     }
 
     @Override
-    public void release(List<SyntheticSample> samples) {
+    public void publishSamples(List<SyntheticSample> samples) {
         writer.write(samples.stream().map(sample -> registry.record(topics.samples(), sample)));
     }
 
@@ -237,13 +237,13 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
     }
 
     @Override
-    public void masks(SiteId site, long end, ObjLongConsumer<SharedMask> taker) {
-        journal.masks(site, end, taker);
+    public void masks(SiteId site, long end, ObjLongConsumer<SharedMask> consumer) {
+        journal.masks(site, end, consumer);
     }
 
     @Override
-    public void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> taker) {
-        journal.answers(site, end, taker);
+    public void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> consumer) {
+        journal.answers(site, end, consumer);
     }
 
     @Override

@@ -1,7 +1,5 @@
 package org.asyndgan.transport.link;
 
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.CodedException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.RunLog;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.LogLostException;
@@ -47,9 +47,9 @@ public final class JournalReader implements RunLog, AutoCloseable {
             journal = resources.add(LogReader.scanning(link.broker(), "journal"));
             sites = resources.add(LogReader.scanning(link.broker(), "journal-inputs"));
             journal.require(topics.journal());
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException e) {
             resources.close();
-            throw fault;
+            throw e;
         }
     }
 
@@ -64,7 +64,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
             throw new CodedException(
                     ErrorCode.LOG_BEHIND_SNAPSHOT,
                     found + " The state folder belongs to other brokers, or the topic has lost its end. Use the right"
-                            + " folder, or remove its newest snapshots.");
+                            + " folder, or remove its latest snapshots.");
         }
         // Every position but 0 is that of a transaction's marker, whose deletion loses nothing.
         if (start > (position == 0 ? 0 : position + 1)) {
@@ -105,7 +105,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
     }
 
     private <T> T decode(Topic<T> topic, ConsumerRecord<String, byte[]> record) {
-        return registry.read(topic, record.value()).fold(value -> value, reason -> {
+        return registry.read(topic, record.value()).match(value -> value, reason -> {
             throw unreadable(record, reason);
         });
     }
@@ -120,18 +120,18 @@ public final class JournalReader implements RunLog, AutoCloseable {
     }
 
     @Override
-    public void masks(SiteId site, long end, ObjLongConsumer<SharedMask> taker) {
-        scanReadable(topics.masks(site), end, taker);
+    public void masks(SiteId site, long end, ObjLongConsumer<SharedMask> consumer) {
+        scanReadable(topics.masks(site), end, consumer);
     }
 
     @Override
-    public void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> taker) {
-        scanReadable(topics.gradients(site), end, (read, offset) -> taker.accept(read.answer(), offset));
+    public void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> consumer) {
+        scanReadable(topics.gradients(site), end, (read, offset) -> consumer.accept(read.answer(), offset));
     }
 
-    private <T> void scanReadable(Topic<T> topic, long end, ObjLongConsumer<T> taker) {
+    private <T> void scanReadable(Topic<T> topic, long end, ObjLongConsumer<T> consumer) {
         sites.scan(topic, 0, Math.min(end, endOf(topic)), record -> {
-            registry.read(topic, record.value()).valid().ifPresent(value -> taker.accept(value, record.offset()));
+            registry.read(topic, record.value()).valid().ifPresent(value -> consumer.accept(value, record.offset()));
         });
     }
 

@@ -24,7 +24,7 @@ public final class LossyOutbox<T> implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LossyOutbox.class);
     private static final int MAX_EVENTS = 1000;
-    private static final int MAX_PREVIEWS = 4 * Preview.MOST;
+    private static final int MAX_PREVIEWS = 4 * Preview.MAX_COUNT;
     private static final long PERIOD_MILLIS = 200;
     private static final long CLOSE_MILLIS = 5_000;
 
@@ -75,10 +75,10 @@ public final class LossyOutbox<T> implements AutoCloseable {
                 }
                 attempt(records.size(), () -> writer.write(records.stream()));
             }
-        } catch (InterruptedException givenUp) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException fault) {
-            LOG.warn("Nothing more is published to {}: {}", topic.name(), fault.getMessage());
+        } catch (RuntimeException e) {
+            LOG.warn("Nothing more is published to {}: {}", topic.name(), e.getMessage());
         }
         closed.countDown();
         lost.addAndGet(waiting.size());
@@ -87,9 +87,9 @@ public final class LossyOutbox<T> implements AutoCloseable {
     private void attempt(int values, Runnable action) {
         try {
             action.run();
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException e) {
             if (lost.getAndAdd(values) == 0) {
-                LOG.warn("Records for {} were lost: {}", sender.getName(), fault.getMessage());
+                LOG.warn("Records for {} were lost: {}", sender.getName(), e.getMessage());
             }
         }
     }
@@ -100,7 +100,7 @@ public final class LossyOutbox<T> implements AutoCloseable {
         closed.countDown();
         try {
             sender.join(CLOSE_MILLIS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         sender.interrupt();

@@ -25,7 +25,7 @@ public final class RunAdmin {
     /**
      * Registers missing schemas, makes the run's topics, and publishes the run file.
      *
-     * <p>An unfinished run becomes the newest again, so that sites return to it. Sites may be added to a known run.
+     * <p>An unfinished run becomes the latest again, so that sites return to it. Sites may be added to a known run.
      *
      * @throws TransportException ADG-129 if a run of this name has other settings, ADG-106 if it has lost a topic
      */
@@ -35,7 +35,7 @@ public final class RunAdmin {
                 var registry = new SchemaRegistry(link.registry());
                 var provisioner = new TopicProvisioner(link.broker())) {
             Optional<RunStatus> known = catalog.find(run.name());
-            boolean isNewest = known.isPresent() && known.equals(catalog.newest());
+            boolean isLatest = known.isPresent() && known.equals(catalog.latest());
             catalog.requireSame(run);
             if (known.isPresent()) {
                 requireNoneDeleted(topics, sites, provisioner.existing());
@@ -43,7 +43,7 @@ public final class RunAdmin {
             registry.register();
             provisioner.provision(topics.all(sites));
             RunStatus status = known.orElse(new RunStatus(run, false));
-            if (!status.finished() && !isNewest) {
+            if (!status.finished() && !isLatest) {
                 write(link, Topics.runs(link.federation()), status);
             }
             return status;

@@ -1,6 +1,5 @@
 package org.asyndgan.transport.link;
 
-import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SiteId;
@@ -31,7 +31,7 @@ public final class RunCatalog implements AutoCloseable {
     private final Resources resources = new Resources();
     private final SchemaRegistry registry;
     private final LogReader reader;
-    private final List<RunStatus> newestFirst = new ArrayList<>();
+    private final List<RunStatus> latestFirst = new ArrayList<>();
 
     /** Reads all runs that exist now. A federation without the topic has none yet. */
     public RunCatalog(LinkSettings link) {
@@ -43,14 +43,14 @@ public final class RunCatalog implements AutoCloseable {
             long end = reader.exists(topic) ? reader.end(topic) : 0;
             reader.follow(topic, 0);
             reader.readUpTo(topic, end, record -> decode(record).ifPresent(this::put));
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException e) {
             resources.close();
-            throw fault;
+            throw e;
         }
     }
 
     /**
-     * All runs, newest first. It does not wait for the broker, so a change shows after a few calls.
+     * All runs, latest first. It does not wait for the broker, so a change shows after a few calls.
      *
      * @throws TransportException ADG-129 if a run's settings are no longer those that this catalog has seen
      */
@@ -61,26 +61,26 @@ public final class RunCatalog implements AutoCloseable {
                 put(status);
             });
         }
-        return List.copyOf(newestFirst);
+        return List.copyOf(latestFirst);
     }
 
     /** A run that a later version has opened must not keep this one from all other runs. */
     private Optional<RunStatus> decode(ConsumerRecord<String, byte[]> record) {
-        return registry.read(topic, record.value()).fold(Optional::of, reason -> {
+        return registry.read(topic, record.value()).match(Optional::of, reason -> {
             LOG.warn("Skipped a run, whose record {} offset={}", reason, record.offset());
             return Optional.empty();
         });
     }
 
     private void put(RunStatus status) {
-        named(status.settings().name(), newestFirst).ifPresent(newestFirst::remove);
-        newestFirst.add(0, status);
+        named(status.settings().name(), latestFirst).ifPresent(latestFirst::remove);
+        latestFirst.add(0, status);
     }
 
     /** @throws TransportException ADG-129 if a run of this name has other settings */
     synchronized void requireSame(RunSettings run) {
         RunSettings first =
-                named(run.name(), newestFirst).map(RunStatus::settings).orElse(run);
+                named(run.name(), latestFirst).map(RunStatus::settings).orElse(run);
         if (!first.equals(run)) {
             Map<String, Object> differences = new TreeMap<>(first.values());
             differences.entrySet().removeAll(run.values().entrySet());
@@ -102,7 +102,7 @@ public final class RunCatalog implements AutoCloseable {
         return named(name, runs());
     }
 
-    public Optional<RunStatus> newest() {
+    public Optional<RunStatus> latest() {
         return runs().stream().findFirst();
     }
 
@@ -111,7 +111,7 @@ public final class RunCatalog implements AutoCloseable {
     }
 
     /**
-     * The run of this name, or without a name the newest.
+     * The run of this name, or without a name the latest.
      *
      * @throws TransportException ADG-130 if there is none
      */
@@ -121,7 +121,7 @@ public final class RunCatalog implements AutoCloseable {
         String message = "Federation " + link.federation() + " has no run " + name.orElse("yet") + "; its runs are "
                 + names + ". Check --run and the federation, or start the generator first.";
         return name.map(this::find)
-                .orElseGet(this::newest)
+                .orElseGet(this::latest)
                 .orElseThrow(() -> new TransportException(ErrorCode.NO_SUCH_RUN, message, null));
     }
 

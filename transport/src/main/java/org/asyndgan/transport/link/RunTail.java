@@ -52,9 +52,9 @@ public final class RunTail<T> implements AutoCloseable {
                 reader.require(topic);
                 reader.follow(topic, 0);
             }
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException e) {
             resources.close();
-            throw fault;
+            throw e;
         }
     }
 

@@ -1,6 +1,5 @@
 package org.asyndgan.transport.link;
 
-import org.asyndgan.base.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
@@ -65,9 +65,9 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
             scanner = resources.add(LogReader.scanning(link.broker(), name + "-own"));
             inbox = resources.add(LogReader.tailing(link.broker(), name + "-inbox"));
             inbox.follow(topics.sites(site), 0);
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException e) {
             resources.close();
-            throw fault;
+            throw e;
         }
     }
 
@@ -154,7 +154,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
             long offset = record.offset();
             if (record.topic().equals(batches.name())) {
                 deliveries.add(registry.read(batches, record.value())
-                        .fold(batch -> new Drawn(batch, offset), reason -> new Invalid(offset, reason)));
+                        .match(batch -> new Received(batch, offset), reason -> new Invalid(offset, reason)));
             } else {
                 registry.read(topics.sites(site), record.value()).valid().ifPresent(this::noteSession);
             }
@@ -185,10 +185,10 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         write(topics.gradients(site), List.of(new PositionedAnswer(answer, position)));
     }
 
-    private <T> void readAll(Topic<T> topic, Consumer<T> taker) {
+    private <T> void readAll(Topic<T> topic, Consumer<T> consumer) {
         scanner.scan(topic, 0, scanner.end(topic), record -> registry.read(topic, record.value())
                 .valid()
-                .ifPresent(taker));
+                .ifPresent(consumer));
     }
 
     private <T> void write(Topic<T> topic, Collection<T> values) {

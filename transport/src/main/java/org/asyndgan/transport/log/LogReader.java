@@ -1,6 +1,5 @@
 package org.asyndgan.transport.log;
 
-import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.LogLostException;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Faults;
@@ -154,12 +154,12 @@ public final class LogReader implements AutoCloseable {
     }
 
     /** Hands over the records from offset {@code from} up to {@code end}, which the topic must have reached. */
-    public void scan(Topic<?> topic, long from, long end, Consumer<ConsumerRecord<String, byte[]>> taker) {
+    public void scan(Topic<?> topic, long from, long end, Consumer<ConsumerRecord<String, byte[]>> consumer) {
         follow(topic, from);
         try {
             readUpTo(topic, end, record -> {
                 if (record.offset() < end) {
-                    taker.accept(record);
+                    consumer.accept(record);
                 }
             });
         } finally {
@@ -184,7 +184,7 @@ public final class LogReader implements AutoCloseable {
     }
 
     /** Reads on in the only followed topic, at least up to an offset that it has reached. Deleted records are skipped. */
-    public void readUpTo(Topic<?> topic, long end, Consumer<ConsumerRecord<String, byte[]>> taker) {
+    public void readUpTo(Topic<?> topic, long end, Consumer<ConsumerRecord<String, byte[]>> consumer) {
         long advancedAt = System.nanoTime();
         long last = -1;
         while (followed.contains(topic.partition()) && position(topic) < end) {
@@ -194,7 +194,7 @@ public final class LogReader implements AutoCloseable {
             } else if (System.nanoTime() - advancedAt > 2 * broker.timeout().toNanos()) {
                 throw Faults.of(new NetworkException("no record came"), broker, "reading " + topic.name());
             }
-            fetch(MOMENT, gap -> {}).ifPresent(taker);
+            fetch(MOMENT, gap -> {}).ifPresent(consumer);
         }
     }
 
@@ -211,11 +211,10 @@ public final class LogReader implements AutoCloseable {
                 lastRead = partition;
                 return Optional.of(records.iterator().next());
             }
-        } catch (OffsetOutOfRangeException outside) {
-            outside.offsetOutOfRangePartitions()
-                    .forEach((partition, offset) -> gaps.accept(skipGap(partition, offset)));
-        } catch (KafkaException fault) {
-            throw Faults.of(fault, broker, "reading records");
+        } catch (OffsetOutOfRangeException e) {
+            e.offsetOutOfRangePartitions().forEach((partition, offset) -> gaps.accept(skipGap(partition, offset)));
+        } catch (KafkaException e) {
+            throw Faults.of(e, broker, "reading records");
         }
         streak = 0;
         return Optional.empty();
@@ -227,7 +226,7 @@ public final class LogReader implements AutoCloseable {
             throw new LogLostException(
                     ErrorCode.RECORDS_LOST,
                     "Topic " + partition.topic() + " ends before offset " + offset + ", up to which it has been read:"
-                            + " it was deleted and made again, or has lost its newest records. Begin a new run.");
+                            + " it was deleted and made again, or has lost its latest records. Begin a new run.");
         }
         consumer.seek(partition, start);
         return new Gap(partition.topic(), offset, start);

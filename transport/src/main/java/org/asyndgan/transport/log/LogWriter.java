@@ -92,12 +92,12 @@ public final class LogWriter implements AutoCloseable {
         while (true) {
             try {
                 return sent.get(1, TimeUnit.SECONDS).offset();
-            } catch (TimeoutException notYet) {
+            } catch (TimeoutException e) {
                 check.run();
-            } catch (ExecutionException failed) {
-                throw new KafkaException(failed.getCause());
-            } catch (InterruptedException interrupted) {
-                throw new InterruptException(interrupted);
+            } catch (ExecutionException e) {
+                throw new KafkaException(e.getCause());
+            } catch (InterruptedException e) {
+                throw new InterruptException(e);
             }
         }
     }

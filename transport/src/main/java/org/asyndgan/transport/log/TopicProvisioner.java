@@ -1,6 +1,5 @@
 package org.asyndgan.transport.log;
 
-import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.TransportException;
@@ -79,9 +79,9 @@ public final class TopicProvisioner implements AutoCloseable {
     }
 
     private static Map<String, String> retention(Topic<?> topic) {
-        return switch (topic.channel().retention()) {
+        return switch (topic.kind().retention()) {
             case ALL -> Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
-            case NEWEST -> Map.of("cleanup.policy", "compact");
+            case LATEST -> Map.of("cleanup.policy", "compact");
             case RECENT -> Map.of("cleanup.policy", "delete");
         };
     }
@@ -91,9 +91,9 @@ public final class TopicProvisioner implements AutoCloseable {
         answers.forEach((name, answer) -> {
             try {
                 Faults.await(answer, broker, "creating topic " + name);
-            } catch (TransportException refused) {
-                if (!(refused.getCause() instanceof TopicExistsException)) {
-                    throw refused;
+            } catch (TransportException e) {
+                if (!(e.getCause() instanceof TopicExistsException)) {
+                    throw e;
                 }
             }
         });

@@ -1,6 +1,5 @@
 package org.asyndgan.transport.log;
 
-import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,6 +12,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.TransportException;
@@ -38,9 +38,9 @@ public final class TopicWatch implements AutoCloseable {
         try {
             ask();
             names.forEach(this::requireSame);
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException e) {
             close();
-            throw fault;
+            throw e;
         }
     }
 
@@ -56,9 +56,9 @@ public final class TopicWatch implements AutoCloseable {
         }
         try {
             names.forEach(this::requireSame);
-        } catch (TransportException fault) {
-            if (!fault.isRetriable()) {
-                throw fault;
+        } catch (TransportException e) {
+            if (!e.isRetriable()) {
+                throw e;
             }
         }
         ask();
@@ -74,8 +74,8 @@ public final class TopicWatch implements AutoCloseable {
         try {
             id = Faults.await(asked.get(topic), broker, "describing topic " + topic)
                     .topicId();
-        } catch (TransportException fault) {
-            throw fault.getCause() instanceof UnknownTopicOrPartitionException ? missing(topic) : fault;
+        } catch (TransportException e) {
+            throw e.getCause() instanceof UnknownTopicOrPartitionException ? missing(topic) : e;
         }
         if (!ids.computeIfAbsent(topic, first -> id).equals(id)) {
             throw missing(topic);

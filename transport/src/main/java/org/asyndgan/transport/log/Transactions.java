@@ -1,6 +1,5 @@
 package org.asyndgan.transport.log;
 
-import org.asyndgan.base.ErrorCode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.TransportException;
@@ -64,9 +64,9 @@ public final class Transactions implements AutoCloseable {
             Optional<Boolean> wasCommitted = lastOutcome(admin);
             producer.initTransactions();
             endHanging(admin, openAmong(written, admin, broker), wasCommitted);
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException e) {
             close();
-            throw fault instanceof KafkaException ? Faults.of(fault, broker, "taking over " + id) : fault;
+            throw e instanceof KafkaException ? Faults.of(e, broker, "taking over " + id) : e;
         }
     }
 
@@ -89,12 +89,12 @@ public final class Transactions implements AutoCloseable {
                 case ONGOING, PREPARE_ABORT, COMPLETE_ABORT, PREPARE_EPOCH_FENCE -> Optional.of(false);
                 case EMPTY, UNKNOWN -> Optional.empty();
             };
-        } catch (TransportException fault) {
-            if (fault.getCause() instanceof TransactionalIdNotFoundException
-                    || fault.getCause() instanceof UnsupportedVersionException) {
+        } catch (TransportException e) {
+            if (e.getCause() instanceof TransactionalIdNotFoundException
+                    || e.getCause() instanceof UnsupportedVersionException) {
                 return Optional.empty();
             }
-            throw fault;
+            throw e;
         }
     }
 
@@ -163,8 +163,8 @@ public final class Transactions implements AutoCloseable {
             producer.commitTransaction();
             hasFailed = false;
             return offsets;
-        } catch (KafkaException fault) {
-            throw Faults.of(fault, broker, "committing as " + id);
+        } catch (KafkaException e) {
+            throw Faults.of(e, broker, "committing as " + id);
         }
     }
 

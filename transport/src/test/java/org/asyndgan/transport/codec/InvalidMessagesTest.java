@@ -61,8 +61,8 @@ class InvalidMessagesTest {
         answer.refuses("position", -1L, "position is -1, less than 0");
         answer.refuses("refusal", "is odd", "either a gradient or a refusal");
         answer.refuses("gradient", null, "either a gradient or a refusal");
-        answer.refuses("gradient.drawnBy.incarnation", 0, "incarnation 0");
-        answer.refuses("gradient.drawnBy.step", -1L, "step -1");
+        answer.refuses("gradient.generatedBy.epoch", 0, "epoch 0");
+        answer.refuses("gradient.generatedBy.step", -1L, "step -1");
         answer.refuses("gradient.values.shape", List.of(1, 16, 16), "the tensor has 3 axes, not 4");
         answer.refuses("gradient.values.shape", List.of(1, 1, 8, 32), "shape [1, 1, 8, 32], the run [1, 1, 16, 16]");
         answer.refuses("gradient.values.data", ByteBuffer.allocate(257), "there are 257 bytes for 256 elements");

@@ -59,17 +59,17 @@ class OtherLanguageIT {
         if (Files.isDirectory(INSTALLED.resolve("node_modules/@kafkajs/confluent-schema-registry"))) {
             return;
         }
-        String trouble;
+        String problem;
         try {
             var install = run(List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"));
-            trouble = install.status == 0 ? null : "npm ci ended with " + install.status;
-        } catch (IOException absent) {
-            trouble = absent.getMessage();
+            problem = install.status == 0 ? null : "npm ci ended with " + install.status;
+        } catch (IOException e) {
+            problem = e.getMessage();
         }
-        if (trouble != null) {
-            System.out.println("SKIPPED: a Node client decodes our records: " + trouble);
+        if (problem != null) {
+            System.out.println("SKIPPED: a Node client decodes our records: " + problem);
         }
-        assumeTrue(trouble == null, trouble);
+        assumeTrue(problem == null, problem);
     }
 
     private static Ended run(List<String> command) throws IOException, InterruptedException {

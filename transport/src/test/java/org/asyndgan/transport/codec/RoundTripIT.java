@@ -91,14 +91,14 @@ class RoundTripIT {
 
     @Property(tries = 100)
     void gradients(
-            @ForAll("versions") GeneratorVersion drawnBy,
+            @ForAll("versions") GeneratorVersion generatedBy,
             @ForAll("counts") long number,
             @ForAll("losses") double loss,
             @ForAll("scores") double score,
             @ForAll("images") FloatTensor values) {
         SiteGradient gradient = new SiteGradient(
                 new BatchId(MERCY, number),
-                drawnBy,
+                generatedBy,
                 values,
                 new SiteReport(loss, -loss, score, 1 - score, number, number / 2));
 
@@ -245,7 +245,7 @@ class RoundTripIT {
 
     @Provide
     Arbitrary<Preview> previews() {
-        return Combinators.combine(labels(), versions(), Arbitraries.integers().between(0, Preview.MOST - 1))
+        return Combinators.combine(labels(), versions(), Arbitraries.integers().between(0, Preview.MAX_COUNT - 1))
                 .as((labels, version, probe) ->
                         new Preview(version, probe, MERCY, labels, EightBit.rounded(labels.oneHot())));
     }

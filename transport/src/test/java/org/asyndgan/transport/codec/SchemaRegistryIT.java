@@ -72,7 +72,7 @@ class SchemaRegistryIT {
         registry.register();
 
         assertThat(client.getAllSubjects()).hasSize(11).contains("org.asyndgan.schemas.BatchMessage");
-        assertThat(client.getAllVersions(Channel.JOURNAL.subject())).containsExactly(1);
+        assertThat(client.getAllVersions(TopicKind.JOURNAL.subject())).containsExactly(1);
         for (String subject : client.getAllSubjects()) {
             assertThat(client.getCompatibility(subject)).isEqualTo("FULL_TRANSITIVE");
             assertThat(client.getLatestSchemaMetadata(subject).getSchema()).doesNotContain("avro.java");

@@ -59,7 +59,8 @@ class ConversationIT {
 
         site.startAt(0);
         assertThat(atLeast(2, site::poll))
-                .containsExactly(new SiteInbox.Drawn(batch(MERCY, 0), 0), new SiteInbox.Drawn(batch(MERCY, 1), 1));
+                .containsExactly(
+                        new SiteInbox.Received(batch(MERCY, 0), 0), new SiteInbox.Received(batch(MERCY, 1), 1));
         site.answer(gradient(MERCY, 0), 1);
         site.answer(gradient(MERCY, 1), 2);
         site.present(manifest(MERCY, "a"));
@@ -81,10 +82,10 @@ class ConversationIT {
         auditor.answers(MERCY, 1, (answer, offset) -> firsts.add(answer));
         assertThat(firsts).containsExactly(mask(MERCY, "m1", 0), gradient(MERCY, 0));
 
-        generator.release(List.of(sample(0, 2)));
+        generator.publishSamples(List.of(sample(0, 2)));
         SampleLink trainer = run.open(new SampleLink(run.link, SETTINGS));
         assertThat(trainer.readToEnd()).containsExactly(sample(0, 2));
-        generator.release(List.of(sample(0, 2), sample(1, 2)));
+        generator.publishSamples(List.of(sample(0, 2), sample(1, 2)));
         assertThat(atLeast(2, trainer::poll)).containsExactly(sample(0, 2), sample(1, 2));
         assertThat(run.groupsAndTransactionalIds()).containsExactly(run.topics.transactionalId());
     }

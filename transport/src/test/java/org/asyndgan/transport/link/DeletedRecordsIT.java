@@ -1,6 +1,5 @@
 package org.asyndgan.transport.link;
 
-import org.asyndgan.base.CodedException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.asyndgan.transport.link.TestRun.MERCY;
@@ -16,6 +15,7 @@ import static org.asyndgan.transport.link.TestRun.taken;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.core.generator.Arrival;
 import org.asyndgan.core.protocol.LogLostException;
 import org.asyndgan.core.site.SiteInbox;
@@ -87,7 +87,7 @@ class DeletedRecordsIT {
 
         run.deleteBefore(run.topics.synthetic(MERCY), 2);
         assertThat(firstFrom(0)).isEqualTo(new SiteInbox.Missed(1));
-        assertThat(firstFrom(1)).isEqualTo(new SiteInbox.Drawn(batch(MERCY, 1), 2));
+        assertThat(firstFrom(1)).isEqualTo(new SiteInbox.Received(batch(MERCY, 1), 2));
 
         run.deleteBefore(run.topics.synthetic(MERCY), 3);
         assertThat(firstFrom(2)).isEqualTo(new SiteInbox.Missed(2));

@@ -30,7 +30,7 @@ import org.asyndgan.core.site.SiteInbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A step is written whole or not at all, and only the newest worker of a name goes on. */
+/** A step is written whole or not at all, and only the latest worker of a name goes on. */
 class ExactlyOnceIT {
 
     private final TestRun run = new TestRun();
@@ -60,7 +60,7 @@ class ExactlyOnceIT {
         SiteLink site = run.site(MERCY);
         site.startAt(0);
         assertThat(atLeast(2, site::poll))
-                .extracting(delivery -> ((SiteInbox.Drawn) delivery).batch())
+                .extracting(delivery -> ((SiteInbox.Received) delivery).batch())
                 .containsExactly(batch(MERCY, 0), batch(MERCY, 1));
     }
 
@@ -76,16 +76,16 @@ class ExactlyOnceIT {
         SiteLink after = run.site(MERCY);
         after.startAt(after.answered());
 
-        assertThat(atLeast(1, after::poll)).containsExactly(new SiteInbox.Drawn(batch(MERCY, 2), 2));
+        assertThat(atLeast(1, after::poll)).containsExactly(new SiteInbox.Received(batch(MERCY, 2), 2));
     }
 
     @Test
     void aRecordLargerThanTheRunFileAllowsLeavesNothing() {
         SyntheticBatch sound = batch(MERCY, 0);
         FloatTensor huge = FloatTensor.zeros(1, 1, 1024, 1024);
-        var batches = List.of(sound, new SyntheticBatch(sound.id(), sound.drawnBy(), sound.masks(), huge));
+        var batches = List.of(sound, new SyntheticBatch(sound.id(), sound.generatedBy(), sound.masks(), huge));
         var answer = new SiteGradient(
-                sound.id(), sound.drawnBy(), huge, gradient(MERCY, 0).report());
+                sound.id(), sound.generatedBy(), huge, gradient(MERCY, 0).report());
         GeneratorLink generator = run.generator();
         SiteLink site = run.site(MERCY);
 

@@ -61,7 +61,7 @@ class InvalidRecordsIT {
         site.answer(gradient(MERCY, 0), 1);
         site.startAt(0);
         GeneratorLink generator = run.generator();
-        generator.release(List.of(sample(0, 1)));
+        generator.publishSamples(List.of(sample(0, 1)));
 
         assertThat(gathered(generator))
                 .containsExactly(
@@ -110,7 +110,7 @@ class InvalidRecordsIT {
     }
 
     @Test
-    void theNewestDeadLettersOfCentreAndSitesAreShownOnceEach() {
+    void theLatestDeadLettersOfCentreAndSitesAreShownOnceEach() {
         GeneratorLink generator = run.generator();
         IntStream.of(4, 5, 5).forEach(offset -> generator.deadLetter(MERCY, Source.MASKS, offset, ODD));
         run.site(MERCY).answer(SiteRefusal.ofAll(MERCY, "is odd"), 8);
@@ -118,9 +118,9 @@ class InvalidRecordsIT {
         var refused = new Rejection(Rejection.Kind.REFUSED, "is odd");
 
         assertThat(run.deadLetters()).extracting(DeadLetter::offset).containsExactly(4L, 5L, 7L);
-        DeadLetters newest = run.deadLetters(2);
-        assertThat(newest.invalid()).isOne();
-        assertThat(newest.entries())
+        DeadLetters latest = run.deadLetters(2);
+        assertThat(latest.invalid()).isOne();
+        assertThat(latest.entries())
                 .extracting(RunTail.Entry::value)
                 .containsExactly(
                         new DeadLetter(run.topics.masks(MERCY).name(), 5, Optional.of(MERCY), ODD),

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.asyndgan.core.checkpoint.SnapshotCadence;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
+import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
@@ -34,7 +34,7 @@ import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.core.site.SiteObserver;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingPair;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.transport.codec.Topic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class LoopsIT {
     void aGeneratorStoppedForLongerThanRetentionGoesOn() {
         trainThreeSteps();
         loop.snapshot();
-        sites.values().forEach(site -> until(() -> site.turn() > 0, () -> {}));
+        sites.values().forEach(site -> until(() -> site.pollOnce() > 0, () -> {}));
         for (SiteId site : SITES) {
             run.deleteAllRecords(run.topics.gradients(site));
             run.deleteAllRecords(run.topics.synthetic(site));
@@ -72,7 +72,7 @@ class LoopsIT {
         assertThat(generator.version().step()).isEqualTo(3);
         trainTo(6);
 
-        assertThat(generator.version()).as("no new incarnation").isEqualTo(new GeneratorVersion(1, 6));
+        assertThat(generator.version()).as("no new epoch").isEqualTo(new GeneratorVersion(1, 6));
         assertThat(drops()).containsExactlyInAnyOrder("mercy/3 given_up", "st-mary/3 given_up");
         assertThat(journal()).flatMap(FoldRecord::folds).hasSize(3 * 2);
     }
@@ -91,7 +91,7 @@ class LoopsIT {
     }
 
     @Test
-    void aGeneratorKilledAndAwayForLongerThanRetentionBeginsANewIncarnation() {
+    void aGeneratorKilledAndAwayForLongerThanRetentionBeginsANewEpoch() {
         trainThreeSteps();
         SITES.forEach(site -> run.deleteAllRecords(run.topics.gradients(site)));
 
@@ -137,8 +137,8 @@ class LoopsIT {
 
     private void trainTo(long step) {
         until(() -> generator.version().step() >= step, () -> {
-            sites.values().forEach(SiteLoop::turn);
-            loop.turn();
+            sites.values().forEach(SiteLoop::pollOnce);
+            loop.pollOnce();
         });
     }
 
@@ -150,8 +150,8 @@ class LoopsIT {
     }
 
     private void startSite(SiteId site) {
-        List<TrainingPair> pairs = IntStream.range(0, 2)
-                .mapToObj(i -> new TrainingPair(
+        List<TrainingSample> pairs = IntStream.range(0, 2)
+                .mapToObj(i -> new TrainingSample(
                         stripes(1, 1, SIZE, SIZE), mask(site, "m", i).labels()))
                 .toList();
         LocalSite local = run.open(LocalSite.of(
@@ -174,9 +174,9 @@ class LoopsIT {
     }
 
     /** The clock stands still, so only the first snapshot is saved unasked. */
-    private SnapshotCadence snapshots(String worker) {
+    private SnapshotSchedule snapshots(String worker) {
         var folder = new SnapshotFolder(state.resolve(worker), TrainingIdentity.of(SETTINGS, worker), warning -> {});
-        return new SnapshotCadence(folder, () -> 0, SiteObserver.NONE);
+        return new SnapshotSchedule(folder, () -> 0, SiteObserver.NONE);
     }
 
     private List<FoldRecord> journal() {

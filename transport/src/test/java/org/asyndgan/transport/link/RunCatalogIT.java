@@ -42,7 +42,7 @@ class RunCatalogIT {
                         + " federation, or start the generator first. (ADG-130)");
 
         RunAdmin.open(link, SECOND, List.of(MERCY));
-        until(() -> catalog.newest().isPresent(), Thread::yield);
+        until(() -> catalog.latest().isPresent(), Thread::yield);
         assertThat(catalog.runs()).containsExactly(new RunStatus(SECOND, false));
         assertThat(catalog.sitesOf(SECOND)).containsExactly(MERCY);
         assertThat(SITES).filteredOn(site -> catalog.hasTopicsFor(SECOND, site)).containsExactly(MERCY);
@@ -54,7 +54,7 @@ class RunCatalogIT {
     }
 
     @Test
-    void theRunThatWasOpenedLastIsTheNewestThatCanBeRead() {
+    void theRunThatWasOpenedLastIsTheLatestThatCanBeRead() {
         RunAdmin.open(run.link, SECOND, List.of());
         run.write(Topics.runs(run.link.federation()), "of-a-later-version", garbage());
         assertThat(runs()).containsExactly(SECOND, SETTINGS);

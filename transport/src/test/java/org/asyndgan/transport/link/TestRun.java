@@ -124,7 +124,7 @@ final class TestRun implements AutoCloseable {
 
     List<FoldRecord> replayed(RunLog log, long position) {
         settle();
-        return taken(taker -> log.replay(position, taker));
+        return taken(consumer -> log.replay(position, consumer));
     }
 
     static <T> List<T> taken(Consumer<Consumer<T>> source) {
@@ -134,7 +134,7 @@ final class TestRun implements AutoCloseable {
     }
 
     DeadLetters deadLetters(int most) {
-        return DeadLetters.newest(link, Optional.empty(), most);
+        return DeadLetters.latest(link, Optional.empty(), most);
     }
 
     List<DeadLetter> deadLetters() {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HangingTransactionsIT {
 
     private static final int WRITERS = 12;
-    private static final int MOST_ROUNDS = 30;
+    private static final int MAX_ROUNDS = 30;
     private static final int TRANSACTIONS_BEFORE_THE_STOP = 20;
 
     @TempDir
@@ -50,7 +50,7 @@ class HangingTransactionsIT {
                     .toList();
             makeTopics(admin, writers);
             List<Writer> hanging = new ArrayList<>();
-            for (int round = 0; round < MOST_ROUNDS && hanging.size() < 2; round++) {
+            for (int round = 0; round < MAX_ROUNDS && hanging.size() < 2; round++) {
                 List<Writer> busy = new ArrayList<>(writers);
                 busy.removeAll(hanging);
                 stopUnder(busy, broker);
@@ -60,7 +60,7 @@ class HangingTransactionsIT {
                     }
                 }
             }
-            assumeTrue(hanging.size() >= 2, () -> "This broker ended its transactions in " + MOST_ROUNDS + " stops");
+            assumeTrue(hanging.size() >= 2, () -> "This broker ended its transactions in " + MAX_ROUNDS + " stops");
 
             Writer forgotten = hanging.get(1);
             // The broker may have ended it in one of its topics before the stop.
@@ -129,7 +129,7 @@ class HangingTransactionsIT {
                     commitNext(transactions);
                     atWork.arriveAndAwaitAdvance();
                 }
-            } catch (TransportException brokerStopped) {
+            } catch (TransportException e) {
                 // Whether the write counts shows when the id is taken over.
             } finally {
                 atWork.arriveAndDeregister();

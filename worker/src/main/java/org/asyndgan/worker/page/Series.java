@@ -149,7 +149,7 @@ public final class Series {
      *
      * @param width steps a bucket
      * @param steps first step of each bucket
-     * @param times of the newest value in each bucket, milliseconds since 1970; 0 where there is none
+     * @param times of the latest value in each bucket, milliseconds since 1970; 0 where there is none
      */
     public record Table(long width, List<Long> steps, List<Long> times, Map<String, Column> series) {}
 

@@ -57,8 +57,8 @@ public record LinkProperties(
                 PREFIX,
                 () -> new LinkSettings(
                         federation,
-                        new BrokerSettings(brokers, BrokerSettings.USUAL_TIMEOUT, kafka),
-                        new RegistrySettings(registry, RegistrySettings.USUAL_TIMEOUT, registryClient)));
+                        new BrokerSettings(brokers, BrokerSettings.DEFAULT_TIMEOUT, kafka),
+                        new RegistrySettings(registry, RegistrySettings.DEFAULT_TIMEOUT, registryClient)));
     }
 
     private static void requireGiven(@Nullable String value, String name, String purpose) {

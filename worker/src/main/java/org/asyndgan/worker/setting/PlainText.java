@@ -64,7 +64,7 @@ final class PlainText {
         try {
             String host = URI.create(url).getHost();
             return host == null ? "" : host;
-        } catch (IllegalArgumentException noUrl) {
+        } catch (IllegalArgumentException e) {
             return "";
         }
     }

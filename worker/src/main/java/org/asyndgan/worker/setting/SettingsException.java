@@ -1,9 +1,9 @@
 package org.asyndgan.worker.setting;
 
-import org.asyndgan.base.ErrorCode;
 import java.io.Serial;
 import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /** A setting is missing, unreadable or contradicts another; the message names it. */
 public final class SettingsException extends CodedException {
@@ -17,12 +17,15 @@ public final class SettingsException extends CodedException {
 
     /** @param purpose what to set it to, such as {@code a name for the run} */
     public static SettingsException missing(String setting, String purpose) {
-        return new SettingsException(ErrorCode.SETTING_MISSING, "Setting " + setting + " is missing; set it to " + purpose + ".", null);
+        return new SettingsException(
+                ErrorCode.SETTING_MISSING, "Setting " + setting + " is missing; set it to " + purpose + ".", null);
     }
 
     static SettingsException unreadable(String setting, Object value, String wanted, Throwable cause) {
         return new SettingsException(
-                ErrorCode.SETTING_UNREADABLE, "Setting " + setting + " is \"" + value + "\", which is not " + wanted + ".", cause);
+                ErrorCode.SETTING_UNREADABLE,
+                "Setting " + setting + " is \"" + value + "\", which is not " + wanted + ".",
+                cause);
     }
 
     /** @param sentences what contradicts what and how to resolve it, naming the settings in full */
@@ -49,7 +52,9 @@ public final class SettingsException extends CodedException {
 
     static SettingsException empty(String setting) {
         return new SettingsException(
-                ErrorCode.SETTING_EMPTY, "Setting " + setting + " is empty. Give it a value, or remove it to use the default.", null);
+                ErrorCode.SETTING_EMPTY,
+                "Setting " + setting + " is empty. Give it a value, or remove it to use the default.",
+                null);
     }
 
     static SettingsException unusableFile(Path file, String why) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
-import org.asyndgan.base.FileTrouble;
+import org.asyndgan.base.FileErrors;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -54,7 +54,7 @@ public final class SettingsFile {
                 throw unusable("its name must end in .yml, .yaml or .properties");
             }
         } catch (IOException e) {
-            throw unusable(FileTrouble.reason(e));
+            throw unusable(FileErrors.reason(e));
         } catch (MarkedYAMLException e) {
             throw unusable("line " + (e.getProblemMark().getLine() + 1) + " is not valid YAML");
         } catch (YAMLException e) {

@@ -11,7 +11,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.asyndgan.base.PrintedUrl;
+import org.asyndgan.base.RedactedUrl;
 
 /** Writes bound settings in one line, every value that may be a secret replaced by stars. */
 public final class SettingsLine {
@@ -63,7 +63,7 @@ public final class SettingsLine {
 
     /** A URL, or several separated by commas, without user and password; a password with a slash or an at sign too. */
     static String withoutUser(String url) {
-        return PrintedUrl.withoutUser(url, STARS + "@");
+        return RedactedUrl.withoutUser(url, STARS + "@");
     }
 
     private static Object valueOf(RecordComponent component, Record record) {

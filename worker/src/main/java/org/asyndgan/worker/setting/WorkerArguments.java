@@ -36,8 +36,8 @@ public record WorkerArguments(Map<String, Object> flags, Map<String, Object> kit
                     .map(setting -> "It has " + setting + ", but " + asked.get(setting.getKey())
                             + " was asked for. A run's settings never change: leave the flag out, or start a new run,"
                             + " which --initial-weights lets go on from this one.");
-        } catch (IllegalArgumentException contradiction) {
-            return Optional.of("The flags cannot apply to it: " + contradiction.getMessage() + ".");
+        } catch (IllegalArgumentException e) {
+            return Optional.of("The flags cannot apply to it: " + e.getMessage() + ".");
         }
     }
 }

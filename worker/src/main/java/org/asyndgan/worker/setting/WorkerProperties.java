@@ -9,7 +9,7 @@ import org.asyndgan.core.protocol.RunSettings;
 /** The settings that every worker has. */
 @ConfigurationProperties(WorkerProperties.PREFIX)
 public record WorkerProperties(
-        @Flag(label = "NAME", value = "The run. The generator needs it; the others take the newest without it.")
+        @Flag(label = "NAME", value = "The run. The generator needs it; the others take the latest without it.")
                 @Nullable
                 String run,
         @Flag(label = "DIR", value = "Folder for snapshots and results, with one folder a run.")

@@ -101,15 +101,15 @@ public final class ConnectionHealth implements HealthIndicator {
                     LOG.atInfo().addKeyValue("end", name).log("Back");
                 }
                 failures = 0;
-            } catch (RuntimeException failure) {
-                String trouble = failure instanceof CodedException ? failure.getMessage() : failure.toString();
+            } catch (RuntimeException e) {
+                String problem = e instanceof CodedException ? e.getMessage() : e.toString();
                 result = HealthResult.builder(name, HealthStatus.DOWN)
-                        .details(Map.of("trouble", trouble))
+                        .details(Map.of("problem", problem))
                         .build();
                 if (++failures == FAILURES_TO_LOG) {
                     LOG.atWarn()
                             .addKeyValue("end", name)
-                            .addKeyValue("trouble", trouble)
+                            .addKeyValue("problem", problem)
                             .log("Away");
                 }
             }

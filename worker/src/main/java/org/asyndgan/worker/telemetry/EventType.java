@@ -61,12 +61,12 @@ public final class EventType {
         return with((event, meters, health) -> meters.count(meter, event.tags(labels)));
     }
 
-    /** Shows the seconds since the newest event. */
+    /** Shows the seconds since the latest event. */
     public EventType age(String meter, String... labels) {
         return with((event, meters, health) -> meters.resetAge(meter, event.tags(labels)));
     }
 
-    /** Shows the newest value. */
+    /** Shows the latest value. */
     public EventType gauge(String meter, String field, String... labels) {
         return measuring(Meters::set, meter, field, labels);
     }
@@ -91,9 +91,9 @@ public final class EventType {
         return with((event, meters, health) -> health.did(event.fill(did), event.fill(waitingFor)));
     }
 
-    /** See {@link WorkerHealth#trouble}. */
-    public EventType trouble(String about, String what) {
-        return with((event, meters, health) -> health.trouble(event.fill(about), event.fill(what)));
+    /** See {@link WorkerHealth#problem}. */
+    public EventType problem(String about, String what) {
+        return with((event, meters, health) -> health.problem(event.fill(about), event.fill(what)));
     }
 
     private EventType measuring(Measurement measurement, String meter, String field, String... labels) {

@@ -60,7 +60,7 @@ final class ProcessMeters implements MeterBinder {
             for (ObjectName client : beans.queryNames(new ObjectName(type + ",client-id=*"), null)) {
                 values.add(((Number) beans.getAttribute(client, attribute)).doubleValue());
             }
-        } catch (JMException closing) {
+        } catch (JMException e) {
             // A client is being closed; the next scrape is complete again.
         }
         return values.build().filter(Double::isFinite);

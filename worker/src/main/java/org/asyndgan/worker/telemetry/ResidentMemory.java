@@ -17,7 +17,7 @@ public final class ResidentMemory {
                     .filter(line -> line.startsWith("VmRSS:"))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D+", "")))
                     .findFirst();
-        } catch (IOException untold) {
+        } catch (IOException e) {
             return OptionalLong.empty();
         }
     }

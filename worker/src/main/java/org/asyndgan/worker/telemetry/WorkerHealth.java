@@ -14,7 +14,7 @@ import reactor.core.publisher.Mono;
 @Singleton
 public final class WorkerHealth implements HealthIndicator {
 
-    private final Map<String, String> troubles = new TreeMap<>();
+    private final Map<String, String> problems = new TreeMap<>();
     private String last = "starting";
     private Instant at = Instant.now();
     private String waitingFor = "its connections";
@@ -37,9 +37,9 @@ public final class WorkerHealth implements HealthIndicator {
     }
 
     /** Notes a problem that does not stop the work. It replaces the one about the same thing; an empty text clears it. */
-    public synchronized void trouble(String about, String what) {
-        troubles.put(about, what);
-        troubles.remove(about, "");
+    public synchronized void problem(String about, String what) {
+        problems.put(about, what);
+        problems.remove(about, "");
     }
 
     public synchronized String waitingFor() {
@@ -50,8 +50,8 @@ public final class WorkerHealth implements HealthIndicator {
     public synchronized Publisher<HealthResult> getResult() {
         Map<String, String> details =
                 new TreeMap<>(Map.of("last", last, "at", at.toString(), "waitingFor", waitingFor));
-        if (!troubles.isEmpty()) {
-            details.put("trouble", String.join("; ", troubles.values()));
+        if (!problems.isEmpty()) {
+            details.put("problem", String.join("; ", problems.values()));
         }
         return Mono.just(HealthResult.builder("progress", HealthStatus.UP)
                 .details(details)

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LinkPropertiesTest {
 
-    private static final Map<String, Object> LEAST = Map.of(
+    private static final Map<String, Object> MIN_COUNT = Map.of(
             "asyndgan.link.brokers", "broker-1:9092,broker-2:9092",
             "asyndgan.link.registry", "http://registry:8081",
             "asyndgan.link.dangerously-allow-plain-text", "true");
@@ -210,7 +210,7 @@ class LinkPropertiesTest {
     }
 
     private static LinkProperties bound(Map<String, Object> properties) {
-        Map<String, Object> all = new HashMap<>(LEAST);
+        Map<String, Object> all = new HashMap<>(MIN_COUNT);
         all.putAll(properties);
         try (ApplicationContext context = ApplicationContext.builder()
                 .deduceEnvironment(false)

@@ -1,0 +1,94 @@
+package org.asyndgan.command.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SplittableRandom;
+import javax.imageio.ImageIO;
+import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Fit;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.Inspection;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class RealReferencesTest {
+
+    private static final int SIDE = 16;
+    private static final RunSettings RUN = RunSettings.DEFAULT.with("image.size", SIDE);
+
+    @TempDir
+    Path folder;
+
+    /** Images that are no squares are shown in windows, which follow from the sites' seed and the site. */
+    @ParameterizedTest
+    @EnumSource(Fit.class)
+    void findsTheVeryImageBehindEachMaskOfASite(Fit fit) throws IOException {
+        writePairs("mercy", 3);
+        writePairs("north", 3);
+        LocalData data = data();
+        RunSettings run = RUN.with("image.fit", fit).with("image.views", 2);
+        RealReferences partners = RealReferences.of(data, run);
+
+        for (SiteFolder site : data.sites()) {
+            SharedMasks masks = SharedMasks.of(run, data.load(site, run), MaskSource.OWN, new byte[32]);
+            for (SharedMask mask : masks.all()) {
+                RealReferences.Partner partner = partners.nearest(mask.labels());
+                assertThat(partner.overlap()).isEqualTo(1);
+                assertThat(partner.site()).isEqualTo(site.name());
+                assertThat(partner.image())
+                        .isEqualTo(masks.pair(new MaskUse(mask.id(), 0)).image());
+            }
+        }
+    }
+
+    @Test
+    void showASiteOfOneImageBesideALargeOne() throws IOException {
+        writePairs("mercy", 1);
+        writePairs("north", 20);
+        RealReferences partners = RealReferences.of(data(), RUN);
+
+        assertThat(partners.examplesOf(partners.pairs()))
+                .extracting(pair -> partners.nearest(pair.labels()).site())
+                .containsExactly("mercy", "north", "north", "north", "north");
+    }
+
+    private LocalData data() {
+        DatasetFolder files = DatasetFolder.open(folder);
+        DatasetSummary summary = DatasetSummary.of(files);
+        return new LocalData(files, summary, Inspection.of(files, summary));
+    }
+
+    /** Noise, whose windows are all different. */
+    private void writePairs(String site, int pairs) throws IOException {
+        SplittableRandom random = new SplittableRandom(site.hashCode());
+        for (int pair = 0; pair < pairs; pair++) {
+            BufferedImage image = new BufferedImage(2 * SIDE, 3 * SIDE, BufferedImage.TYPE_BYTE_GRAY);
+            BufferedImage labels = new BufferedImage(2 * SIDE, 3 * SIDE, BufferedImage.TYPE_BYTE_GRAY);
+            for (int y = 0; y < 3 * SIDE; y++) {
+                for (int x = 0; x < 2 * SIDE; x++) {
+                    image.getRaster().setSample(x, y, 0, random.nextInt(256));
+                    labels.getRaster().setSample(x, y, 0, random.nextBoolean() ? 255 : 0);
+                }
+            }
+            for (var one : Map.of("images", image, "labels", labels).entrySet()) {
+                Path file = folder.resolve(site).resolve(one.getKey()).resolve(pair + ".png");
+                Files.createDirectories(file.getParent());
+                assertThat(ImageIO.write(one.getValue(), "png", file.toFile())).isTrue();
+            }
+        }
+    }
+}

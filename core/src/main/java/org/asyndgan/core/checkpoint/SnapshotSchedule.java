@@ -1,0 +1,82 @@
+package org.asyndgan.core.checkpoint;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides when a worker's state is saved: at once if there is no snapshot, then once a minute.
+ *
+ * <p>A failure, such as a full disk, is reported and ends nothing, because the log holds all that the snapshot would.
+ * Not thread-safe.
+ */
+public final class SnapshotSchedule {
+
+    /** From the end of one attempt to the next. */
+    public static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    private final SnapshotStore store;
+    private final LongSupplier nanoTime;
+    private final Observer observer;
+    private long savedStep = -1;
+    private long dueNanos;
+
+    /** @param nanoTime a monotonic clock */
+    public SnapshotSchedule(SnapshotStore store, LongSupplier nanoTime, Observer observer) {
+        this.store = store;
+        this.nanoTime = nanoTime;
+        this.observer = observer;
+        this.dueNanos = nanoTime.getAsLong();
+    }
+
+    /** A cadence that keeps nothing, for a training that is never resumed. */
+    public static SnapshotSchedule none() {
+        return new SnapshotSchedule(SnapshotStore.NONE, () -> 0, new Observer() {});
+    }
+
+    /** See {@link SnapshotStore#latest}. */
+    public <S> Optional<Snapshot<S>> latest(Class<S> state) {
+        Optional<Snapshot<S>> latest = store.latest(state);
+        latest.ifPresent(found -> beginInterval());
+        return latest;
+    }
+
+    public boolean isDue() {
+        return nanoTime.getAsLong() - dueNanos >= 0;
+    }
+
+    /** Saves the state, unless this step has just been saved. */
+    public void save(long step, Snapshot<?> snapshot) {
+        if (step != savedStep) {
+            replace(step, snapshot);
+        }
+        beginInterval();
+    }
+
+    /** Saves the state, also if this step has been saved before. */
+    public void replace(long step, Snapshot<?> snapshot) {
+        try {
+            store.save(step, snapshot);
+            savedStep = step;
+            observer.snapshotted(step);
+        } catch (SnapshotException e) {
+            savedStep = -1;
+            observer.snapshotFailed(step, e.getMessage());
+        }
+        beginInterval();
+    }
+
+    private void beginInterval() {
+        dueNanos = nanoTime.getAsLong() + INTERVAL.toNanos();
+    }
+
+    /** Is told the outcome of each attempt. */
+    public interface Observer {
+
+        /** A snapshot of this step is on disk. */
+        default void snapshotted(long step) {}
+
+        /** A snapshot of this step could not be written; the worker goes on. */
+        default void snapshotFailed(long step, String why) {}
+    }
+}

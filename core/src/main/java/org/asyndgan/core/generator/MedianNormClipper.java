@@ -1,0 +1,59 @@
+package org.asyndgan.core.generator;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.asyndgan.core.protocol.SiteId;
+
+/**
+ * Clips each gradient to a multiple of the sites' median norm, which limits a hostile site's influence.
+ *
+ * <p>A site's level is the median of the norms of its last answers. With m the median of the levels of n sites, a gradient
+ * of norm g is multiplied by min(1, c · m / g), c = min(2, (n - 1) / 2): one site that pushes the other way weighs at most
+ * half of what the others do together. A minority of sites cannot move m. With fewer than three sites nothing is clipped.
+ *
+ * <p>The norms are not saved, because the journal records the resulting weights. Not thread-safe.
+ */
+final class MedianNormClipper {
+
+    /** Window of each site's median. */
+    private static final int KEPT = 15;
+
+    private static final int MIN_SITES = 3;
+    private static final double MAX_CAP = 2;
+
+    private final Map<SiteId, List<Double>> norms = new TreeMap<>();
+
+    /**
+     * Takes the norm of a gradient that is about to be folded.
+     *
+     * @param members whose levels count; what is kept of others is forgotten
+     * @return what the gradient is to be multiplied by, in [0, 1]; 0 only where most sites' gradients are 0
+     */
+    double factor(SiteId site, double norm, Set<SiteId> members) {
+        List<Double> kept = norms.computeIfAbsent(site, first -> new ArrayList<>());
+        kept.add(norm);
+        if (kept.size() > KEPT) {
+            kept.remove(0);
+        }
+        norms.keySet().retainAll(members);
+        if (norms.size() < MIN_SITES) {
+            return 1;
+        }
+        double cap = Math.min(MAX_CAP, (norms.size() - 1) / 2.0);
+        double most = cap
+                * median(norms.values().stream().map(MedianNormClipper::median).toList());
+        return norm > most ? most / norm : 1;
+    }
+
+    /** The lower one of two in the middle. */
+    private static double median(Collection<Double> values) {
+        List<Double> sorted = new ArrayList<>(values);
+        Collections.sort(sorted);
+        return sorted.get((sorted.size() - 1) / 2);
+    }
+}

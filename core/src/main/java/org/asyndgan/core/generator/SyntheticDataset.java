@@ -1,0 +1,130 @@
+package org.asyndgan.core.generator;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.Preview;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
+
+/** Draws what people get from a generator: the synthetic data set and previews. Both are a function of its state. */
+final class SyntheticDataset {
+
+    private static final int PREVIEWS = 8;
+    private static final int PREVIEWS_OF_A_SITE = 2;
+
+    private final CentralGenerator generator;
+    private final RunSettings run;
+    private final MaskLibrary masks;
+    private final List<SiteId> sites;
+
+    SyntheticDataset(CentralGenerator generator) {
+        this.generator = generator;
+        this.run = generator.run();
+        this.masks = generator.masks();
+        this.sites = List.copyOf(generator.members().keySet());
+    }
+
+    /**
+     * Draws the data set, one forward pass at a time, from the masks of all sites that have ever joined.
+     *
+     * <p>Each mask is used once before any is used again: first in the style of its own site, then in those of the others in turn.
+     */
+    void samples(Consumer<List<SyntheticSample>> consumer) {
+        SampleOrigin origin = origin();
+        Seed seed = new Seed(run.seed()).at("release");
+        int allMasks = sites.stream().mapToInt(masks::count).sum();
+        int count = run.generator().samples() == 0 ? allMasks : run.generator().samples();
+        // Each site's last pass has another size, and a network keeps the buffers of four sizes. They must fit into one
+        // full pass.
+        int rows = Math.max(1, run.rowsPerPass() / 4);
+        long masksSoFar = 0;
+        int index = 0;
+        for (SiteId site : sites) {
+            int own = masks.count(site);
+            masksSoFar += own;
+            List<MaskUse> uses = masks.choose(new BatchId(site, 0), (int) (count * masksSoFar / allMasks) - index);
+            for (int from = 0, to; from < uses.size(); from = to) {
+                int round = from / own;
+                to = Math.min(Math.min(uses.size(), from + rows), (round + 1) * own);
+                SiteId style = sites.get((sites.indexOf(site) + round) % sites.size());
+                List<SyntheticSample> samples = new ArrayList<>();
+                for (TrainingSample pair : draw(masks.labels(site, uses.subList(from, to)), style, seed, index)) {
+                    SplittableRandom random = seed.at("id").at(index).random();
+                    String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
+                    samples.add(new SyntheticSample(
+                            generator.version(), id, index++, count, pair.labels(), pair.image(), origin));
+                }
+                consumer.accept(samples);
+            }
+        }
+    }
+
+    private SampleOrigin origin() {
+        boolean morphed = generator.members().values().stream().allMatch(Member::morphed);
+        var privacy = generator.origin().flatMap(WeightsOrigin::privacy);
+        return new SampleOrigin(
+                run.seed(),
+                sites.size(),
+                morphed,
+                count(CopyCheckStatus.NO_ALARM),
+                count(CopyCheckStatus.ALARM),
+                privacy,
+                generator.initialOrigin());
+    }
+
+    private int count(CopyCheckStatus status) {
+        return (int) generator.members().values().stream()
+                .filter(member -> member.copyCheck() == status)
+                .count();
+    }
+
+    /** After the first step, and then up to a hundred times a run. */
+    static boolean isPreviewDue(FoldRecord record, RunSettings run) {
+        long step = record.made().step();
+        return !record.folds().isEmpty() && (step == 1 || step % Math.max(10, run.steps() / 100) == 0);
+    }
+
+    /** Draws the same few masks with the same dropout each time. A site that joins late does not move the others' numbers. */
+    List<Preview> previews() {
+        Seed seed = new Seed(run.seed()).at("preview");
+        List<SiteId> shown = sites.stream()
+                .sorted(Comparator.comparingLong(
+                        site -> generator.members().get(site).since()))
+                .limit(PREVIEWS / PREVIEWS_OF_A_SITE)
+                .toList();
+        List<Preview> previews = new ArrayList<>();
+        for (SiteId site : shown) {
+            List<MaskUse> uses = masks.choose(new BatchId(site, 0), Math.min(PREVIEWS_OF_A_SITE, masks.count(site)));
+            for (TrainingSample pair : draw(masks.labels(site, uses), site, seed, previews.size())) {
+                previews.add(new Preview(generator.version(), previews.size(), site, pair.labels(), pair.image()));
+            }
+        }
+        return previews;
+    }
+
+    private List<TrainingSample> draw(List<LabelMap> labels, SiteId style, Seed seed, int firstIndex) {
+        long[] noise = new long[labels.size()];
+        Arrays.setAll(noise, i -> seed.at("noise").at(firstIndex + i).value());
+        FloatTensor images = generator.sample(labels, style, noise);
+        int[] shape = Arrays.copyOfRange(images.shape(), 1, 4);
+        return IntStream.range(0, labels.size())
+                .mapToObj(i -> new TrainingSample(images.rows(i, i + 1).reshape(shape), labels.get(i)))
+                .toList();
+    }
+}

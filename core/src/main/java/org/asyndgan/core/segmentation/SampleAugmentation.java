@@ -1,0 +1,233 @@
+package org.asyndgan.core.segmentation;
+
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Warp;
+
+/**
+ * Random geometric and intensity augmentation of a pair. Each kind has a magnitude and a probability.
+ *
+ * <p>Kinds, shares and order follow nnU-Net (Isensee et al. 2021), with a shift added, because whole images are not cut at random
+ * places as its patches are. Changes of shape are one {@link Warp} of image and labels; the others leave the labels alone.
+ *
+ * @param changes by kind; a kind that is not there is never used
+ */
+public record SampleAugmentation(Map<Kind, Change> changes) {
+
+    /** Pairs as they are. */
+    public static final SampleAugmentation NONE = new SampleAugmentation(Map.of());
+
+    /** All kinds; the shares are nnU-Net's but for the shift's and the elastic one's. */
+    public static final SampleAugmentation STANDARD = new SampleAugmentation(Map.of(
+            Kind.ROTATE, new Change(15, 0.2),
+            Kind.SCALE, new Change(0.25, 0.2),
+            Kind.SHIFT, new Change(0.08, 0.5),
+            Kind.ELASTIC, new Change(0.02, 0.2),
+            Kind.GAMMA, new Change(0.25, 0.5),
+            Kind.CONTRAST, new Change(0.25, 0.15),
+            Kind.NOISE, new Change(0.1, 0.1),
+            Kind.BLUR, new Change(1, 0.2),
+            Kind.LOW_RESOLUTION, new Change(2, 0.15)));
+
+    /** A shift and a gamma: on real images better than {@link #STANDARD} in trainings of 14,400 pairs (docs/experiments.md). */
+    public static final SampleAugmentation LIGHT =
+            new SampleAugmentation(Map.of(Kind.SHIFT, new Change(0.08, 0.5), Kind.GAMMA, new Change(0.25, 1)));
+
+    /** Larger and more frequent than {@link #STANDARD}, so that a U-Net relies less on artefacts of synthetic images. */
+    public static final SampleAugmentation STRONG = new SampleAugmentation(Map.of(
+            Kind.ROTATE, new Change(30, 0.3),
+            Kind.SCALE, new Change(0.35, 0.3),
+            Kind.SHIFT, new Change(0.08, 0.5),
+            Kind.ELASTIC, new Change(0.02, 0.3),
+            Kind.GAMMA, new Change(0.5, 0.7),
+            Kind.CONTRAST, new Change(0.4, 0.4),
+            Kind.NOISE, new Change(0.2, 0.5),
+            Kind.BLUR, new Change(1, 0.3),
+            Kind.LOW_RESOLUTION, new Change(2, 0.3)));
+
+    private static final String NONE_NAME = "none";
+    private static final Map<String, SampleAugmentation> BY_NAME =
+            Map.of("strong", STRONG, "standard", STANDARD, "light", LIGHT, NONE_NAME, NONE, "", NONE);
+
+    public SampleAugmentation {
+        changes = Map.copyOf(changes);
+        changes.forEach(SampleAugmentation::requirePossible);
+    }
+
+    private static void requirePossible(Kind kind, Change change) {
+        int least = kind == Kind.LOW_RESOLUTION ? 1 : 0;
+        if (!(change.most() > least && change.most() <= kind.limit) || !(change.share() > 0 && change.share() <= 1)) {
+            throw new IllegalArgumentException("The augmentation " + kind.text() + "=" + change
+                    + " must be above " + least + " and at most " + kind.limit
+                    + ", with a probability above 0 and at most"
+                    + " 1, such as " + kind.text() + "=" + STANDARD.changes().get(kind));
+        }
+    }
+
+    /** What can be changed. */
+    public enum Kind {
+        /** By an angle uniform from minus to plus this, degrees. */
+        ROTATE(180),
+        /** Larger or smaller by a factor whose logarithm is uniform from minus to plus this. */
+        SCALE(2),
+        /** Down and right, each uniform from minus to plus this share of the side. */
+        SHIFT(1),
+        /** By a smooth displacement of this standard deviation, as a share of the side. */
+        ELASTIC(0.5),
+        /** Intensities from 0 to 1 to the power of exp(n), n normal with this deviation. */
+        GAMMA(2),
+        /** Distances from the mean intensity by a factor exp(u), u uniform from minus to plus this. */
+        CONTRAST(2),
+        /** Gaussian noise of a deviation uniform up to this, images being in [−1, 1]. */
+        NOISE(2),
+        /** Gaussian blur of a deviation uniform up to this, pixels. */
+        BLUR(32),
+        /** As if scanned in pixels this many times as long at most, uniform from 1. */
+        LOW_RESOLUTION(16);
+
+        private final double limit;
+
+        Kind(double limit) {
+            this.limit = limit;
+        }
+
+        private String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /**
+     * The strength of one kind.
+     *
+     * @param most the largest magnitude, in the kind's unit
+     * @param share the probability, in (0, 1]
+     */
+    public record Change(double most, double share) {
+
+        /** Such as {@code 15@0.2}. */
+        @Override
+        public String toString() {
+            return most + "@" + share;
+        }
+    }
+
+    /**
+     * Reads {@code strong}, {@code standard}, {@code light}, {@code none} or a list such as {@code rotate=15@0.2,shift=0.08@0.5}, whose
+     * entries are kind=magnitude@probability.
+     *
+     * @throws IllegalArgumentException if it is none of them
+     */
+    public static SampleAugmentation parse(String text) {
+        SampleAugmentation named = BY_NAME.get(text.trim());
+        if (named != null) {
+            return named;
+        }
+        Map<Kind, Change> changes = new EnumMap<>(Kind.class);
+        for (String part : text.split(",", -1)) {
+            String[] sides = part.trim().split("[=@]", -1);
+            Kind kind = Arrays.stream(Kind.values())
+                    .filter(one -> one.text().equals(sides[0]))
+                    .findFirst()
+                    .orElseThrow(() -> unreadable(text, null));
+            if (sides.length != 3) {
+                throw unreadable(text, null);
+            }
+            try {
+                changes.put(kind, new Change(Double.parseDouble(sides[1]), Double.parseDouble(sides[2])));
+            } catch (NumberFormatException e) {
+                throw unreadable(text, e);
+            }
+        }
+        return new SampleAugmentation(changes);
+    }
+
+    private static IllegalArgumentException unreadable(String text, Exception why) {
+        return new IllegalArgumentException(
+                "The augmentation \"" + text + "\" is neither strong, standard, light, none nor a list of kinds"
+                        + " with magnitude and probability, such as " + STANDARD,
+                why);
+    }
+
+    /** What {@link #parse} reads. */
+    @Override
+    public String toString() {
+        return changes.isEmpty()
+                ? NONE_NAME
+                : new TreeMap<>(changes)
+                        .entrySet().stream()
+                                .map(entry -> entry.getKey().text() + "=" + entry.getValue())
+                                .collect(Collectors.joining(","));
+    }
+
+    /**
+     * The changed pair.
+     *
+     * @param pair of an image in [−1, 1]; noise may lead out of that
+     */
+    public TrainingSample of(TrainingSample pair, SplittableRandom random) {
+        if (changes.isEmpty()) {
+            return pair;
+        }
+        TrainingSample warped = warped(pair, random);
+        float[] values = warped.image().toArray();
+        int height = pair.labels().height();
+        int width = pair.labels().width();
+        if (draws(Kind.NOISE, random)) {
+            Intensities.addNoise(values, most(Kind.NOISE) * random.nextDouble(), random);
+        }
+        if (draws(Kind.BLUR, random)) {
+            Intensities.blur(values, height, width, most(Kind.BLUR) * random.nextDouble());
+        }
+        if (draws(Kind.CONTRAST, random)) {
+            Intensities.changeContrast(values, height * width, Math.exp(around(Kind.CONTRAST, random)));
+        }
+        if (draws(Kind.LOW_RESOLUTION, random)) {
+            Intensities.coarsen(values, height, width, 1 + (most(Kind.LOW_RESOLUTION) - 1) * random.nextDouble());
+        }
+        if (draws(Kind.GAMMA, random)) {
+            Intensities.raise(values, Math.exp(most(Kind.GAMMA) * random.nextGaussian()));
+        }
+        return new TrainingSample(FloatTensor.adopt(values, pair.image().shape()), warped.labels());
+    }
+
+    private TrainingSample warped(TrainingSample pair, SplittableRandom random) {
+        int height = pair.labels().height();
+        int width = pair.labels().width();
+        boolean rotates = draws(Kind.ROTATE, random);
+        double radians = rotates ? Math.toRadians(around(Kind.ROTATE, random)) : 0;
+        boolean scales = draws(Kind.SCALE, random);
+        double scale = scales ? Math.exp(around(Kind.SCALE, random)) : 1;
+        boolean shifts = draws(Kind.SHIFT, random);
+        double down = shifts ? height * around(Kind.SHIFT, random) : 0;
+        double right = shifts ? width * around(Kind.SHIFT, random) : 0;
+        boolean displaces = draws(Kind.ELASTIC, random);
+        if (!(rotates || scales || shifts || displaces)) {
+            return pair;
+        }
+        Warp warp = new Warp(height, width, radians, scale, down, right);
+        if (displaces) {
+            warp.displace(most(Kind.ELASTIC) * Math.min(height, width), random);
+        }
+        return new TrainingSample(warp.of(pair.image()), warp.of(pair.labels()));
+    }
+
+    private boolean draws(Kind kind, SplittableRandom random) {
+        Change change = changes.get(kind);
+        return change != null && random.nextDouble() < change.share();
+    }
+
+    private double most(Kind kind) {
+        return changes.get(kind).most();
+    }
+
+    private double around(Kind kind, SplittableRandom random) {
+        return most(kind) * (2 * random.nextDouble() - 1);
+    }
+}

@@ -1,0 +1,98 @@
+package org.asyndgan.core.site;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.asyndgan.core.privacy.PrivacyPlan;
+import org.asyndgan.core.protocol.PrivacyStatement;
+
+/**
+ * How D learns from real images under differential privacy.
+ *
+ * <p>A unit is what is protected: an image, or a patient. Whatever shows it (views, all images of a patient) counts once:
+ * a step sees at most one of them.
+ *
+ * @param unit {@code image} or {@code patient}
+ * @param units for each unit the indices of its training pairs
+ * @param expected units drawn in a step on average, B; the noisy sum is divided by this constant
+ * @param noise σ, standard deviation of the noise; each unit's gradient is clipped to norm 1
+ * @param epsilon the budget of all runs on these images
+ * @param delta of that budget
+ */
+public record DpSgdSettings(
+        String unit, List<List<Integer>> units, int expected, double noise, double epsilon, double delta) {
+
+    private static final double RARE = 1e-6;
+
+    public DpSgdSettings {
+        units = units.stream().map(List::copyOf).toList();
+        if (expected < 1 || expected > units.size() || !(noise > 0 && Double.isFinite(noise))) {
+            throw new IllegalArgumentException("privacy-batch " + expected + " must be from 1 to the " + units.size()
+                    + " units, and the noise " + noise + " above 0");
+        }
+    }
+
+    /**
+     * Plans the least noise with which so many steps stay within an unspent budget.
+     *
+     * @param patients of the training images, in their order; empty to protect single images
+     * @param batch units that a step draws on average; all of them where there are fewer
+     * @throws IllegalArgumentException if no noise is enough, or a number is out of range
+     */
+    public static DpSgdSettings plan(
+            int images, List<String> patients, int batch, double epsilon, double delta, long steps) {
+        Map<String, List<Integer>> units = new LinkedHashMap<>();
+        for (int image = 0; image < images; image++) {
+            String name = patients.isEmpty() ? Integer.toString(image) : patients.get(image);
+            units.computeIfAbsent(name, first -> new ArrayList<>()).add(image);
+        }
+        int expected = Math.min(batch, units.size());
+        double noise = new PrivacyPlan((double) expected / units.size(), epsilon, delta)
+                .noiseFor(steps)
+                .orElseThrow(() -> new IllegalArgumentException("No noise keeps " + steps + " steps within epsilon "
+                        + epsilon + "; plan with ./asyndgan privacy plan"));
+        String unit = patients.isEmpty() ? "image" : "patient";
+        return new DpSgdSettings(unit, List.copyOf(units.values()), expected, noise, epsilon, delta);
+    }
+
+    public DpSgdSettings withNoise(double other) {
+        return new DpSgdSettings(unit, units, expected, other, epsilon, delta);
+    }
+
+    /** What the site says about its privacy once this ε is spent. */
+    public PrivacyStatement statement(double spent) {
+        return new PrivacyStatement(unit, units.size(), epsilon, delta, noise, rate(), spent);
+    }
+
+    /** What D's weights depend on, in words. The budget is not part of it: it may be raised during a run. */
+    public String identity() {
+        return units.size() + " units (" + unit + "), " + expected + " a step, noise " + noise;
+    }
+
+    /** q, the probability of a unit to be drawn in a step. */
+    public double rate() {
+        return (double) expected / units.size();
+    }
+
+    /**
+     * Gradients of one unit that every step computes, so that the time it takes does not tell how many were drawn: the least
+     * number that is exceeded in at most one of a million steps.
+     */
+    int rows() {
+        double q = rate();
+        if (q == 1) {
+            return units.size();
+        }
+        double ratio = q / (1 - q);
+        double exactly = Math.pow(1 - q, units.size());
+        double upTo = exactly;
+        int count = 0;
+        while (count < units.size() && (exactly == 0 || 1 - upTo > RARE)) {
+            exactly *= (double) (units.size() - count) / (count + 1) * ratio;
+            count++;
+            upTo += exactly;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,235 @@
+package org.asyndgan.core.site;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.checkpoint.SnapshotException;
+import org.asyndgan.core.privacy.GaussianNoise;
+import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.nn.architecture.DiscriminatorLoss;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.kernel.ParallelFor;
+import org.asyndgan.nn.network.Network;
+
+/**
+ * The real half of a step of D under differential privacy (DP-SGD, Abadi et al. 2016, algorithm 1):
+ *
+ * <pre>g = 1/B · (Σᵢ clip(∇ℓ(D(xᵢ, yᵢ), real), C) + N(0, σ²C²))</pre>
+ *
+ * over the units i of a Poisson sample of rate q. C is 1. B is a constant and not the number drawn. A
+ * gradient that is not finite counts as 0. Sums are in double; sum and noise together are rounded to a grid of about
+ * σC/1024, so that their last bits tell nothing of either (Mironov 2012).
+ *
+ * <p>Each step is padded to a fixed number of rows, so that its duration does not reveal how many units were drawn.
+ */
+final class DpSgdStep {
+
+    /** A little below 1, so that rounding of the norm never lets a contribution be longer than C. */
+    private static final double CLIP = 1 - 1e-4;
+
+    private static final int GRID = 1024;
+    private static final int PART = 1 << 14;
+
+    /** A normal number costs as much as some hundred elements of a simple loop. */
+    private static final long WORK_OF_NOISE = 100;
+
+    private final RunSettings run;
+    private final Network network;
+    private final DiscriminatorLoss loss;
+    private final SharedMasks masks;
+    private final List<List<String>> idsOfCases;
+    private final PrivacyAccount account;
+    private final DpSgdSettings training;
+    private InputHashChain history;
+    private long steps;
+
+    /** @param network with its initial weights */
+    DpSgdStep(RunSettings run, Network network, DiscriminatorLoss loss, SharedMasks masks, PrivacyAccount account) {
+        this.run = run;
+        this.network = network;
+        this.loss = loss;
+        this.masks = masks;
+        this.idsOfCases = masks.idsOfCases();
+        this.account = account;
+        this.training = account.training();
+        // Two steps that differ in anything must not get the same noise: their difference would have none.
+        this.history = InputHashChain.beginning(
+                run.toJson(),
+                Engine.fingerprint(),
+                masks.fingerprint(),
+                training.identity(),
+                training.units().toString(),
+                Long.toHexString(network.parameters().checksum()));
+    }
+
+    /**
+     * Pays for the step that answers a batch; false if the budget does not allow it.
+     *
+     * @param wasAnswered true if the step must have been paid for before a restart
+     */
+    boolean pay(SyntheticBatch batch, boolean wasAnswered) {
+        InputHashChain next = history.then(batch);
+        if (wasAnswered) {
+            account.requirePaid(next, steps + 1);
+        }
+        return account.charge(next);
+    }
+
+    /**
+     * Sets the network's gradient to ½ g.
+     *
+     * @return the mean over the units drawn, 0 where there are none or it is not finite. It must not leave the site
+     * @throws IllegalStateException if the budget does not allow the step
+     */
+    HalfLoss learn(SyntheticBatch batch) {
+        InputHashChain next = history.then(batch);
+        if (!account.charge(next)) {
+            throw new IllegalStateException("The privacy budget does not allow an answer to batch " + batch.id());
+        }
+        history = next;
+        steps++;
+        List<TrainingSample> pairs = draw(account.keyedRandom().at("units of a step", history.bytes()));
+        double[] sum = new double[network.parameters().count()];
+        HalfLoss result = addClipped(pairs, masks.samplesOf(batch).get(0), sum);
+        network.parameters().assignGradients(noisyHalf(sum));
+        return result;
+    }
+
+    /**
+     * One pair of each unit that the coins choose. Each unit takes one number of the stream, drawn or not, and its view,
+     * orientation and augmentation follow from that alone. So leaving a unit out changes the sum by C at most.
+     */
+    List<TrainingSample> draw(RandomGenerator keyedRandom) {
+        List<TrainingSample> pairs = new ArrayList<>();
+        for (List<Integer> unit : training.units()) {
+            SplittableRandom own = new SplittableRandom(keyedRandom.nextLong());
+            if (own.nextDouble() < training.rate()) {
+                List<String> views = idsOfCases.get(unit.get(own.nextInt(unit.size())));
+                pairs.add(RealSamples.turned(run, masks, views.get(own.nextInt(views.size())), own));
+            }
+        }
+        return pairs;
+    }
+
+    /** @param filling a synthetic pair for the rows that do not count */
+    HalfLoss addClipped(List<TrainingSample> pairs, TrainingSample filling, double[] sum) {
+        int together = run.batchSize();
+        int rows = Math.max(training.rows(), pairs.size());
+        double value = 0;
+        double realness = 0;
+        for (int first = 0; first < rows; first += together) {
+            List<TrainingSample> pass = new ArrayList<>();
+            for (int row = first; row < first + together; row++) {
+                pass.add(row < pairs.size() ? pairs.get(row) : filling);
+            }
+            DiscriminatorInput input = DiscriminatorInput.real(run, pass);
+            FloatTensor logits = network.forward(input.tensor());
+            List<FloatTensor> gradients = new ArrayList<>();
+            for (int row = 0; row < together; row++) {
+                FloatTensor own = logits.rows(row, row + 1);
+                DiscriminatorLoss.Result result =
+                        loss.ofDiscriminator(own, input.masks().rows(row, row + 1), true);
+                gradients.add(result.gradient());
+                if (first + row < pairs.size()) {
+                    value += result.value() / pairs.size();
+                    realness += loss.realness(own) / pairs.size();
+                }
+            }
+            int counting = pairs.size() - first;
+            network.perSampleGradients(
+                    FloatTensor.concatRows(gradients), (row, gradient) -> add(gradient, sum, row < counting));
+        }
+        return Double.isFinite(value) ? new HalfLoss(value, realness) : new HalfLoss(0, 0);
+    }
+
+    /** Adds a clipped gradient; the same work is done for one that does not count. */
+    private static void add(float[] gradient, double[] sum, boolean counts) {
+        double norm = norm(gradient);
+        if (!Double.isFinite(norm)) {
+            return;
+        }
+        double factor = counts ? Math.min(1, CLIP / norm) : 0;
+        ParallelFor.share(sum.length, 2L * sum.length, (from, to) -> {
+            for (int i = from; i < to; i++) {
+                sum[i] += factor * gradient[i];
+            }
+        });
+    }
+
+    /** The parts are the same with any number of threads, and so is the result. */
+    private static double norm(float[] gradient) {
+        double[] squares = new double[(gradient.length + PART - 1) / PART];
+        ParallelFor.share(squares.length, gradient.length, (from, to) -> {
+            for (int part = from; part < to; part++) {
+                int end = Math.min(gradient.length, (part + 1) * PART);
+                double even = 0;
+                double odd = 0;
+                for (int i = part * PART; i < end - 1; i += 2) {
+                    even += (double) gradient[i] * gradient[i];
+                    odd += (double) gradient[i + 1] * gradient[i + 1];
+                }
+                int last = end - 1;
+                squares[part] =
+                        even + odd + ((end - part * PART) % 2 == 0 ? 0 : (double) gradient[last] * gradient[last]);
+            }
+        });
+        return Math.sqrt(Arrays.stream(squares).sum());
+    }
+
+    /** Returns ½ · (sum + noise) / B. Each part of the vector has its own stream, so threads do not affect the result. */
+    float[] noisyHalf(double[] sum) {
+        float[] half = new float[sum.length];
+        double deviation = training.noise();
+        double grid = Math.scalb(1.0, Math.getExponent(deviation / GRID));
+        int parts = (sum.length + PART - 1) / PART;
+        ParallelFor.share(parts, WORK_OF_NOISE * sum.length, (first, end) -> {
+            double[] noise = new double[PART];
+            for (int part = first; part < end; part++) {
+                int from = part * PART;
+                int length = Math.min(PART, sum.length - from);
+                GaussianNoise.fill(
+                        account.keyedRandom().at("noise of a step " + part, history.bytes()), noise, 0, length);
+                for (int i = 0; i < length; i++) {
+                    double rounded = Math.rint((sum[from + i] + deviation * noise[i]) / grid) * grid;
+                    half[from + i] = (float) (0.5 * rounded / training.expected());
+                }
+            }
+        });
+        return half;
+    }
+
+    PrivacyStatement statement() {
+        return training.statement(account.spent());
+    }
+
+    InputHashChain history() {
+        return history;
+    }
+
+    /**
+     * Goes on from a snapshot.
+     *
+     * @throws SnapshotException ADG-423 if its D has learnt without differential privacy
+     */
+    void restore(InputHashChain saved, long savedSteps) {
+        if (saved.equals(InputHashChain.NONE)) {
+            throw new SnapshotException(
+                    ErrorCode.TRAINED_WITHOUT_PRIVACY,
+                    "The discriminator of this run has learnt from real images without differential privacy, so its"
+                            + " answers cannot have it. Leave out privacy-epsilon, or take part in a new run.",
+                    null);
+        }
+        if (savedSteps > 0) {
+            account.requirePaid(saved, savedSteps);
+        }
+        history = saved;
+        steps = savedSteps;
+    }
+}

@@ -1,0 +1,62 @@
+package org.asyndgan.core.site;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.SyntheticBatch;
+
+/**
+ * A SHA-256 hash chain over all inputs of D: its initial state, then each answered batch. Equal hashes mean equal weights.
+ *
+ * @param hash in hexadecimal
+ */
+public record InputHashChain(String hash) {
+
+    /** Of a training without privacy, which needs none. */
+    public static final InputHashChain NONE = new InputHashChain("");
+
+    /** @param origins run, images, initial weights, settings, engine: whatever the first step depends on beside its batch */
+    public static InputHashChain beginning(String... origins) {
+        MessageDigest digest = sha256();
+        for (String origin : origins) {
+            byte[] bytes = origin.getBytes(StandardCharsets.UTF_8);
+            digest.update(
+                    ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).flip());
+            digest.update(bytes);
+        }
+        return new InputHashChain(HexFormat.of().formatHex(digest.digest()));
+    }
+
+    /** The history after one more batch: its id, its version, its masks and every bit of its images. */
+    public InputHashChain then(SyntheticBatch batch) {
+        MessageDigest digest = sha256();
+        digest.update(bytes());
+        ByteBuffer head = ByteBuffer.allocate(4 * Long.BYTES);
+        head.putLong(batch.id().sequence()).putLong(batch.generatedBy().epoch());
+        head.putLong(batch.generatedBy().step()).putLong(batch.size());
+        digest.update(head.flip());
+        for (MaskUse use : batch.masks()) {
+            digest.update(use.mask().getBytes(StandardCharsets.UTF_8));
+            digest.update((byte) use.flip());
+        }
+        ByteBuffer images = ByteBuffer.allocate(batch.images().size() * Float.BYTES);
+        images.asFloatBuffer().put(batch.images().buffer());
+        digest.update(images);
+        return new InputHashChain(HexFormat.of().formatHex(digest.digest()));
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every Java runtime has SHA-256", e);
+        }
+    }
+
+    public byte[] bytes() {
+        return HexFormat.of().parseHex(hash);
+    }
+}

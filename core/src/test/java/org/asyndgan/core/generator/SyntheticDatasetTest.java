@@ -1,0 +1,162 @@
+package org.asyndgan.core.generator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.FoldRecord;
+import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.core.simulation.LinearNetwork;
+import org.asyndgan.core.simulation.Momentum;
+import org.asyndgan.core.simulation.WatchedNetwork;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.network.Network;
+import org.junit.jupiter.api.Test;
+
+/** Mercy has the masks 0, 1 and 2, north has mask 3; each is one pixel of that class. */
+class SyntheticDatasetTest {
+
+    private static final SiteId MERCY = new SiteId("mercy");
+    private static final SiteId NORTH = new SiteId("north");
+
+    private final List<String> drawn = new ArrayList<>();
+    private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
+    private Optional<WeightsOrigin> initial = Optional.empty();
+
+    @Test
+    void drawsEveryMaskOnceInTheStyleOfItsSiteAndPublishesWholePasses() {
+        assertThat(publishSamples(0)).extracting(List::size).containsExactly(3, 1);
+
+        assertThat(drawn).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
+    }
+
+    @Test
+    void drawsEveryMaskInTheStylesOfTheOtherSitesBeforeItBeginsAgain() {
+        assertThat(publishSamples(12).stream().flatMap(List::stream).map(SyntheticSample::index))
+                .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+        assertThat(drawn.subList(0, 3)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
+        assertThat(drawn.subList(3, 6)).containsExactlyInAnyOrder("0 as north", "1 as north", "2 as north");
+        assertThat(drawn.subList(6, 9)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
+        assertThat(drawn.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as north");
+    }
+
+    @Test
+    void promisesNoMoreThanTheWeakestSite() {
+        Optional<PrivacyStatement> strong = Optional.of(new PrivacyStatement("patient", 9, 1, 1e-5, 8, 0.1, 0.5));
+        Optional<PrivacyStatement> weak = Optional.of(new PrivacyStatement("image", 9, 3, 1e-5, 8, 0.1, 0.5));
+        promise(MERCY, true, strong);
+
+        promise(NORTH, false, Optional.empty());
+        assertThat(publishSamples(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(1, 2, false, 0, 0, Optional.empty(), Optional.empty()));
+
+        promise(NORTH, true, weak);
+        assertThat(publishSamples(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(1, 2, true, 0, 0, weak, Optional.empty()));
+    }
+
+    @Test
+    void countsTheSitesByTheResultOfTheirCopyCheck() {
+        promises.add(new FoldRecord.MemberChange(
+                NORTH, FoldRecord.Status.JOINED, 1, false, CopyCheckStatus.NO_ALARM, Optional.empty(), 1));
+        assertThat(publishSamples(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(1, 2, false, 1, 0, Optional.empty(), Optional.empty()));
+
+        promises.add(new FoldRecord.MemberChange(
+                NORTH, FoldRecord.Status.LEFT, 1, false, CopyCheckStatus.ALARM, Optional.empty(), 1));
+        assertThat(publishSamples(0).get(0).get(0).origin())
+                .isEqualTo(new SampleOrigin(1, 2, false, 0, 1, Optional.empty(), Optional.empty()));
+    }
+
+    @Test
+    void takesUnitAndDeltaFromTheSiteThatIsWeakestInThem() {
+        promise(MERCY, false, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-6, 8, 0.1, 0.5)));
+        promise(NORTH, false, Optional.of(new PrivacyStatement("image", 9, 1, 1e-4, 8, 0.1, 0.5)));
+
+        assertThat(publishSamples(0).get(0).get(0).origin().privacy())
+                .contains(new PrivacyStatement("image", 9, 3, 1e-4, 8, 0.1, 0.5));
+    }
+
+    @Test
+    void addsTheBoundOfTheInitialWeights() {
+        promise(MERCY, false, Optional.of(new PrivacyStatement("patient", 9, 0.1, 1e-5, 8, 0.1, 0.5)));
+        promise(NORTH, false, Optional.of(new PrivacyStatement("patient", 9, 8, 1e-5, 8, 0.1, 0.5)));
+        var earlier =
+                WeightsOrigin.ofRun(1, 50, false, Optional.of(new PrivacyStatement("image", 9, 1.5, 1e-5, 8, 0.1, 1)));
+        initial = Optional.of(earlier.then(earlier));
+
+        SampleOrigin origin = publishSamples(0).get(0).get(0).origin();
+
+        // 1.5 + 1.5 + max(0.1, 8); one run protected only images.
+        assertThat(origin.privacy().map(PrivacyStatement::bound))
+                .contains("epsilon 11 at delta 3.0E-5 by image (zero-out)");
+        assertThat(origin.initialWeights()).isEqualTo(initial);
+    }
+
+    @Test
+    void statesNoBoundIfAnyEarlierTrainingHadNone() {
+        var bound = Optional.of(new PrivacyStatement("patient", 9, 8, 0.4, 8, 0.1, 0.5));
+        promise(MERCY, false, bound);
+        promise(NORTH, false, bound);
+        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 50, false, Optional.empty());
+        WeightsOrigin bounded = WeightsOrigin.ofRun(2, 50, false, bound);
+
+        // In the last chain the deltas add up to 1.2.
+        for (WeightsOrigin earlier : List.of(
+                pilot,
+                WeightsOrigin.UNKNOWN,
+                pilot.then(bounded),
+                WeightsOrigin.UNKNOWN.then(bounded),
+                bounded.then(bounded))) {
+            initial = Optional.of(earlier);
+            assertThat(publishSamples(0).get(0).get(0).origin().privacy())
+                    .as("after %s", earlier)
+                    .isEmpty();
+        }
+    }
+
+    private void promise(SiteId site, boolean morphed, Optional<PrivacyStatement> privacy) {
+        promises.add(new FoldRecord.MemberChange(
+                site, FoldRecord.Status.JOINED, 1, morphed, CopyCheckStatus.OFF, privacy, 1));
+    }
+
+    private List<List<SyntheticSample>> publishSamples(int count) {
+        RunSettings run = RunSettings.DEFAULT.with(Map.of("generator.siteCode", 1, "generator.samples", count));
+        Network network = new WatchedNetwork(new LinearNetwork(8, 1, new float[8]), this::note);
+        CentralGenerator generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
+        for (byte i = 0; i < 4; i++) {
+            generator
+                    .masks()
+                    .add(new SharedMask(i < 3 ? MERCY : NORTH, "m" + i, LabelMap.of(1, 1, 4, new byte[] {i})), i % 3);
+        }
+        generator.apply(CentralGeneratorTest.joining(MERCY, 3));
+        generator.apply(CentralGeneratorTest.joining(NORTH, 1));
+        List<List<SyntheticSample>> passes = new ArrayList<>();
+        var promised = new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), promises, List.of(), Map.of(), 0);
+        generator.apply(new FoldStep(promised, Map.of()));
+        new SyntheticDataset(generator).samples(passes::add);
+        return passes;
+    }
+
+    /** A row is the one-hot mask, then the same times the site's code. */
+    private void note(FloatTensor input) {
+        float ofMercy = new SiteCode(new Seed(1), 1).of(MERCY)[0];
+        for (int at = 0; at < input.size(); at++) {
+            if (at % 8 < 4 && input.at(at) == 1) {
+                drawn.add(at % 8 + " as " + (input.at(at + 4) == ofMercy ? MERCY : NORTH));
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package org.asyndgan.core.privacy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+class KeyedRandomTest {
+
+    private static final byte[] SECRET = "0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
+
+    private final KeyedRandom keyedRandom = new KeyedRandom(SECRET);
+
+    @Test
+    void repeatsAStep() {
+        assertThat(draw(keyedRandom, "pairs", 7)).isEqualTo(draw(new KeyedRandom(SECRET), "pairs", 7));
+    }
+
+    @Test
+    void differsByStepPurposeAndSecret() {
+        byte[] other = SECRET.clone();
+        other[31]++;
+
+        assertThat(draw(keyedRandom, "pairs", 7))
+                .isNotEqualTo(draw(keyedRandom, "pairs", 8))
+                .isNotEqualTo(draw(keyedRandom, "noise", 7))
+                .isNotEqualTo(draw(new KeyedRandom(other), "pairs", 7));
+    }
+
+    /** 100,000 numbers under 10: each 10,000 times but for four standard deviations of √(100,000 · 0.1 · 0.9) = 95. */
+    @Test
+    void drawsEachNumberAsOftenAsAnother() {
+        int[] counts = new int[10];
+        var random = keyedRandom.at("pairs", 1);
+        for (int i = 0; i < 100_000; i++) {
+            counts[random.nextInt(10)]++;
+        }
+
+        for (int count : counts) {
+            assertThat((double) count).isCloseTo(10_000, within(380.0));
+        }
+    }
+
+    @Test
+    void refusesASecretThatCanBeGuessed() {
+        assertThatThrownBy(() -> new KeyedRandom(Arrays.copyOf(SECRET, 8)))
+                .hasMessage("A secret of 8 bytes can be guessed; give at least 16");
+    }
+
+    private static long[] draw(KeyedRandom keyedRandom, String purpose, long step) {
+        return keyedRandom.at(purpose, step).longs(300).toArray();
+    }
+}

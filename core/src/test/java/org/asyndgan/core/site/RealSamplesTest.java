@@ -1,0 +1,75 @@
+package org.asyndgan.core.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.privacy.KeyedRandom;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RealSamplesTest {
+
+    private SharedMasks masks;
+
+    @BeforeEach
+    void openSite(@TempDir Path root) {
+        masks = new TinySite(root).masks;
+    }
+
+    @Test
+    void followFromTheStepAndTheSecret() {
+        RealSamples other = RealSamples.of(
+                TinySite.RUN.with("batchSize", 12), masks, new KeyedRandom(LocalSite.secretOf(1, TinySite.MERCY)));
+
+        assertThat(images(own(12).at(4)))
+                .isEqualTo(images(own(12).at(4)))
+                .isNotEqualTo(images(own(12).at(5)))
+                .isNotEqualTo(images(other.at(4)));
+    }
+
+    @Test
+    void noneIsTwiceInAStepThatIsNotLargerThanTheSite() {
+        assertThat(images(own(masks.count()).at(0))).doesNotHaveDuplicates();
+        assertThat(own(masks.count() + 2).at(0)).hasSize(masks.count() + 2);
+    }
+
+    /** n masks, 2 a step, 1000 steps: each 2000 / n times but for five standard deviations. */
+    @Test
+    void eachIsAsLikelyAsAnother() {
+        RealSamples own = own(2);
+        Map<FloatTensor, Integer> counts = new HashMap<>();
+        for (long step = 0; step < 1000; step++) {
+            images(own.at(step)).forEach(image -> counts.merge(image, 1, Integer::sum));
+        }
+
+        assertThat(counts).hasSize(masks.count());
+        double expected = 2000.0 / masks.count();
+        counts.values()
+                .forEach(count -> assertThat((double) count).isCloseTo(expected, within(5 * Math.sqrt(expected))));
+    }
+
+    @Test
+    void areShownInEverySymmetryOfTheRun() {
+        RunSettings run = TinySite.RUN.with(Map.of("batchSize", 64, "image.symmetry", "MIRROR"));
+
+        assertThat(Set.copyOf(images(RealSamples.of(run, masks, TinySite.RANDOM).at(0))))
+                .hasSize(2 * masks.count());
+    }
+
+    private RealSamples own(int batchSize) {
+        return RealSamples.of(TinySite.RUN.with("batchSize", batchSize), masks, TinySite.RANDOM);
+    }
+
+    private static List<FloatTensor> images(List<TrainingSample> pairs) {
+        return pairs.stream().map(TrainingSample::image).toList();
+    }
+}

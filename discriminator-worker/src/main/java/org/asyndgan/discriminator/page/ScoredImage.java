@@ -1,0 +1,11 @@
+package org.asyndgan.discriminator.page;
+
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.MaskUse;
+
+/**
+ * A synthetic image with the mask it was drawn from.
+ *
+ * @param image in [-1, 1], shape [C, H, W]
+ */
+record ScoredImage(MaskUse mask, FloatTensor image) {}

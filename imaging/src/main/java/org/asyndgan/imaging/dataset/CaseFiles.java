@@ -1,0 +1,27 @@
+package org.asyndgan.imaging.dataset;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The paths of one image and its label.
+ *
+ * @param name base name that both files share; stays at the site
+ * @param metadata further columns of the manifest by header, such as {@code patient}; empty without one
+ */
+public record CaseFiles(String name, Path image, Path label, Split split, Map<String, String> metadata) {
+
+    public CaseFiles {
+        metadata = Map.copyOf(metadata);
+    }
+
+    CaseFiles with(Split other) {
+        return new CaseFiles(name, image, label, other, metadata);
+    }
+
+    /** The patient id from the manifest; it never leaves the site. */
+    public Optional<String> patient() {
+        return Optional.ofNullable(metadata.get("patient")).filter(name -> !name.isBlank());
+    }
+}

@@ -1,0 +1,43 @@
+package org.asyndgan.imaging.dataset;
+
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+
+/**
+ * A real image and its labels as the networks see them.
+ *
+ * @param image y, float32 in [-1, 1], shape [C, N, N]
+ * @param labels x, N x N class indices
+ */
+public record TrainingSample(FloatTensor image, LabelMap labels) {
+
+    public TrainingSample {
+        if (image.dim(1) != labels.height() || image.dim(2) != labels.width()) {
+            throw new IllegalArgumentException(
+                    "An image " + image + " and its " + labels + " differ in size; they show the same pixels");
+        }
+    }
+
+    /** The pair with its image quantised to 8 bits, like synthetic images. */
+    public TrainingSample inEightBits() {
+        return new TrainingSample(EightBit.rounded(image), labels);
+    }
+
+    /** Returns the image with each pixel replaced by the mean of its class and channel, [C, H, W]: what the mask explains. */
+    public FloatTensor classMeans() {
+        int plane = labels.size();
+        int[] counts = labels.histogram();
+        float[] means = new float[image.size()];
+        for (int first = 0; first < means.length; first += plane) {
+            double[] sums = new double[counts.length];
+            for (int p = 0; p < plane; p++) {
+                sums[labels.at(p)] += image.at(first + p);
+            }
+            for (int p = 0; p < plane; p++) {
+                means[first + p] = (float) (sums[labels.at(p)] / counts[labels.at(p)]);
+            }
+        }
+        return FloatTensor.adopt(means, image.shape());
+    }
+}

@@ -1,0 +1,94 @@
+package org.asyndgan.nn.network;
+
+import java.lang.management.ManagementFactory;
+import java.util.Locale;
+import java.util.Optional;
+import org.asyndgan.nn.backend.Engine;
+
+/**
+ * The estimated memory to train a network with Adam on one input shape.
+ *
+ * <p>On the nd4j backend, with P parameters, L of them in the largest tensor, A the elements of all feature maps and N
+ * those of all operands of convolutions: heap 4 · (5P + L + A) bytes (values, gradient, two moments and a rotated copy;
+ * A includes the maps' gradients), native 4 · (2P + L + N) bytes (weights, and a rotated copy for input gradients).
+ * oneDNN's temporary memory is extra: about the size of the largest convolution's operands.
+ *
+ * @param heapBytes on the Java heap
+ * @param nativeBytes outside it
+ */
+public record MemoryEstimate(long heapBytes, long nativeBytes) {
+
+    private static final double MEBIBYTE = 1 << 20;
+
+    /** Kept passes may use a quarter of the spare heap; images, snapshots and older weights need the rest. */
+    private static final int PARTS_OF_HEAP = 4;
+
+    /** Kept passes may use an eighth of the spare physical memory, which other processes share. */
+    private static final int PARTS_OF_MACHINE = 8;
+
+    public MemoryEstimate plus(MemoryEstimate other) {
+        return new MemoryEstimate(heapBytes + other.heapBytes, nativeBytes + other.nativeBytes);
+    }
+
+    MemoryEstimate minus(MemoryEstimate part) {
+        return new MemoryEstimate(heapBytes - part.heapBytes, nativeBytes - part.nativeBytes);
+    }
+
+    /** Adds heap memory for images. */
+    public MemoryEstimate plusImages(long bytes) {
+        return new MemoryEstimate(heapBytes + bytes, nativeBytes);
+    }
+
+    /** An error message if this process has too little memory. GPU memory is not checked. */
+    public Optional<String> shortage() {
+        return shortage(Runtime.getRuntime().maxMemory(), physicalBytes());
+    }
+
+    private static long physicalBytes() {
+        boolean isKnown = Engine.backend().isOnHost();
+        return isKnown
+                        && ManagementFactory.getOperatingSystemMXBean()
+                                instanceof com.sun.management.OperatingSystemMXBean os
+                ? os.getTotalMemorySize()
+                : Long.MAX_VALUE;
+    }
+
+    /** Whether an optional allocation fits the allowed fraction of the spare memory. */
+    boolean leavesRoomFor(MemoryEstimate more) {
+        return Engine.backend().isOnHost()
+                && leavesRoomFor(more, Runtime.getRuntime().maxMemory(), physicalBytes());
+    }
+
+    boolean leavesRoomFor(MemoryEstimate more, long mostHeapBytes, long physicalBytes) {
+        return more.heapBytes <= (mostHeapBytes - heapBytes) / PARTS_OF_HEAP
+                && more.heapBytes + more.nativeBytes <= (physicalBytes - heapBytes - nativeBytes) / PARTS_OF_MACHINE;
+    }
+
+    Optional<String> shortage(long mostHeapBytes, long physicalBytes) {
+        if (heapBytes > mostHeapBytes) {
+            return Optional.of("Networks and images need " + mebibytes(heapBytes) + " of heap, but this JVM may use "
+                    + mebibytes(mostHeapBytes) + "; give Java more with JDK_JAVA_OPTIONS=-Xmx" + gibibytes(heapBytes)
+                    + "g, or use smaller batches or images");
+        }
+        if (heapBytes + nativeBytes > physicalBytes) {
+            return Optional.of("Networks and images need " + this + ", but this machine or container has "
+                    + mebibytes(physicalBytes) + " in all; use smaller batches or images");
+        }
+        return Optional.empty();
+    }
+
+    /** Such as {@code 812 MiB of heap and 301 MiB of native memory}. */
+    @Override
+    public String toString() {
+        return mebibytes(heapBytes) + " of heap and " + mebibytes(nativeBytes) + " of native memory";
+    }
+
+    /** Adds 25% headroom and rounds up. */
+    private static long gibibytes(long bytes) {
+        return (long) Math.ceil(bytes * 1.25 / MEBIBYTE / 1024);
+    }
+
+    private static String mebibytes(long bytes) {
+        return String.format(Locale.ROOT, "%.0f MiB", Math.ceil(bytes / MEBIBYTE));
+    }
+}

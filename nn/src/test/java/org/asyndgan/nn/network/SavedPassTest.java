@@ -1,0 +1,189 @@
+package org.asyndgan.nn.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.OasisSettings;
+import org.asyndgan.nn.architecture.ResnetGenerator;
+import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.SegmentingDiscriminator;
+import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.architecture.UNetSettings;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.backend.StoredVector;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Passes that outlast others. */
+class SavedPassTest {
+
+    static Stream<Kind> kinds() {
+        return Stream.of(
+                new Kind("generator", SavedPassTest::generator),
+                new Kind(
+                        "discriminator with spectral norm",
+                        () -> new SegmentingDiscriminator(
+                                new OasisSettings(2, 3, 16, DiscriminatorKind.CLASSWISE_PATCH), 2)),
+                new Kind("U-Net", () -> new UNet(new UNetSettings(2, 3, 8, 2), 3)));
+    }
+
+    @BeforeEach
+    void needsMemoryThatIsKnown() {
+        assumeThat(Engine.backend().isOnHost()).isTrue();
+    }
+
+    /** Width 16, so that some convolutions are computed in blocks and others are not. */
+    private static Network generator() {
+        return new ResnetGenerator(new ResnetSettings(2, 1, 16, 1, 0.5), 1);
+    }
+
+    /** Three passes with other weights each, the second of another shape. */
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void hasTheGradientsThatItWouldHaveHadAtOnce(Kind kind) {
+        try (Network atOnce = kind.network().get();
+                Network later = kind.network().get()) {
+            Adam first = new Adam(atOnce.parameters(), AdamSettings.GAN);
+            Adam second = new Adam(later.parameters(), AdamSettings.GAN);
+            List<float[]> expected = new ArrayList<>();
+            List<FloatTensor> outputs = new ArrayList<>();
+            List<StoredVector> weights = new ArrayList<>();
+            List<SavedPass> passes = new ArrayList<>();
+            for (int pass = 0; pass < 3; pass++) {
+                FloatTensor input = input(1 + pass % 2, pass);
+                long[] seeds = pass % 2 == 0 ? new long[] {pass} : new long[] {5, 6};
+                expected.add(gradient(atOnce, atOnce.forward(input, seeds)));
+                first.step(0.01);
+
+                weights.add(later.parameters().stored());
+                outputs.add(later.forward(input, seeds));
+                passes.add(later.keep().orElseThrow());
+                later.parameters().assignGradients(expected.get(pass));
+                second.step(0.01);
+            }
+
+            for (int pass : new int[] {1, 2, 0}) {
+                later.parameters().assign(weights.get(pass));
+                passes.get(pass).resume().ifPresent(SavedPass::close);
+
+                assertThat(gradient(later, outputs.get(pass)))
+                        .as("pass %d", pass)
+                        .isEqualTo(expected.get(pass));
+            }
+        }
+    }
+
+    private static float[] gradient(Network network, FloatTensor outputGradient) {
+        network.parameters().zeroGradients();
+        network.accumulateGradients(outputGradient);
+        return network.parameters().gradients();
+    }
+
+    @Test
+    void leavesItsMemoryToOthersOnceItIsClosed() {
+        try (Network network = generator()) {
+            FloatTensor first = network.forward(input(1, 0), 5);
+            for (int pass = 0; pass < 50; pass++) {
+                SavedPass kept = network.keep().orElseThrow();
+                assertThat(network.forward(input(1, 1), 6)).isNotEqualTo(first);
+                kept.close();
+                kept.close();
+                assertThat(network.forward(input(1, 0), 5)).isEqualTo(first);
+            }
+        }
+    }
+
+    @Test
+    void changesPlacesWithTheLastOne() {
+        try (Network network = generator()) {
+            FloatTensor first = network.forward(input(1, 0), 5);
+            float[] ofFirst = gradient(network, first);
+            SavedPass kept = network.keep().orElseThrow();
+            FloatTensor second = network.forward(input(1, 1), 6);
+            float[] ofSecond = gradient(network, second);
+
+            SavedPass other = kept.resume().orElseThrow();
+            assertThat(gradient(network, first)).isEqualTo(ofFirst);
+            network.forward(input(1, 2), 7);
+            other.resume();
+
+            assertThat(gradient(network, second)).isEqualTo(ofSecond);
+        }
+    }
+
+    @Test
+    void isNothingWithoutAPass() {
+        try (Network network = generator()) {
+            assertThat(network.keep()).isEmpty();
+            network.forward(input(1, 0));
+
+            assertThat(network.keep()).isPresent();
+            assertThat(network.keep()).isEmpty();
+        }
+    }
+
+    @Test
+    void wantsItsOwnWeightsBack() {
+        try (Network network = generator()) {
+            FloatTensor y = network.forward(input(1, 0));
+            SavedPass kept = network.keep().orElseThrow();
+            network.parameters().assign(new float[network.parameters().count()]);
+
+            kept.resume();
+
+            assertThatThrownBy(() -> network.accumulateGradients(y))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessage("The generator has changed since its last forward pass; call forward before asking for"
+                            + " gradients");
+        }
+    }
+
+    @Test
+    void isOverOnceItIsClosedOrResumed() {
+        try (Network network = generator()) {
+            FloatTensor y = network.forward(input(1, 0));
+            SavedPass closed = network.keep().orElseThrow();
+            closed.close();
+            network.forward(input(1, 0));
+            SavedPass resumed = network.keep().orElseThrow();
+
+            assertThatThrownBy(() -> network.accumulateGradients(y))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessage("The generator has no forward pass to backpropagate; call forward before"
+                            + " asking for gradients");
+            resumed.resume();
+            resumed.close();
+            network.accumulateGradients(y);
+            for (SavedPass over : List.of(closed, resumed)) {
+                assertThatThrownBy(over::resume)
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessage("This pass of the generator is no longer kept");
+            }
+        }
+    }
+
+    private static FloatTensor input(int rows, int phase) {
+        float[] values = new float[rows * 2 * 32 * 32];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = (float) Math.sin(i * 0.37 + phase);
+        }
+        return FloatTensor.adopt(values, rows, 2, 32, 32);
+    }
+
+    record Kind(String name, Supplier<Network> network) {
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+}
