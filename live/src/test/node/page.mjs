@@ -1,9 +1,9 @@
-// The live page in Chromium. First argument: which run it shows; second: its address.
+// The live page in Chromium. Arguments: the test scenario and the page's URL.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { Browser } from './browser.mjs';
 
-/** Waits until every picture is there and the page's state is known: a screenshot shows what a reader sees. */
+/** Waits until all images and the run's state have loaded, so that screenshots show the complete page. */
 async function shown(page) {
   await browser.widths(page, 'main img');
   await page.evaluate(() => scrollTo(0, 0));
@@ -27,12 +27,12 @@ async function showsARun() {
   assert.equal(await page.locator('#strip .probe').count(), 4);
   assert.equal(await page.locator('#chart canvas').count(), 1);
 
-  // Hostile words of an event are words.
+  // HTML in an event is displayed as text.
   await browser.until(page, () => /onerror/.test(document.querySelector('#feed').textContent));
   assert.equal(await page.locator('#feed img').count(), 0);
   assert.match(await page.title(), /^nuclei: step 400/);
 
-  // The slider moves images and marker, arrow keys and a typed step too, and the address remembers it.
+  // The slider moves images and marker, arrow keys and a typed step too, and the URL stores the step.
   await page.locator('#slider').fill('2');
   await browser.until(page, () => document.querySelector('#step').value === '150');
   assert.match(await page.locator('.probe img').nth(1).getAttribute('src'), /previews\/150\/0\/image/);
@@ -70,7 +70,7 @@ async function showsARun() {
   await page.locator('#brightness').fill('100');
   await page.locator('#opacity').fill('40');
 
-  // What can be taken home: numbers and pictures.
+  // CSV and PNG downloads.
   for (const [button, name, begin] of [['#csv', 'nuclei-adversarialLoss.csv', 'step,time,'], ['#sites-csv', 'nuclei-sites.csv', '"Site","State"'],
     ['#dice-csv', 'nuclei-segmentation.csv', 'step,time,'], ['#png', 'nuclei-adversarialLoss.png', '\u0089PNG']]) {
     const coming = page.waitForEvent('download');
@@ -85,7 +85,7 @@ async function showsARun() {
   await browser.turn('ready for activity');
   await browser.until(page, () => /published at step 401/.test(document.querySelector('#feed').textContent));
 
-  // Cut off: said; connected again, to another process even: nothing lost, nothing twice.
+  // A disconnect is shown. After reconnecting, even to a new process, nothing is lost or duplicated.
   await browser.turn('ready to be cut off');
   await browser.until(page, () => document.querySelector('#badge').textContent === 'disconnected');
   await browser.turn('ready to be connected');
@@ -111,12 +111,12 @@ async function showsARun() {
   await phone.screenshot({ path: `${browser.screenshots}/live-phone.png` });
 }
 
-/** How long a reader waits, milliseconds: until all is there, and for the first move of the slider. */
+/** Logs the page load time and the latency of the first slider move, in milliseconds. */
 async function visit() {
   const page = await browser.open();
   await browser.until(page, () => document.querySelectorAll('#sites tbody tr').length === 300
     && document.querySelector('#chart canvas') && document.querySelectorAll('#strip .probe').length === 8);
-  // What a reader does next is answered: no long task stands in the way.
+  // The page responds to input: no long task blocks it.
   const before = await page.evaluate(() => performance.now());
   await page.locator('#slider').fill('10');
   await browser.until(page, () => document.querySelector('#step').value === '4400');
@@ -126,7 +126,7 @@ async function visit() {
 }
 
 async function showsALargeRun() {
-  // A server that has just begun is slow to answer its first reader.
+  // Warm up the server, whose first responses are slow.
   for (let reader = 1; reader < 3; reader++) await (await visit()).close();
   const page = await visit();
   assert.equal(await page.locator('#series-site').inputValue(), '');

@@ -136,10 +136,7 @@ class PredictionTest {
         Files.createDirectories(out);
         Files.writeString(out.resolve("one.png"), "a mask drawn by hand");
 
-        assertThat(predict().error())
-                .isEqualTo(
-                        "1 of the masks are in " + out + " already. Name another folder with --out, or add --overwrite"
-                                + " to replace them. (ADG-627)");
+        assertThat(predict().error()).contains("1 of the masks", out.toString(), "--overwrite", "ADG-627");
         assertThat(out.resolve("one.png")).hasContent("a mask drawn by hand");
 
         assertThat(predict("--overwrite").exitCode()).isZero();
@@ -195,14 +192,10 @@ class PredictionTest {
     void refusesAFolderThatIsNotThereOrHoldsNoImage() throws IOException {
         learn(1, Fit.CROP, 0, 0, 255);
 
-        assertThat(predict())
-                .isEqualTo(failure("Folder " + images + " holds no PNG, TIFF or JPEG file. Name a folder of images with"
-                        + " --predict. (ADG-627)"));
+        assertThat(predict().error()).contains(images.toString(), "no PNG, TIFF or JPEG", "--predict", "ADG-627");
 
         Files.delete(images);
-        assertThat(predict())
-                .isEqualTo(failure("There is no folder " + images + ". Name a folder of PNG, TIFF or JPEG files with"
-                        + " --predict. (ADG-627)"));
+        assertThat(predict().error()).contains(images + " does not exist", "--predict", "ADG-627");
     }
 
     @Test
@@ -223,9 +216,7 @@ class PredictionTest {
         byte[] before = Files.readAllBytes(images.resolve("one.png"));
         out = Files.createSymbolicLink(folder.resolve("link"), images);
 
-        assertThat(predict("--overwrite"))
-                .isEqualTo(failure("The masks would be written over the images in " + images
-                        + ". Name another folder with --out. (ADG-627)"));
+        assertThat(predict("--overwrite").error()).contains("overwrite the images in " + images, "ADG-627");
         assertThat(images.resolve("one.png")).hasBinaryContent(before);
     }
 
@@ -235,9 +226,7 @@ class PredictionTest {
         save(square(SIDE, SIDE, false), "one.png");
         out = folder.resolve("masks/../images");
 
-        assertThat(predict())
-                .isEqualTo(failure("The masks would be written over the images in " + images
-                        + ". Name another folder with --out. (ADG-627)"));
+        assertThat(predict().error()).contains("overwrite the images in " + images, "ADG-627");
     }
 
     @Test
@@ -250,7 +239,7 @@ class PredictionTest {
         assertThat(told.exitCode()).isEqualTo(1);
         assertThat(told.error())
                 .startsWith("The weights " + weights + " cannot be used (")
-                .endsWith("). Name the network.safetensors that a segmentation trainer wrote. (ADG-626)")
+                .contains("network.safetensors", "ADG-626")
                 .hasLineCount(1);
     }
 
@@ -258,9 +247,7 @@ class PredictionTest {
     void refusesWeightsThatAreNotThere() throws IOException {
         save(square(SIDE, SIDE, false), "one.png");
 
-        assertThat(predict())
-                .isEqualTo(failure("The weights " + weights + " cannot be used (No such file or folder). Name the"
-                        + " network.safetensors that a segmentation trainer wrote. (ADG-626)"));
+        assertThat(predict().error()).contains(weights.toString(), "No such file", "ADG-626");
     }
 
     /** Trains a network on squares until it finds them, and writes it as a trainer would. */

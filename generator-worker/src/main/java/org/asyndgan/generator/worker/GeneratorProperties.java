@@ -5,17 +5,17 @@ import io.micronaut.core.annotation.Nullable;
 import java.util.List;
 import org.asyndgan.worker.setting.Flag;
 
-/** The generator's own settings, which the sites never see. */
+/** Settings local to the generator. They are not published to the sites. */
 @ConfigurationProperties(GeneratorProperties.PREFIX)
 public record GeneratorProperties(
         @Flag(
                         label = "SITE",
-                        value = "Sites that may take part. A restart keeps those that the run has, and may add more.")
+                        value = "Sites allowed to join. On a restart, they are added to the run's existing sites.")
                 @Nullable
                 List<String> sites,
-        @Flag(label = "SITE", value = "Sites that the run goes on without, for as long as this is given.") @Nullable
+        @Flag(label = "SITE", value = "Sites to exclude from the run for as long as this flag is set.") @Nullable
                 List<String> without,
-        @Flag(label = "FILE", value = "Weights to begin with, as export writes them, instead of weights from the seed.")
+        @Flag(label = "FILE", value = "Initial weights, as written by export. Default: initialized from the seed.")
                 @Nullable
                 String initialWeights) {
 

@@ -24,18 +24,18 @@ import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
 
-/** Computes a run again from its topics and compares the weights of every step with the journal's checksums. */
+/** Replays a run from its topics and verifies the weights of every step against the journal's checksums. */
 public final class GeneratorReplay {
 
     private GeneratorReplay() {}
 
     /**
-     * Replays the named run or the latest, finished or not. It writes nothing.
+     * Replays the named run, or else the latest one, whether or not it has finished. Writes nothing.
      *
-     * @param initialWeights file that the run began with; null if there was none or the state has its copy
-     * @param fromSnapshot begins at the oldest snapshot in the generator's state instead of at step 0
+     * @param initialWeights the run's initial weights file; null if it had none or the state folder has a copy
+     * @param fromSnapshot whether to start from the oldest snapshot in the state folder instead of step 0
      * @param lines receives the report
-     * @throws WorkerException ADG-320 if the weights differ, ADG-324 if a snapshot names another engine
+     * @throws WorkerException ADG-320 if the weights differ, ADG-324 if a snapshot is from a different engine
      */
     public static void run(
             WorkerArguments arguments, String initialWeights, boolean fromSnapshot, Consumer<String> lines) {
@@ -62,22 +62,22 @@ public final class GeneratorReplay {
     }
 
     private static void requireSameEngine(TrainingIdentity training) {
-        String then = training.entries().get(TrainingIdentity.ENGINE);
-        if (!Engine.fingerprint().equals(then)) {
+        String original = training.entries().get(TrainingIdentity.ENGINE);
+        if (!Engine.fingerprint().equals(original)) {
             throw new WorkerException(
                     ErrorCode.REPLAY_ENGINE_MISMATCH,
-                    "Run " + training.run().name() + " was computed by " + then + ", and this replay would be by "
+                    "Run " + training.run().name() + " was trained with " + original + ", but this replay uses "
                             + Engine.fingerprint()
-                            + ", which rounds differently. Replay with the engine (--engine) and the number of threads"
-                            + " that the run had, on a machine of the same type.",
+                            + ", which rounds differently. Use the same --engine and number of threads as the original"
+                            + " run, on the same type of machine.",
                     null);
         }
     }
 
     private static void report(String run, RunReplay.Result result, RunAudit audit, Consumer<String> lines) {
-        lines.accept("Run " + run + ": " + result.records() + " records of the journal repeated, steps " + result.from()
+        lines.accept("Run " + run + ": " + result.records() + " journal records replayed, steps " + result.from()
                 + " to " + result.to() + ".");
-        lines.accept("Answers of the sites: " + audit.answers() + " read, " + audit.folds() + " folded, "
+        lines.accept("Site answers: " + audit.answers() + " read, " + audit.folds() + " folded, "
                 + audit.refused() + " refused, " + audit.duplicates() + " duplicates refused, " + audit.foldedTwice()
                 + " folded twice, " + audit.lost() + " lost." + (audit.finished() ? "" : " The run is not finished."));
         lines.accept(String.format(
@@ -86,14 +86,14 @@ public final class GeneratorReplay {
                 result.to(),
                 result.recorded(),
                 result.replayed(),
-                result.parted().map(step -> "they part at step " + step).orElse("equal, at every step")));
+                result.parted().map(step -> "diverged at step " + step).orElse("equal at every step")));
         result.parted().ifPresent(step -> {
             throw new WorkerException(
                     ErrorCode.REPLAY_DIFFERS,
-                    "The replay of run " + run + " led to other weights than the journal has, first at step " + step
-                            + ". Replay with the "
+                    "The replay of run " + run + " diverged from the journal at step " + step
+                            + ". Use the same "
                             + (step == 0 ? "--initial-weights" : "version, machine type and --threads")
-                            + " that the run had.",
+                            + " as the original run.",
                     null);
         });
     }

@@ -35,10 +35,10 @@ import org.asyndgan.worker.telemetry.EventType;
 import org.asyndgan.worker.telemetry.Pace;
 import org.asyndgan.worker.telemetry.Telemetry;
 
-/** The generator's table of events, and their fields. It also lets SIGTERM end a recovery or a release. */
+/** Defines and emits the generator's events. Also checks for SIGTERM during recovery and sample publishing. */
 final class GeneratorTelemetry implements GeneratorObserver {
 
-    private static final EventType REPLAYED = debug("replayed").health("replayed step {step}", "its own recovery");
+    private static final EventType REPLAYED = debug("replayed").health("replayed step {step}", "recovery to finish");
     private static final EventType STARTED = info("started")
             .published()
             .gauge("asyndgan.generator.step", "step")
@@ -79,7 +79,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType REFUSED = warn("refused")
             .published()
             .counter("asyndgan.generator.refused", "site")
-            .problem("{site}", "a record of site {site} {reason}");
+            .problem("{site}", "a record from site {site} {reason}");
     private static final EventType SNAPSHOTTED = info("snapshotted")
             .published()
             .gauge("asyndgan.generator.snapshot.step", "step")
@@ -92,8 +92,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType DAMAGED = warn("damaged");
     private static final EventType NEW_EPOCH = warn("newEpoch").published();
     private static final EventType PUBLISHING =
-            debug("publishing").published().health("released {samples} of {count} pairs", "its own release");
-    private static final EventType RELEASED = info("published").published();
+            debug("publishing").published().health("published {samples} of {count} samples", "publishing to end");
+    private static final EventType PUBLISHED = info("published").published();
     private static final EventType FINISHED =
             info("finished").published().health("finished at step {step}", "nothing: the run is over");
     private static final EventType STOPPED = info("stopped").published();
@@ -106,7 +106,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final Map<BatchId, Long> generatedAtNanos = new HashMap<>();
     private final Map<SiteId, Participation> participations = new HashMap<>();
     private boolean isStalled;
-    private long turnBeganNanos;
+    private long pollStartNanos;
 
     GeneratorTelemetry(RunContext context) {
         this.context = context;
@@ -135,27 +135,27 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with(TrainingIdentity.ENGINE, Engine.fingerprint())
                 .with("java", Runtime.version())
                 .emit();
-        showSites(generator);
+        reportSites(generator);
     }
 
     void beginPoll(GeneratorLoop loop) {
-        turnBeganNanos = System.nanoTime();
+        pollStartNanos = System.nanoTime();
         loop.participations().forEach((site, participation) -> {
             if (!participation.equals(participations.put(site, participation))) {
-                showParticipation(site, participation);
+                reportParticipation(site, participation);
             }
         });
         if (loop.lacksSites() != isStalled) {
             isStalled = !isStalled;
-            showStall();
+            reportStall();
         }
         Set<SiteId> awaited = loop.awaited();
-        context.health().waitFor(awaited.isEmpty() ? "a site that takes part" : "sites " + names(awaited));
+        context.health().waitFor(awaited.isEmpty() ? "a participating site" : "sites " + names(awaited));
     }
 
-    private void showParticipation(SiteId site, Participation participation) {
+    private void reportParticipation(SiteId site, Participation participation) {
         String advice = participation.is(ParticipationState.AWAITING_APPROVAL)
-                ? "; a run that has not begun waits for it. Ask the site to approve or decline run " + run.name()
+                ? "; the run cannot start until it decides. Ask the site to approve or decline run " + run.name()
                         + ", or restart the generator with --without " + site
                 : "";
         telemetry
@@ -171,13 +171,13 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .emit();
     }
 
-    private void showStall() {
+    private void reportStall() {
         Telemetry.Event event = telemetry.event(isStalled ? STALLED : UNSTALLED).with("stalled", isStalled ? 1 : 0);
         if (isStalled) {
             event.with(
                     "reason",
-                    "No step can be taken: too few sites take part, and none is about to join. Ask the sites to approve or"
-                            + " resume, add others with --sites, or open a run that their policies allow. ("
+                    "The run is stalled: too few sites are participating or about to join. Ask the sites to approve or"
+                            + " resume, add others with --sites, or create a run that their policies allow. ("
                             + ErrorCode.RUN_STALLED + ")");
         }
         event.emit();
@@ -192,7 +192,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
         record.folds().forEach(fold -> folded(fold, reports.get(fold.batch().site())));
         record.drops().forEach(this::dropped);
         record.batches().forEach(batch -> generatedAtNanos.put(batch, System.nanoTime()));
-        showSites(generator);
+        reportSites(generator);
     }
 
     private void stepped(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
@@ -202,17 +202,17 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .step(record.made().step())
                 .with("steps", run.steps())
                 .with("stepsPerSecond", pace.perSecond())
-                .with("millis", millisSince(turnBeganNanos))
+                .with("millis", millisSince(pollStartNanos))
                 .with("learningRate", run.rate().at(record.made().step(), run.steps()))
                 .with("drops", record.drops().size());
-        Map<String, Double> ofFolds = new TreeMap<>();
+        Map<String, Double> foldValues = new TreeMap<>();
         for (FoldRecord.Fold fold : record.folds()) {
             SiteId site = fold.batch().site();
-            ofFolds.merge("folds." + site, 1.0, Double::sum);
-            ofFolds.merge("staleness." + site, (double) fold.staleness(), Math::max);
-            ofFolds.put("gradientNorm." + site, fold.norm());
+            foldValues.merge("folds." + site, 1.0, Double::sum);
+            foldValues.merge("staleness." + site, (double) fold.staleness(), Math::max);
+            foldValues.put("gradientNorm." + site, fold.norm());
         }
-        ofFolds.forEach(event::with);
+        foldValues.forEach(event::with);
         reports.forEach((site, report) -> event.with("adversarialLoss." + site, report.adversarialLoss())
                 .with("discriminatorLoss." + site, report.discriminatorLoss())
                 .with("realScore." + site, report.realScore())
@@ -256,7 +256,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .emit();
     }
 
-    private void showSites(CentralGenerator generator) {
+    private void reportSites(CentralGenerator generator) {
         generator.members().forEach((site, member) -> telemetry
                 .event(SITE)
                 .with("site", site)
@@ -266,17 +266,17 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     @Override
-    public void previewed(List<Preview> drawn) {
-        drawn.forEach(previews::send);
+    public void previewed(List<Preview> generated) {
+        generated.forEach(previews::send);
     }
 
     @Override
-    public void rejected(SiteId site, Rejection why) {
+    public void rejected(SiteId site, Rejection rejection) {
         telemetry
                 .event(REFUSED)
                 .with("site", site)
-                .with("kind", why.kind().label())
-                .with("reason", why.reason())
+                .with("kind", rejection.kind().label())
+                .with("reason", rejection.reason())
                 .emit();
     }
 
@@ -286,21 +286,21 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     @Override
-    public void snapshotFailed(long step, String why) {
-        telemetry.event(SNAPSHOT_FAILED).step(step).with("reason", why).emit();
+    public void snapshotFailed(long step, String reason) {
+        telemetry.event(SNAPSHOT_FAILED).step(step).with("reason", reason).emit();
     }
 
-    void damagedSnapshot(String sentence) {
-        telemetry.event(DAMAGED).with("reason", sentence).emit();
+    void damagedSnapshot(String message) {
+        telemetry.event(DAMAGED).with("reason", message).emit();
     }
 
     @Override
-    public void newEpoch(GeneratorVersion version, String why) {
+    public void newEpoch(GeneratorVersion version, String reason) {
         telemetry
                 .event(NEW_EPOCH)
                 .step(version.step())
                 .with("epoch", version.epoch())
-                .with("reason", why)
+                .with("reason", reason)
                 .emit();
     }
 
@@ -309,7 +309,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
         int samples = latest.index() + 1;
         boolean isComplete = samples == latest.count();
         telemetry
-                .event(isComplete ? RELEASED : PUBLISHING)
+                .event(isComplete ? PUBLISHED : PUBLISHING)
                 .with("samples", samples)
                 .with("count", latest.count())
                 .emit();

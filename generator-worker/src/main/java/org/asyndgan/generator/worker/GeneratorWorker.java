@@ -33,7 +33,7 @@ import org.asyndgan.worker.setting.SettingsException;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
 
-/** Creates a run or resumes it, trains the central generator against the sites, and releases the synthetic pairs. */
+/** Creates or resumes a run, trains the central generator against the sites, and publishes the synthetic data set. */
 public final class GeneratorWorker implements WorkerRole {
 
     static final String NAME = "generator";
@@ -62,12 +62,12 @@ public final class GeneratorWorker implements WorkerRole {
         this.without = idsOf(properties.without());
     }
 
-    /** Takes arguments such as {@code --asyndgan.run=nuclei}. A run that it creates has the default settings. */
+    /** Accepts arguments such as {@code --asyndgan.run=nuclei}. A new run is created with the default settings. */
     public static void main(String[] arguments) {
         System.exit(run(WorkerArguments.parse(arguments)));
     }
 
-    /** Runs until the release is published or the process is told to end; returns an exit code of {@link Worker}. */
+    /** Runs until the data set is published or the process is stopped, and returns a {@link Worker} exit code. */
     public static int run(WorkerArguments arguments) {
         return Worker.run(NAME, arguments, settings -> new GeneratorWorker(settings, arguments));
     }
@@ -77,8 +77,7 @@ public final class GeneratorWorker implements WorkerRole {
         try (RunCatalog catalog = new RunCatalog(link)) {
             Optional<RunSettings> known = catalog.find(worker.run()).map(RunStatus::settings);
             isFinished = catalog.isFinished(worker.run());
-            // An announcement calls the sites to this run: not at a reconnection, nor if the flags are about to be
-            // refused.
+            // Announcing makes the sites switch to this run, so skip it when reconnecting or if the flags conflict.
             if (isFinished
                     || isAnnounced
                     || known.flatMap(arguments::unmetCondition).isPresent()) {
@@ -131,7 +130,7 @@ public final class GeneratorWorker implements WorkerRole {
                         names.stream().map(String::strip).map(SiteId::new).toList()));
     }
 
-    /** Checks all it can first, because sites review a run as soon as it is announced and its settings never change. */
+    /** Validates the settings up front: they are immutable, and sites review a run as soon as it is announced. */
     private RunSettings newRun() {
         RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
         run.requireNetworksFit();
@@ -147,19 +146,19 @@ public final class GeneratorWorker implements WorkerRole {
 
     private void requireSites(RunSettings run) {
         if (sites.isEmpty()) {
-            throw SettingsException.missing("asyndgan.generator.sites (--sites)", "the sites that may take part");
+            throw SettingsException.missing("asyndgan.generator.sites (--sites)", "the sites allowed to join");
         }
         if (!sites.containsAll(without) || without.containsAll(sites)) {
-            throw SettingsException.refused("--without names " + without + ", but the run's sites are " + sites
-                    + "; name some of these, and not all");
+            throw SettingsException.refused("--without lists " + without + ", but the run's sites are " + sites
+                    + "; list only sites of the run, and keep at least one");
         }
         if (run.quorum() > sites.size()) {
             throw SettingsException.refused(
-                    "--quorum " + run.quorum() + " cannot be met by the sites " + sites + "; lower it or add sites");
+                    "--quorum " + run.quorum() + " exceeds the number of sites " + sites + "; lower it or add sites");
         }
     }
 
-    /** A generator that cannot resume the run must fail before its link fences the one that is at work. */
+    /** A generator that cannot resume the run must fail before its link fences the running generator. */
     private void requireSameBeginning(CentralGenerator generator) {
         try (JournalReader journal = new JournalReader(link, generator.run())) {
             journal.replay(0, record -> GeneratorLoop.requireSameBeginning(generator, record));
@@ -193,7 +192,7 @@ public final class GeneratorWorker implements WorkerRole {
         }
     }
 
-    /** A run whose release is complete: nothing is computed or released again. */
+    /** A run whose data set is already published. Nothing is recomputed or republished. */
     private record FinishedRun(GeneratorTelemetry telemetry) implements RunTask {
 
         @Override

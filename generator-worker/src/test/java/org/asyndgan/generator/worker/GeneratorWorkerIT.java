@@ -111,7 +111,7 @@ class GeneratorWorkerIT {
         GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, lines::add);
         assertThat(String.join("\n", lines))
                 .contains("steps 0 to 4", "4 folded", "0 lost")
-                .endsWith("equal, at every step.");
+                .endsWith("equal at every step.");
     }
 
     @Test
@@ -156,7 +156,7 @@ class GeneratorWorkerIT {
         Map<String, Object> endless = new HashMap<>(TINY);
         endless.put("generator.samples", 1_000_000);
         Running generator = generator("one", Map.of(SITES, "mercy"), endless);
-        until(() -> generator.waitingFor().equals("its own release"), generator, site);
+        until(() -> generator.waitingFor().contains("publishing"), generator, site);
 
         generator.stop();
 
@@ -175,7 +175,7 @@ class GeneratorWorkerIT {
 
         assertThat(errors())
                 .contains(
-                        "--quorum 2 cannot be met by the sites [mercy]; lower it or add sites. (ADG-503)", "(ADG-616)");
+                        "--quorum 2 exceeds the number of sites [mercy]; lower it or add sites. (ADG-503)", "(ADG-616)");
         try (RunCatalog catalog = new RunCatalog(link())) {
             assertThat(catalog.runs()).isEmpty();
         }

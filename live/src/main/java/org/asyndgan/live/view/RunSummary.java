@@ -5,14 +5,14 @@ import java.util.Map;
 import org.asyndgan.core.convergence.Convergence;
 
 /**
- * What the page shows besides series and images. It is sent as JSON: unknown numbers are null, and times are milliseconds
- * since 1970.
+ * Everything on the page except series and images. Sent as JSON: unknown numbers are null, and timestamps are Unix
+ * time in milliseconds.
  *
- * @param state waiting for sites, training, no step, finished, released or scored
- * @param idleMillis since the latest record of generator or trainer
- * @param scores one map for each segmentation network, the latest last; keys such as {@code dice} and {@code dice.mercy}
- * @param alerts sentences, the most urgent first
- * @param activities the latest first
+ * @param state waiting for sites, training, no step, finished, published or scored
+ * @param idleMillis time since the latest record from the generator or a trainer
+ * @param scores one map per segmentation network, oldest first, with keys such as {@code dice} and {@code dice.mercy}
+ * @param alerts alert messages, most urgent first
+ * @param activities activity feed, most recent first
  */
 public record RunSummary(
         String run,
@@ -34,16 +34,16 @@ public record RunSummary(
         List<String> segmentationNames) {
 
     /**
-     * One line of the table of sites.
+     * One row of the sites table.
      *
-     * @param state not joined, active, no answer, finished, suspended, or a state that the site has stated, such as declined
-     * @param reason that the site gives for its state; may be empty
-     * @param idleMillis since it joined or last answered
+     * @param state not joined, active, no answer, finished, suspended, or a reported state such as declined
+     * @param reason the site's explanation of its state; may be empty
+     * @param idleMillis time since the site joined or last answered
      * @param staleness of the latest folded gradient, in steps
-     * @param tripP50 median time from drawing a batch to folding its gradient, in milliseconds
+     * @param tripP50 median time from generating a batch to folding its gradient, in milliseconds
      * @param dropped batches closed without a gradient, by reason
      * @param weight of the latest folded gradient
-     * @param privacy the budget that it states; null without differential privacy
+     * @param privacy the privacy budget reported by the site; null without differential privacy
      */
     public record SiteRow(
             String site,
@@ -59,7 +59,7 @@ public record RunSummary(
             Double weight,
             String privacy) {}
 
-    /** A fixed mask of a site that previews are drawn from; sizes in pixels. */
+    /** A fixed mask from which previews are generated. Sizes are in pixels. */
     public record ProbeMask(int probe, String site, int height, int width) {}
 
     /** One line of the activity feed. */

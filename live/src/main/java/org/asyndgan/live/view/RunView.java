@@ -20,10 +20,10 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.worker.page.Series;
 
-/** A run as the live page shows it. One thread fills it with each record once, and any thread may read it. */
+/** The state of a run shown on the live page. A single thread adds each record once; any thread may read. */
 public final class RunView {
 
-    /** The page warns of a run without a step, or a site without an answer, after this time. */
+    /** The page shows an alert if the run makes no step, or a site sends no answer, for this long. */
     static final Duration OVERDUE = Duration.ofMinutes(2);
 
     static final int MAX_SERIES = 4096;
@@ -48,25 +48,25 @@ public final class RunView {
     private Optional<Instant> lastStep = Optional.empty();
     private Optional<Instant> lastRecord = Optional.empty();
 
-    /** @param sites listed before they have joined */
+    /** Creates a view that lists the given sites even before they join. */
     public RunView(RunSettings run, Collection<SiteId> sites) {
         this.run = run;
         sites.forEach(this::site);
     }
 
-    /** Adds an event whose source the transport has verified. A site's events reach neither series nor scores. */
+    /** Adds an event whose source the transport has verified. Site events never affect series or scores. */
     public synchronized void event(RunEvent event) {
-        boolean isOfSite = event.source().startsWith(SITE);
-        messages.add(event, isOfSite);
-        if (!isOfSite) {
-            ofCentre(event);
+        boolean isFromSite = event.source().startsWith(SITE);
+        messages.add(event, isFromSite);
+        if (!isFromSite) {
+            centralEvent(event);
         } else if (event.texts().containsKey("privacy")) {
             site(new SiteId(event.source().substring(SITE.length())))
-                    .statesPrivacy(event.texts().get("privacy"));
+                    .reportedPrivacy(event.texts().get("privacy"));
         }
     }
 
-    private void ofCentre(RunEvent event) {
+    private void centralEvent(RunEvent event) {
         seen(event.at());
         switch (event.type()) {
             case "stepped" -> {
@@ -102,7 +102,7 @@ public final class RunView {
         });
     }
 
-    /** A run may have several trainers. One that is restarted repeats its score. */
+    /** A run may have several trainers. A restarted trainer sends its score again. */
     private void scored(Map<String, Double> score) {
         score.values().removeIf(value -> !Double.isFinite(value));
         scores.remove(score);
@@ -112,20 +112,20 @@ public final class RunView {
         }
     }
 
-    /** Adds a record of the journal that was written at the given time. */
+    /** Adds a journal record written at the given time. */
     public synchronized void record(FoldRecord record, Instant at) {
         seen(at);
         version = record.made();
         record.members().forEach(change -> site(change.site()).changed(change, at));
         record.folds().forEach(fold -> site(fold.batch().site()).folded(fold, at));
         record.drops().forEach(drop -> site(drop.batch().site()).dropped(drop, at));
-        record.batches().forEach(batch -> site(batch.site()).drawn(batch, at));
+        record.batches().forEach(batch -> site(batch.site()).generated(batch, at));
         if (!record.folds().isEmpty()) {
             lastStep = Optional.of(at);
         }
     }
 
-    /** Adds a preview that was drawn at the given time. */
+    /** Adds a preview generated at the given time. */
     public synchronized void preview(Preview preview, Instant at) {
         previews.put(preview);
         previewScores.add(preview).ifPresent(score -> {
@@ -198,18 +198,18 @@ public final class RunView {
         String overdue = " for more than " + OVERDUE.toMinutes() + " minutes.";
         stall.filter(reason -> !isFinished()).ifPresent(alerts::add);
         if (isStalled(now)) {
-            alerts.add("No step" + overdue + " /health of the generator says what it waits for.");
+            alerts.add("No step" + overdue + " The generator's /health shows what it is waiting for.");
         }
         for (RunSummary.SiteRow row : rows) {
             if (row.state().equals("suspended")) {
                 alerts.add("Site " + row.site()
-                        + " is suspended for faulty records. \"asyndgan dead-letters\" lists them.");
+                        + " was suspended for invalid records. Run \"asyndgan dead-letters\" to list them.");
             } else if (row.state().equals("awaiting approval") && lastStep.isEmpty()) {
                 alerts.add(
                         "Site " + row.site() + " has not approved the run yet. Ask it to approve or decline, or restart"
                                 + " the generator with --without " + row.site() + ".");
             } else if (row.state().equals("no answer") && state(now).equals("training")) {
-                // Without steps the journal does not show who has answered.
+                // The journal records answers only while the run is making steps.
                 alerts.add("Site " + row.site() + " has not answered" + overdue);
             }
         }
@@ -219,7 +219,7 @@ public final class RunView {
         return alerts;
     }
 
-    /** @param names empty for all */
+    /** Returns the named series, or all series if the list is empty. */
     public synchronized Series.Table series(List<String> names) {
         return series.table(names);
     }
@@ -229,7 +229,7 @@ public final class RunView {
         return series.across(kind);
     }
 
-    /** The series over the segmentation trainer's own steps. */
+    /** Returns the segmentation trainer's series, indexed by its own step count. */
     public synchronized Series.Table segmentation() {
         return segmentation.table(List.of());
     }

@@ -22,7 +22,7 @@ final class SiteStatistics {
     private final Map<String, Long> drops = new TreeMap<>();
     private FoldRecord.Status status = FoldRecord.Status.JOINED;
     private Optional<Integer> images = Optional.empty();
-    private Optional<Instant> heard = Optional.empty();
+    private Optional<Instant> lastSeen = Optional.empty();
     private Optional<FoldRecord.Fold> latest = Optional.empty();
     private Optional<String> privacy = Optional.empty();
     private Optional<String> absence = Optional.empty();
@@ -34,24 +34,24 @@ final class SiteStatistics {
         images = Optional.of(change.images());
         privacy = privacy.or(() -> change.privacy().map(PrivacyStatement::words));
         if (status == FoldRecord.Status.JOINED) {
-            heard = Optional.of(at);
+            lastSeen = Optional.of(at);
         }
     }
 
-    /** The state that the site has told the generator. The journal knows only whether it is joined. */
+    /** Records the state that the site reported to the generator. The journal only records whether it has joined. */
     void participates(String state, String why) {
         absence = Optional.of(state).filter(label -> !label.equals(ParticipationState.JOINED.label()));
         reason = why;
     }
 
-    void drawn(BatchId batch, Instant at) {
+    void generated(BatchId batch, Instant at) {
         open.put(batch, at);
     }
 
     void folded(FoldRecord.Fold fold, Instant at) {
         folded++;
         latest = Optional.of(fold);
-        heard = Optional.of(at);
+        lastSeen = Optional.of(at);
         if (open.containsKey(fold.batch())) {
             tripMillis.addLast(Duration.between(open.get(fold.batch()), at).toMillis());
         }
@@ -65,23 +65,23 @@ final class SiteStatistics {
         open.remove(drop.batch());
         drops.merge(drop.why().kind().label(), 1L, Long::sum);
         if (drop.offset() >= 0) {
-            heard = Optional.of(at);
+            lastSeen = Optional.of(at);
         }
     }
 
-    /** The site's own events tell what it has spent since it joined. */
-    void statesPrivacy(String words) {
-        privacy = Optional.of(WorkerMessages.cut(words));
+    /** Records the privacy budget spent so far, as reported in the site's own events. */
+    void reportedPrivacy(String description) {
+        privacy = Optional.of(WorkerMessages.truncate(description));
     }
 
-    /** @param end time of the run's last step; empty while it trains */
+    /** Builds the site's table row. {@code end} is the time of the run's last step, or empty during training. */
     RunSummary.SiteRow row(String name, Instant now, Optional<Instant> end) {
         return new RunSummary.SiteRow(
                 name,
                 state(now, end),
                 reason,
                 images.orElse(null),
-                heard.map(at -> Math.max(0, Duration.between(at, now).toMillis()))
+                lastSeen.map(at -> Math.max(0, Duration.between(at, now).toMillis()))
                         .orElse(null),
                 latest.map(FoldRecord.Fold::staleness).orElse(null),
                 tripQuantile(0.5).orElse(null),
@@ -99,17 +99,17 @@ final class SiteStatistics {
         if (status == FoldRecord.Status.LEFT) {
             return absence.orElse("left");
         }
-        if (heard.isEmpty()) {
+        if (lastSeen.isEmpty()) {
             return absence.orElse("not joined");
         }
-        if (heard.get().plus(RunView.OVERDUE).isBefore(end.orElse(now))) {
+        if (lastSeen.get().plus(RunView.OVERDUE).isBefore(end.orElse(now))) {
             return "no answer";
         }
         return end.isPresent() ? "finished" : "active";
     }
 
-    private Optional<Long> tripQuantile(double share) {
-        long rank = (long) Math.ceil(share * tripMillis.size());
+    private Optional<Long> tripQuantile(double quantile) {
+        long rank = (long) Math.ceil(quantile * tripMillis.size());
         return tripMillis.stream().sorted().skip(Math.max(0, rank - 1)).findFirst();
     }
 }

@@ -1,4 +1,4 @@
-// The live page of a run. It polls once a second. All addresses are relative, so it works under any path of a proxy.
+// The live page of a run. It polls once per second. All URLs are relative, so it works behind a proxy at any path.
 import { Chart, csv, timeOf } from './charts.js';
 import { clock, duration, element, number, save } from './format.js';
 import { Sites } from './sites.js';
@@ -14,48 +14,48 @@ const strip = new Strip({
   slider: find('slider'), step: find('step'), follow: find('follow'), compare: find('compare'), opacity: find('opacity'),
   brightness: find('brightness'), zoom: find('zoom'), strip: find('strip'), tools: find('strip-tools'), empty: find('no-previews'),
   swipe: find('swipe'), swipeLabel: find('swipe-label'),
-}, view, (step) => { address.keep(view); chart.mark(step); diceChart.mark(trainersStep(step)); });
+}, view, (step) => { address.keep(view); chart.mark(step); diceChart.mark(trainerStep(step)); });
 
 let run;
 let table;
 let segmentation;
-let isAsking = false;
+let isRefreshing = false;
 let isStale = false;
 
-/** More lines than this are one: the mean of all sites in the band of the smallest and the largest. */
-const mostSeries = 8;
+/** With more series than this, the chart shows the mean over all sites with a min-max band. */
+const maxSeries = 8;
 
 function namesOfKind() {
   return run.seriesNames.filter((name) => name === view.series || name.startsWith(`${view.series}.`));
 }
 
-/** What the chart shows: names of series, and where to ask for them. */
-function wanted() {
+/** Returns the names of the series to plot and the URL to fetch them from. */
+function selectedSeries() {
   const names = namesOfKind();
-  if (names.length <= mostSeries) return { names, from: `api/series?names=${encodeURIComponent(names.join(','))}` };
+  if (names.length <= maxSeries) return { names, from: `api/series?names=${encodeURIComponent(names.join(','))}` };
   const one = `${view.series}.${view.site}`;
   return view.site && names.includes(one)
     ? { names: [one], from: `api/series?names=${encodeURIComponent(one)}` }
     : { names: [`${view.series} of all sites`], from: `api/across/${encodeURIComponent(view.series)}` };
 }
 
-/** The step that the segmentation trainer had made when the generator made this one: the charts have only time in common. */
-function trainersStep(step) {
+/** Maps a generator step to the trainer's step at the same time, since time is the only axis the charts share. */
+function trainerStep(step) {
   const at = table && step !== undefined ? timeOf(table, step) : undefined;
   if (at === undefined || !segmentation) return undefined;
   return segmentation.steps.filter((unused, i) => segmentation.times[i] > 0 && segmentation.times[i] <= at).at(-1);
 }
 
 async function json(path) {
-  const answer = await fetch(path);
-  if (!answer.ok) throw new Error(`${path}: ${answer.status}`, { cause: answer.status });
-  return answer.json();
+  const response = await fetch(path);
+  if (!response.ok) throw new Error(`${path}: ${response.status}`, { cause: response.status });
+  return response.json();
 }
 
-/** Asks for everything that is shown; several changes while it asks make one more question. */
+/** Fetches everything on the page. Calls made during a refresh are coalesced into one more refresh. */
 async function refresh() {
-  if (isAsking) { isStale = true; return; }
-  isAsking = true;
+  if (isRefreshing) { isStale = true; return; }
+  isRefreshing = true;
   try {
     do {
       isStale = false;
@@ -63,7 +63,7 @@ async function refresh() {
       if (run && run.run !== latest.run) location.reload();
       run = latest;
       showRun();
-      const { names, from } = wanted();
+      const { names, from } = selectedSeries();
       table = names.length ? await json(from) : undefined;
       showSeries();
       await showSegmentation();
@@ -71,7 +71,7 @@ async function refresh() {
   } catch (failure) {
     showBadge(failure.cause === 404 ? 'waiting for the brokers or for a run' : 'disconnected', 'bad');
   } finally {
-    isAsking = false;
+    isRefreshing = false;
   }
 }
 
@@ -86,9 +86,9 @@ function showRun() {
   document.title = `${run.run}: step ${run.step} – AsynDGAN live`;
   const tone = { training: 'good', scored: 'good', published: 'good', finished: 'good', 'no step': 'bad' }[run.state] ?? 'warn';
   showBadge(run.state, tone);
-  find('age').textContent = run.idleMillis === null ? 'no event yet' : `last event ${duration(run.idleMillis)} ago`;
+  find('age').textContent = run.idleMillis === null ? 'no events yet' : `last event ${duration(run.idleMillis)} ago`;
   find('big-step').textContent = number(run.step) + (run.steps ? ` / ${number(run.steps)}` : '');
-  find('big-step-label').textContent = run.stepsPerSecond ? `steps, ${number(run.stepsPerSecond, 2)} a second` : 'steps';
+  find('big-step-label').textContent = run.stepsPerSecond ? `steps, ${number(run.stepsPerSecond, 2)} per second` : 'steps';
   const score = run.scores.at(-1);
   find('big-dice').textContent = number(score?.dice ?? null);
   find('big-dice-label').textContent = (score ? `Dice on ${number(score.images ?? null)} test images` : 'Dice')
@@ -96,7 +96,7 @@ function showRun() {
   const isOver = run.step >= run.steps;
   const present = run.sites.filter((site) => site.state === (isOver ? 'finished' : 'active'));
   find('big-sites').textContent = `${present.length} of ${run.sites.length}`;
-  find('big-sites-label').textContent = isOver ? 'sites took part to the end' : 'sites answering';
+  find('big-sites-label').textContent = isOver ? 'sites completed the run' : 'sites answering';
   sites.show(run.sites);
   strip.show(run.previewSteps, run.probes, `${run.run}.${run.epoch}`);
   const alerts = find('alerts');
@@ -106,7 +106,7 @@ function showRun() {
   find('convergence-brief').textContent = run.convergence.brief;
   find('convergence-brief').className = `badge ${tones[run.convergence.state] ?? ''}`;
   find('convergence-text').textContent = [run.convergence.sentence, run.convergence.advice,
-    run.convergence.basis && `This rests on ${run.convergence.basis}.`].filter((text) => text).join(' ');
+    run.convergence.basis && `Based on ${run.convergence.basis}.`].filter((text) => text).join(' ');
   fill(find('provenance'), Object.entries(run.provenance), ([name, text]) => [element('dt', name), element('dd', text)]);
   find('no-feed').hidden = run.activities.length > 0;
   fill(find('feed'), run.activities, activityItem);
@@ -116,9 +116,9 @@ function showRun() {
 }
 
 /** Replaces an element's children only if the entries have changed, so that selected text stays selected. */
-function fill(parent, entries, draw) {
+function fill(parent, entries, render) {
   const key = JSON.stringify(entries);
-  if (parent.shownKey !== key) parent.replaceChildren(...entries.flatMap(draw));
+  if (parent.shownKey !== key) parent.replaceChildren(...entries.flatMap(render));
   parent.shownKey = key;
 }
 
@@ -152,7 +152,7 @@ function fillKinds() {
   if (!kinds.includes(view.series) && kinds.length) view.series = kinds[0];
   select.value = view.series;
   const names = namesOfKind();
-  find('site-label').hidden = names.length <= mostSeries;
+  find('site-label').hidden = names.length <= maxSeries;
   const sitesOf = names.map((name) => name.slice(view.series.length + 1)).filter((site) => site);
   const choice = find('series-site');
   if (choice.options.length !== sitesOf.length + 1) {
@@ -168,7 +168,7 @@ function fillKinds() {
 function showSeries() {
   find('no-series').hidden = Boolean(table);
   if (!table) { chart.clear(); return; }
-  chart.show(table, wanted().names, {
+  chart.show(table, selectedSeries().names, {
     axis: view.axis, log: view.log === '1', smoothing: Number(view.smoothing) / 100, marker: strip.current(),
   });
   const marks = Object.entries(table.series).filter(([, column]) => column.notFinite.length);
@@ -181,17 +181,17 @@ function showSeries() {
 async function showSegmentation() {
   find('no-segmentation').hidden = run.segmentationNames.length > 0 || run.scores.length > 0;
   segmentation = run.segmentationNames.length ? await json('api/segmentation') : undefined;
-  drawSegmentation();
+  renderSegmentation();
 }
 
 function segmentationNames() {
   return run.segmentationNames.filter((name) => name === 'loss' || name === 'validationDice');
 }
 
-function drawSegmentation() {
+function renderSegmentation() {
   find('dice-tools').hidden = !segmentation;
   if (!segmentation) { diceChart.clear(); return; }
-  diceChart.show(segmentation, segmentationNames(), { axis: view.axis, marker: trainersStep(strip.current()) });
+  diceChart.show(segmentation, segmentationNames(), { axis: view.axis, marker: trainerStep(strip.current()) });
 }
 
 function control(id, key, read, refreshes) {
@@ -202,7 +202,7 @@ function control(id, key, read, refreshes) {
     showSmoothing();
     if (refreshes) { refresh(); return; }
     showSeries();
-    drawSegmentation();
+    renderSegmentation();
   });
 }
 
@@ -219,7 +219,7 @@ control('log', 'log', (input) => (input.checked ? '1' : ''), false);
 control('smoothing', 'smoothing', (input) => input.value, false);
 control('series-kind', 'series', (input) => input.value, true);
 control('series-site', 'site', (input) => input.value, true);
-find('csv').addEventListener('click', () => table && save(`${run.run}-${view.series}.csv`, new Blob([csv(table, wanted().names)], { type: 'text/csv' })));
+find('csv').addEventListener('click', () => table && save(`${run.run}-${view.series}.csv`, new Blob([csv(table, selectedSeries().names)], { type: 'text/csv' })));
 find('sites-csv').addEventListener('click', () => save(`${run.run}-sites.csv`, new Blob([sites.csv()], { type: 'text/csv' })));
 find('dice-csv').addEventListener('click', () => segmentation
   && save(`${run.run}-segmentation.csv`, new Blob([csv(segmentation, segmentationNames())], { type: 'text/csv' })));
@@ -231,6 +231,6 @@ find('copy').addEventListener('click', async () => {
   find('copy').textContent = 'Copied';
   setTimeout(() => { find('copy').textContent = 'Copy'; }, 1500);
 });
-matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { showSeries(); drawSegmentation(); });
-setInterval(() => document.hidden || isAsking || refresh(), 1000);
+matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { showSeries(); renderSegmentation(); });
+setInterval(() => document.hidden || isRefreshing || refresh(), 1000);
 refresh();

@@ -1,4 +1,4 @@
-// The table of sites. Rows are kept, so that selection and scrolling survive an update.
+// The table of sites. Rows are reused, so that selection and scrolling survive an update.
 import { duration, element, number } from './format.js';
 
 const tones = { active: 'good', finished: '', 'not joined': '', 'no answer': 'bad', suspended: 'bad', failed: 'bad' };
@@ -7,7 +7,7 @@ const columns = [
   ['Site', (r) => r.site],
   ['State', (r) => (r.reason ? `${r.state}: ${r.reason}` : r.state), (r) => `${tones[r.state] ?? 'warn'}${r.reason ? ' wraps' : ''}`],
   ['Last answer', (r) => (r.idleMillis === null ? '–' : `${duration(r.idleMillis)} ago`)],
-  ['Staleness, steps', (r) => number(r.staleness)],
+  ['Staleness (steps)', (r) => number(r.staleness)],
   ['Round trip p50', (r) => duration(r.tripP50)],
   ['p95', (r) => duration(r.tripP95)],
   ['Folded', (r) => number(r.folded)],
@@ -22,9 +22,9 @@ function dropped(reasons) {
   return entries.length ? entries.map(([reason, count]) => `${reason} ${count}`).join(', ') : '0';
 }
 
-/** What is set is laid out again, even to what it was. */
-function change(cell, name, wanted) {
-  if (cell[name] !== wanted) cell[name] = wanted;
+/** Sets a property only if it changed, because every assignment triggers a layout. */
+function change(cell, name, value) {
+  if (cell[name] !== value) cell[name] = value;
 }
 
 export class Sites {
@@ -40,7 +40,7 @@ export class Sites {
     this.rows = new Map();
   }
 
-  /** The table as it stands, as comma-separated values. */
+  /** Returns the current table as CSV. */
   csv() {
     const quote = (text) => `"${text.replaceAll('"', '""')}"`;
     return [columns.map(([title]) => title), ...[...this.body.rows].map((row) => [...row.cells].map((one) => one.textContent))]

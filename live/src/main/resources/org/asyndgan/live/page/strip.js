@@ -1,4 +1,4 @@
-// The strip of probe images: mask, image, overlay, at one step, beside another step if wanted.
+// The strip of probe images: mask, image and overlay at one step, optionally compared with another step.
 import { element } from './format.js';
 import { cell, overlay, picture, sized } from './pictures.js';
 
@@ -9,7 +9,7 @@ export class Strip {
     this.changed = changed;
     this.steps = [];
     this.probes = [];
-    this.share = 0.5;
+    this.fraction = 0.5;
     this.follow = view.step === '';
     parts.follow.checked = this.follow;
     for (const name of ['opacity', 'brightness', 'zoom']) parts[name].value = view[name];
@@ -23,11 +23,11 @@ export class Strip {
     follow.addEventListener('change', () => {
       this.follow = follow.checked;
       this.view.step = this.follow ? '' : String(this.current());
-      this.draw();
+      this.render();
     });
-    compare.addEventListener('change', () => { this.view.compare = compare.value; this.draw(); });
+    compare.addEventListener('change', () => { this.view.compare = compare.value; this.render(); });
     for (const [name, input] of Object.entries({ opacity, brightness, zoom })) {
-      input.addEventListener('input', () => { this.view[name] = input.value; this.draw(); });
+      input.addEventListener('input', () => { this.view[name] = input.value; this.render(); });
     }
     strip.addEventListener('keydown', (event) => {
       const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
@@ -43,14 +43,14 @@ export class Strip {
     });
     swipe.addEventListener('input', () => this.swipe(Number(swipe.value) / 100));
     new ResizeObserver(() => {
-      if (strip.clientWidth !== this.width && this.view.zoom === 'fit') this.draw();
+      if (strip.clientWidth !== this.width && this.view.zoom === 'fit') this.render();
     }).observe(strip);
   }
 
-  /** Moves the border between before and after, of all probes alike. */
-  swipe(share) {
-    this.share = Math.max(0, Math.min(1, share));
-    const percent = Math.round(100 * this.share);
+  /** Moves the before/after divider of all probes. */
+  swipe(fraction) {
+    this.fraction = Math.max(0, Math.min(1, fraction));
+    const percent = Math.round(100 * this.fraction);
     this.parts.swipe.value = String(percent);
     for (const after of this.parts.strip.querySelectorAll('.after')) after.style.left = `${percent}%`;
   }
@@ -69,7 +69,7 @@ export class Strip {
     this.follow = false;
     this.parts.follow.checked = false;
     this.view.step = String(step);
-    this.draw();
+    this.render();
   }
 
   show(steps, probes, cacheKey) {
@@ -78,10 +78,10 @@ export class Strip {
     this.steps = steps;
     this.probes = probes;
     this.cacheKey = cacheKey;
-    if (!same) this.draw();
+    if (!same) this.render();
   }
 
-  draw() {
+  render() {
     const { slider, step, compare, tools, empty, strip } = this.parts;
     empty.hidden = this.steps.length > 0;
     tools.hidden = this.steps.length === 0;
@@ -96,7 +96,7 @@ export class Strip {
     const other = this.view.compare === '' ? undefined : this.nearest(Number(this.view.compare));
     this.parts.swipeLabel.hidden = other === undefined || other === current;
     strip.replaceChildren(...this.probes.map((probe) => this.figure(probe, current, other)));
-    this.swipe(this.share);
+    this.swipe(this.fraction);
     this.changed(current);
   }
 
@@ -121,21 +121,21 @@ export class Strip {
     );
     const figure = element('figure', undefined, 'probe');
     figure.append(views, element('figcaption',
-      `Probe ${probe.probe + 1}, mask of ${probe.site}: mask, image, overlay. Step ${step}`
-      + (other === undefined || other === step ? '' : ` beside step ${other}`)));
+      `Probe ${probe.probe + 1}, mask from ${probe.site}: mask, image, overlay. Step ${step}`
+      + (other === undefined || other === step ? '' : ` compared with step ${other}`)));
     return figure;
   }
 
   comparison(size, probe, step, other) {
-    const made = cell(size, [this.image(other, probe, 'image', `Synthetic image at step ${other}`, true)]);
+    const container = cell(size, [this.image(other, probe, 'image', `Synthetic image at step ${other}`, true)]);
     const after = element('div', undefined, 'after');
     const image = this.image(step, probe, 'image', `Synthetic image at step ${step}`, true);
     image.style.width = `${size[0]}px`;
     image.style.height = `${size[1]}px`;
     after.append(image);
-    made.classList.add('swipe');
-    made.append(after);
-    return made;
+    container.classList.add('swipe');
+    container.append(after);
+    return container;
   }
 
   source(step, probe, kind) {

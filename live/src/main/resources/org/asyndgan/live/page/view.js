@@ -1,4 +1,4 @@
-// What the reader has chosen, kept in the address so that it can be sent to somebody else.
+// The view options, stored in the URL so that a view can be shared as a link.
 const defaults = {
   step: '', compare: '', opacity: '40', brightness: '100', zoom: 'fit',
   series: 'adversarialLoss', site: '', axis: 'step', log: '', smoothing: '0',

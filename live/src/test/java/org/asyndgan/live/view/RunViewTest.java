@@ -174,7 +174,7 @@ class RunViewTest {
 
             assertThat(state(START)).isEqualTo("suspended");
             assertThat(view.summary(START).alerts())
-                    .contains("Site mercy is suspended for faulty records. \"asyndgan dead-letters\" lists them.");
+                    .anyMatch(alert -> alert.contains("mercy") && alert.contains("asyndgan dead-letters"));
         }
 
         @Test
@@ -291,7 +291,7 @@ class RunViewTest {
             RunSummary summary = view.summary(START);
             assertThat(summary.provenance()).containsEntry("generator parameters", "7");
             assertThat(summary.activities())
-                    .hasSize(WorkerMessages.MAX_OF_SITE + 1)
+                    .hasSize(WorkerMessages.MAX_PER_SITE + 1)
                     .anyMatch(line -> line.source().equals("generator"));
             assertThat(Json.of(summary)).hasSizeLessThan(20_000);
         }

@@ -9,16 +9,16 @@ public interface ImageKind {
     /** The format's name in messages, such as "PNG, TIFF or JPEG". */
     String words();
 
-    /** Says whether a file is of this kind, by its name. */
+    /** Returns whether the file name indicates this format. */
     boolean matches(Path file);
 
-    /** The name of a file's mask. */
+    /** Returns the name of the mask file for an image file. */
     String mask(Path file);
 
     /**
-     * Finds the mask of a file.
+     * Predicts the mask for an image file and writes it.
      *
-     * @param to a new file in a folder that may have to be made
+     * @param to the output file; its parent folder is created if necessary
      * @throws UncheckedIOException if the mask cannot be written
      */
     void segment(Path file, Segmenter network, Path to);

@@ -19,38 +19,38 @@ import org.asyndgan.imaging.dataset.ClassTable;
 /**
  * Segments a folder of images with a trained network.
  *
- * @param kind of the images
+ * @param kind file format of the images
  * @param images folder of images of any size
- * @param weights of the network, as a segmentation trainer writes them
- * @param out folder of the masks
- * @param overwrite whether masks that are there already may be replaced
+ * @param weights network weights, as written by the segmentation trainer
+ * @param out output folder for the masks
+ * @param overwrite whether to replace existing masks
  */
 public record Prediction(ImageKind kind, Path images, Path weights, Path out, boolean overwrite) {
 
     /**
-     * Writes a mask for every image of the folder, of the image's name and size; all of them or none.
+     * Writes one mask per image, with the image's name and size. Either all masks are written or none.
      *
-     * @param progress takes the number of masks that are done, from 0, and the number of images
-     * @throws CodedException ADG-627 if images or places are not as they should be, ADG-628 if masks cannot be written
+     * @param progress receives the number of completed masks, starting at 0, and the number of images
+     * @throws CodedException ADG-627 if the images or folders are invalid, ADG-628 if masks cannot be written
      */
     public WrittenMasks run(BiConsumer<Integer, Integer> progress) {
         try (Segmenter network = Segmenter.open(weights)) {
             List<Path> entries = entries();
             List<Path> files = entries.stream().filter(kind::matches).toList();
-            requireSome(files);
-            requireOwnPlaces(files);
-            requireNothingLost(files);
-            Path fresh = freshFolder();
+            requireImages(files);
+            requireDistinctPaths(files);
+            requireNoOverwrite(files);
+            Path staging = createStagingFolder();
             try {
                 int done = 0;
                 progress.accept(done, files.size());
                 for (Path file : files) {
-                    segment(file, network, fresh);
+                    segment(file, network, staging);
                     progress.accept(++done, files.size());
                 }
-                publish(files, fresh);
+                publish(files, staging);
             } finally {
-                discard(fresh);
+                discard(staging);
             }
             return new WrittenMasks(
                     network.classes(),
@@ -64,7 +64,7 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
     /**
      * The result of a prediction.
      *
-     * @param classes the values in the masks
+     * @param classes maps mask values to classes
      * @param leftAside names of the skipped files
      */
     public record WrittenMasks(ClassTable classes, List<String> leftAside) {
@@ -74,8 +74,8 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    /** A unique temporary folder, so that two commands may share the output folder. */
-    private Path freshFolder() {
+    /** Creates a unique temporary folder, so that concurrent commands can share the output folder. */
+    private Path createStagingFolder() {
         try {
             Files.createDirectories(out);
             return Files.createTempDirectory(out.toAbsolutePath().normalize(), ".new");
@@ -84,28 +84,28 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    private static void discard(Path fresh) {
+    private static void discard(Path staging) {
         try {
-            FolderTree.remove(fresh);
+            FolderTree.remove(staging);
         } catch (IOException | UncheckedIOException e) {
-            // A hidden folder is left. This must not hide the failure that led here.
+            // Leave the hidden folder behind rather than mask the original failure.
         }
     }
 
-    private void segment(Path file, Segmenter network, Path fresh) {
+    private void segment(Path file, Segmenter network, Path staging) {
         try {
-            kind.segment(file, network, fresh.resolve(kind.mask(file)));
+            kind.segment(file, network, staging.resolve(kind.mask(file)));
         } catch (UncheckedIOException e) {
-            throw notWritten(fresh, FileErrors.reason(e), e);
+            throw notWritten(staging, FileErrors.reason(e), e);
         }
     }
 
     /** Moves the masks into place after all are computed, so that an earlier failure leaves none. */
-    private void publish(List<Path> files, Path fresh) {
+    private void publish(List<Path> files, Path staging) {
         try {
             for (Path file : files) {
                 Files.move(
-                        fresh.resolve(kind.mask(file)),
+                        staging.resolve(kind.mask(file)),
                         out.resolve(kind.mask(file)),
                         StandardCopyOption.ATOMIC_MOVE,
                         StandardCopyOption.REPLACE_EXISTING);
@@ -115,23 +115,23 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    private static CodedException notWritten(Path place, String why, Exception refused) {
+    private static CodedException notWritten(Path path, String reason, Exception cause) {
         return new CodedException(
                 ErrorCode.PREDICTION_NOT_WRITTEN,
-                "The masks cannot be written: " + why + " (" + place
-                        + "). Free space, or name a folder that you may write to with --out.",
-                refused);
+                "The masks cannot be written: " + reason + " (" + path
+                        + "). Free up disk space, or pass a writable folder to --out.",
+                cause);
     }
 
-    private void requireNothingLost(List<Path> files) {
-        long there = files.stream()
+    private void requireNoOverwrite(List<Path> files) {
+        long existing = files.stream()
                 .filter(file -> Files.exists(out.resolve(kind.mask(file))))
                 .count();
-        if (there > 0 && !overwrite) {
+        if (existing > 0 && !overwrite) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
-                    there + " of the masks are in " + out
-                            + " already. Name another folder with --out, or add --overwrite to replace them.");
+                    existing + " of the masks already exist in " + out
+                            + ". Pass a different folder to --out, or add --overwrite to replace them.");
         }
     }
 
@@ -139,7 +139,7 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         if (!Files.isDirectory(images)) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
-                    "There is no folder " + images + ". Name a folder of " + kind.words() + " files with --predict.");
+                    "Folder " + images + " does not exist. Pass a folder of " + kind.words() + " files to --predict.");
         }
         try (Stream<Path> entries = Files.list(images)) {
             return entries.filter(entry -> !entry.getFileName().toString().startsWith("."))
@@ -150,29 +150,29 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    private void requireSome(List<Path> files) {
+    private void requireImages(List<Path> files) {
         if (files.isEmpty()) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
-                    "Folder " + images + " holds no " + kind.words()
-                            + " file. Name a folder of images with --predict.");
+                    "Folder " + images + " contains no " + kind.words()
+                            + " files. Pass a folder of images to --predict.");
         }
     }
 
-    /** No mask may take the place of another or of an image. */
-    private void requireOwnPlaces(List<Path> files) {
+    /** Checks that no mask would overwrite an image or another mask. */
+    private void requireDistinctPaths(List<Path> files) {
         if (isSame(out, images)) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
-                    "The masks would be written over the images in " + images + ". Name another folder with --out.");
+                    "The masks would overwrite the images in " + images + ". Pass a different folder to --out.");
         }
         Map<String, Path> byMask = new HashMap<>();
         for (Path file : files) {
-            Path twin = byMask.put(kind.mask(file), file);
-            if (twin != null) {
+            Path other = byMask.put(kind.mask(file), file);
+            if (other != null) {
                 throw new CodedException(
                         ErrorCode.PREDICTION_INPUT_INVALID,
-                        "Images " + twin + " and " + file.getFileName() + " would have the same mask, "
+                        "Images " + other + " and " + file.getFileName() + " would have the same mask, "
                                 + kind.mask(file) + ". Rename one of them.");
             }
         }
@@ -189,11 +189,11 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    private static CodedException unreadable(Path images, Exception why) {
+    private static CodedException unreadable(Path images, Exception cause) {
         return new CodedException(
                 ErrorCode.PREDICTION_INPUT_INVALID,
-                "Folder " + images + " cannot be read (" + FileErrors.reason(why)
-                        + "). Name a folder of images that you may read with --predict.",
-                why);
+                "Folder " + images + " cannot be read (" + FileErrors.reason(cause)
+                        + "). Pass a readable folder of images to --predict.",
+                cause);
     }
 }

@@ -17,7 +17,7 @@ import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.network.StateDictionary;
 
-/** A trained network that finds the masks of whole images, of any size that its window fits into. Not thread-safe. */
+/** Predicts masks for whole images that are at least as large as the network's input window. Not thread-safe. */
 public final class Segmenter implements AutoCloseable {
 
     private final RunSettings run;
@@ -31,7 +31,7 @@ public final class Segmenter implements AutoCloseable {
         this.prediction = new TiledPrediction(averaged, run.image().size());
     }
 
-    /** Throws a {@link CodedException} ADG-626 unless a segmentation trainer wrote the file. */
+    /** Loads a network. Throws {@link CodedException} ADG-626 if the file is not from a segmentation trainer. */
     static Segmenter open(Path weights) {
         NetworkFile file;
         try {
@@ -39,7 +39,7 @@ public final class Segmenter implements AutoCloseable {
         } catch (IOException e) {
             throw unusable(weights, FileErrors.reason(e), e);
         }
-        RunSettings run = file.run().orElseThrow(() -> unusable(weights, "they come without a run file", null));
+        RunSettings run = file.run().orElseThrow(() -> unusable(weights, "the run settings are missing", null));
         UNet network = new UNet(run.uNet(), 0);
         try {
             StateDictionary.assign(network.parameters(), file.tensors());
@@ -50,28 +50,28 @@ public final class Segmenter implements AutoCloseable {
         }
     }
 
-    private static CodedException unusable(Path weights, String why, Exception cause) {
+    private static CodedException unusable(Path weights, String reason, Exception cause) {
         return new CodedException(
                 ErrorCode.WEIGHTS_INVALID,
-                "The weights " + weights + " cannot be used (" + why
-                        + "). Name the network.safetensors that a segmentation trainer wrote.",
+                "The weights " + weights + " cannot be used (" + reason
+                        + "). Use a network.safetensors written by the segmentation trainer.",
                 cause);
     }
 
-    /** Which value in a mask is which class. */
+    /** Returns the mapping from mask values to classes. */
     public ClassTable classes() {
         return new ClassTable(run.image().labels());
     }
 
-    /** The classes of an image file's pixels, in the size that viewers show it in. */
+    /** Predicts the class of each pixel of an image file, at the image's display size. */
     LabelMap mask(Path file) {
         return mask(WorkingImage.read(file, run.dataset()));
     }
 
     /**
-     * The classes of an image's pixels.
+     * Predicts the class of each pixel of an image.
      *
-     * @param file where it came from, for messages
+     * @param file the image's source, used in error messages
      */
     public LabelMap mask(Path file, RawImage image) {
         return mask(WorkingImage.of(file, image, run.dataset()));

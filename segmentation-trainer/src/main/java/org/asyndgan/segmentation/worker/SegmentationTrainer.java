@@ -12,31 +12,31 @@ import org.asyndgan.worker.WorkerRole;
 import org.asyndgan.worker.setting.SettingsException;
 import org.asyndgan.worker.setting.WorkerArguments;
 
-/** The worker that trains a U-Net on a run's released pairs and scores it on real ones. */
+/** The worker that trains a U-Net on a run's synthetic data set and evaluates it on real cases. */
 public final class SegmentationTrainer implements WorkerRole {
 
     /** The worker's name in events, snapshots and the state folder. */
     public static final String NAME = "segmenter";
 
-    /** The U-Net of the synthetic pairs, in the state folder. */
+    /** File in the state folder with the U-Net trained on synthetic data. */
     public static final String NETWORK_FILE = "network.safetensors";
 
-    /** Its {@link UNetScore}, written after it. */
+    /** File with that U-Net's {@link UNetScore}, written after the network file. */
     public static final String SCORE_FILE = "score.json";
 
     private final SegmenterProperties properties;
     private final Optional<Consumer<TrainerResult>> report;
 
-    /** Checks what can be checked without a run, which may not begin for days. */
+    /** Validates the local settings immediately, because the run may not start for days. */
     SegmentationTrainer(SegmenterProperties properties, Optional<Consumer<TrainerResult>> report) {
         if (properties.testFolders().isEmpty()) {
             throw SettingsException.missing(
                     SegmenterProperties.PREFIX + ".test-folders",
-                    "one or more folders of held-out real pairs to score on");
+                    "one or more folders of held-out real cases for evaluation");
         }
         for (String folder : properties.testFolders()) {
             if (!Files.exists(Path.of(folder))) {
-                throw SettingsException.refused("--test names " + folder + ", which does not exist; check the path");
+                throw SettingsException.refused("--test folder " + folder + " does not exist; check the path");
             }
         }
         this.properties = properties;
@@ -44,9 +44,9 @@ public final class SegmentationTrainer implements WorkerRole {
     }
 
     /**
-     * Runs until all networks are trained and scored, or the process is told to end.
+     * Runs until all networks are trained and scored, or the process is stopped.
      *
-     * @param report takes the result; without one, no U-Net learns from real pairs
+     * @param report receives the result; if empty, no U-Net is trained on real cases
      * @return the exit code, see {@link Worker#run}
      */
     public static int run(WorkerArguments arguments, Optional<Consumer<TrainerResult>> report) {

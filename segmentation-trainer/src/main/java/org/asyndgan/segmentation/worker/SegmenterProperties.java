@@ -8,24 +8,24 @@ import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.worker.setting.Flag;
 import org.asyndgan.worker.setting.Settings;
 
-/** The segmentation trainer's own settings. The network and its training are in the run file. */
+/** Settings local to the segmentation trainer. The network and training settings come from the run file. */
 @ConfigurationProperties(SegmenterProperties.PREFIX)
 public record SegmenterProperties(
         @Flag(
                         name = "test",
                         label = "DIR",
-                        value = "Real pairs to score on: one site's folder, or a folder of such."
-                                + " All are test pairs unless a manifest says otherwise.")
+                        value = "Real cases for evaluation: a site folder, or a folder of site folders."
+                                + " All are test cases unless a manifest says otherwise.")
                 @Nullable
                 List<String> testFolders,
         @Flag(
-                        "Folders without a manifest hold training pairs too, all but every fifth. One more U-Net learns from them, and"
-                                + " one from them and the synthetic pairs; these two networks may reveal real images.")
+                        "In folders without a manifest, test on every fifth case and train two more U-Nets on the rest,"
+                                + " without and with the synthetic data. These two networks may reveal real images.")
                 @Bindable(defaultValue = "false")
                 boolean ownCases,
-        @Flag(label = "RULE", value = "Maps label values, such as 255=1; SITE:255=1 in one folder alone.") @Nullable
+        @Flag(label = "RULE", value = "Remaps label values, such as 255=1. Use SITE:255=1 for a single site.") @Nullable
                 List<String> labelMap,
-        @Flag(label = "FILE", value = "Safetensors that the U-Nets begin with, instead of random weights.") @Nullable
+        @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Nets. Default: random.") @Nullable
                 String initialWeights) {
 
     static final String PREFIX = "asyndgan.segmenter";

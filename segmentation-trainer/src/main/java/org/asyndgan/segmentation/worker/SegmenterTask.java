@@ -30,10 +30,10 @@ import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.WorkerException;
 
 /**
- * Gathers a run's release, then trains and scores one U-Net after the other, a step a turn.
+ * Collects a run's synthetic data set, then trains and evaluates U-Nets sequentially, one step per poll.
  *
- * <p>The first learns from the release. If there are real training pairs, a second learns from them and a third from both.
- * Each has its own snapshots, so a restart repeats no finished training.
+ * <p>The first is trained on the synthetic data. If there are real training cases, a second is trained on those and a
+ * third on both. Each has its own snapshots, so completed training is not repeated after a restart.
  */
 final class SegmenterTask implements RunTask, AutoCloseable {
 
@@ -48,13 +48,13 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private final Instant start = Instant.now();
     private final SampleCollector collector = new SampleCollector();
     private final List<UNetScore> scores = new ArrayList<>();
-    private List<TrainingSample> release = List.of();
+    private List<TrainingSample> synthetic = List.of();
     private SampleSource source = SampleSource.SYNTHETIC;
     private SegmentationTraining training;
     private SnapshotSchedule snapshots;
     private Optional<String> initialWeights;
 
-    /** Reads the test folders; {@link #recover} comes next. */
+    /** Reads the test folders; call {@link #recover} next. */
     SegmenterTask(
             RunSettings run,
             SegmenterProperties properties,
@@ -74,7 +74,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         telemetry.started(real);
     }
 
-    /** Gives the present U-Net its initial weights, then the state of its latest snapshot. */
+    /** Loads the current U-Net's initial weights, then restores its latest snapshot. */
     void recover() {
         initialWeights = InitialWeights.keptIn(state, "--initial-weights", properties.initialWeights())
                 .assignTo(
@@ -84,7 +84,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                 .with("initial weights", initialWeights.orElse("random"))
                 .with("label map", properties.labelMap())
                 .with("validation pairs", real.validation().size());
-        // Other real pairs get another folder, and so a new training.
+        // The folder name depends on the real cases, so changing them restarts training.
         Path folder = source == SampleSource.SYNTHETIC ? state : state.resolve(source.prefix + real.trainingHash());
         snapshots = new SnapshotSchedule(
                 new SnapshotFolder(folder, identity, telemetry::warn), System::nanoTime, telemetry);
@@ -93,8 +93,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     @Override
     public int pollOnce() {
-        if (release.isEmpty()) {
-            return gather();
+        if (synthetic.isEmpty()) {
+            return collect();
         }
         if (training.isFinished()) {
             score();
@@ -104,15 +104,15 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         return 1;
     }
 
-    private int gather() {
+    private int collect() {
         List<SyntheticSample> arrived = inbox.poll();
         for (SyntheticSample sample : arrived) {
-            Optional<List<SyntheticSample>> whole = collector.add(sample);
+            Optional<List<SyntheticSample>> complete = collector.add(sample);
             telemetry.gathered(collector.gathered(), collector.expected());
-            if (whole.isPresent()) {
-                release = whole.get().stream().map(SyntheticSample::pair).toList();
-                training.learnFrom(release);
-                telemetry.training(release.size(), training.steps());
+            if (complete.isPresent()) {
+                synthetic = complete.get().stream().map(SyntheticSample::pair).toList();
+                training.learnFrom(synthetic);
+                telemetry.training(synthetic.size(), training.steps());
             }
         }
         return arrived.size();
@@ -136,7 +136,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
             training.close();
             training = new SegmentationTraining(run, real.validation());
             recover();
-            training.learnFrom(source == SampleSource.BOTH ? release : List.of(), real.training());
+            training.learnFrom(source == SampleSource.BOTH ? synthetic : List.of(), real.training());
         }
     }
 
@@ -152,8 +152,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         } catch (IOException e) {
             throw new WorkerException(
                     ErrorCode.TRAINER_RESULT_NOT_WRITTEN,
-                    "The result of the training cannot be written to " + state + " (" + FileErrors.reason(e)
-                            + "). Free space or fix the folder's permissions, and start the trainer again.",
+                    "The training result cannot be written to " + state + " (" + FileErrors.reason(e)
+                            + "). Free up disk space or fix the folder's permissions, then restart the trainer.",
                     e);
         }
     }
@@ -173,10 +173,10 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     @Override
     public void finish() {
         Map<String, List<TrainingSample>> bySite = new TreeMap<>(real.test());
-        bySite.replaceAll((site, pairs) ->
-                Stream.concat(real.training(site).stream(), pairs.stream()).toList());
+        bySite.replaceAll((site, samples) ->
+                Stream.concat(real.training(site).stream(), samples.stream()).toList());
         report.ifPresent(page ->
-                page.accept(new TrainerResult(state, run, start, properties.testFolders(), scores, release, bySite)));
+                page.accept(new TrainerResult(state, run, start, properties.testFolders(), scores, synthetic, bySite)));
     }
 
     @Override

@@ -13,18 +13,18 @@ import org.asyndgan.worker.telemetry.EventType;
 import org.asyndgan.worker.telemetry.Pace;
 import org.asyndgan.worker.telemetry.Telemetry;
 
-/** The trainer's events. Those of U-Nets that learn from real pairs reach the log and the health page only. */
+/** Defines and emits the trainer's events. Events of U-Nets trained on real cases go only to the log and /health. */
 final class SegmenterTelemetry implements SnapshotSchedule.Observer {
 
     private static final String STEP = "segmentationStep";
     private static final String ALL = "all";
 
     private static final EventType STARTED =
-            EventType.info("started").published().health("read {testPairs} test pairs", "the generator's release");
+            EventType.info("started").published().health("read {testPairs} test cases", "the synthetic data set");
     private static final EventType GATHERED = EventType.debug("gathered")
             .gauge("asyndgan.segmenter.samples", "samples")
             .gauge("asyndgan.segmenter.samples.expected", "expected")
-            .health("gathered {samples} of {expected} samples", "the rest of the release");
+            .health("received {samples} of {expected} samples", "the remaining samples");
     private static final EventType TRAINING = EventType.info("training").published();
     private static final EventType TRAINED = EventType.info("trained")
             .published()
@@ -33,10 +33,10 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
             .counter("asyndgan.segmenter.steps")
             .gauge("asyndgan.segmenter.step", STEP)
             .gauge("asyndgan.segmenter.loss", "loss")
-            .health("segmentation step {segmentationStep} of {steps}", "its own training");
+            .health("segmentation step {segmentationStep} of {steps}", "training to finish");
     private static final EventType TRAINED_ON_REAL = EventType.info("trained")
             .every(100)
-            .health("step {segmentationStep} of {steps} of {network}", "its own training");
+            .health("step {segmentationStep} of {steps} of {network}", "training to finish");
     private static final EventType VALIDATED =
             EventType.info("validated").published().gauge("asyndgan.segmenter.validation.dice", "validationDice");
     private static final EventType SCORED = EventType.debug("scored").published();
@@ -146,8 +146,8 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         telemetry.event(SNAPSHOT_FAILED).local(STEP, step).local("reason", why).emit();
     }
 
-    void warn(String sentence) {
-        telemetry.event(SNAPSHOT_WARNING).local("warning", sentence).emit();
+    void warn(String message) {
+        telemetry.event(SNAPSHOT_WARNING).local("warning", message).emit();
     }
 
     void stopped() {

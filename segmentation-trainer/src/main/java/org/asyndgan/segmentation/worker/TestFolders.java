@@ -17,7 +17,7 @@ import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds and reads the real pairs that the trainer is given. */
+/** Finds and reads the real cases in the trainer's test folders. */
 final class TestFolders {
 
     private static final Logger LOG = LoggerFactory.getLogger(TestFolders.class);
@@ -25,12 +25,12 @@ final class TestFolders {
     private TestFolders() {}
 
     /**
-     * Reads all images, after a check that they and a U-Net fit into memory.
+     * Reads all images, after checking that they fit in memory together with a U-Net.
      *
-     * @param state takes the slices of volumes
-     * @param withTraining whether training pairs are kept
-     * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or a file is wrong, or a site has no test pair
-     * @throws SettingsException if two sites have one name, or own pairs are asked for and there are none
+     * @param state folder in which slices of volumes are cached
+     * @param withTraining whether to load training cases too
+     * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid, or a site has no test case
+     * @throws SettingsException if two sites have the same name, or --own-cases is set without training cases
      */
     static SegmentationData read(RunSettings run, SegmenterProperties properties, Path state, boolean withTraining) {
         List<SiteFolder> sites = find(properties, state);
@@ -40,8 +40,8 @@ final class TestFolders {
                 SegmentationTraining.memory(run).plusImages(SegmentationData.heapBytes(run, sites, toTrainOn)));
         SegmentationData data = SegmentationData.load(run, sites, toTrainOn);
         if (properties.ownCases() && data.training().isEmpty()) {
-            throw SettingsException.refused("--own-cases asks to learn from the training pairs of the test folders, and"
-                    + " they have none; mark some \"train\" in the manifest, or leave the flag out");
+            throw SettingsException.refused("--own-cases requires training cases, but the test folders contain"
+                    + " none; mark some cases as \"train\" in the manifest, or omit the flag");
         }
         return data;
     }
@@ -57,8 +57,8 @@ final class TestFolders {
             for (SiteFolder site : DatasetFolder.open(images, heldOut).sites()) {
                 site.require(Split.TEST, 1);
                 if (sites.put(site.name(), site.with(properties.mapping())) != null) {
-                    throw SettingsException.refused("--test names a second site " + site.name() + " in "
-                            + folders.get(i) + ", but scores go by name; name each site once, or rename a folder");
+                    throw SettingsException.refused("--test contains a duplicate site " + site.name() + " in "
+                            + folders.get(i) + "; site names must be unique, so list each site once or rename a folder");
                 }
             }
         }

@@ -9,13 +9,13 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
- * What a report is made from, once all U-Nets are scored.
+ * The input for a report, available once all U-Nets have been evaluated.
  *
- * @param state the folder of the networks
- * @param start of the trainer
- * @param scores first that of the synthetic images alone
- * @param release the synthetic pairs
- * @param real the training and test pairs in the test folders, by site
+ * @param state folder that contains the trained networks
+ * @param start time at which the trainer started
+ * @param scores one per U-Net, starting with the one trained on synthetic data only
+ * @param release the synthetic data set
+ * @param real the training and test samples in the test folders, by site
  */
 public record TrainerResult(
         Path state,

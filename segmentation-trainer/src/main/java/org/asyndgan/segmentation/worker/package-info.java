@@ -1,7 +1,7 @@
 /**
- * The worker that trains a U-Net on a run's synthetic pairs and scores it on local real ones.
+ * The worker that trains a U-Net on a run's synthetic data set and evaluates it on local real cases.
  *
- * <p>{@link org.asyndgan.segmentation.worker.SegmentationTrainer} starts it. Of the real pairs it publishes only counts
- * and scores.
+ * <p>{@link org.asyndgan.segmentation.worker.SegmentationTrainer} is the entry point. Only counts and scores are
+ * published, never the real cases.
  */
 package org.asyndgan.segmentation.worker;

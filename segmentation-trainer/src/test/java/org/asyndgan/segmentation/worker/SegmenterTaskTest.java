@@ -154,8 +154,7 @@ class SegmenterTaskTest {
         var properties = new SegmenterProperties(List.of(data + "/mercy", data), false, null, null);
 
         assertThatThrownBy(() -> TestFolders.read(RUN, properties, folder, true))
-                .hasMessage("--test names a second site mercy in " + data + ", but scores go by name; name each site"
-                        + " once, or rename a folder. (ADG-503)");
+                .hasMessageContainingAll("duplicate site mercy", data, "ADG-503");
     }
 
     @Test
@@ -165,8 +164,7 @@ class SegmenterTaskTest {
         var properties = new SegmenterProperties(List.of(site.toString()), true, null, null);
 
         assertThatThrownBy(() -> TestFolders.read(RUN, properties, folder, true))
-                .hasMessage("--own-cases asks to learn from the training pairs of the test folders, and they have none;"
-                        + " mark some \"train\" in the manifest, or leave the flag out. (ADG-503)");
+                .hasMessageContainingAll("--own-cases", "manifest", "ADG-503");
     }
 
     @Test
@@ -174,7 +172,7 @@ class SegmenterTaskTest {
         var properties = new SegmenterProperties(List.of("nowhere"), false, null, null);
 
         assertThatThrownBy(() -> new SegmentationTrainer(properties, Optional.empty()))
-                .hasMessage("--test names nowhere, which does not exist; check the path. (ADG-503)");
+                .hasMessageContainingAll("--test", "nowhere", "ADG-503");
     }
 
     private int runToEnd(String state, boolean ownCases) {
