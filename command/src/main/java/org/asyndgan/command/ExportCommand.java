@@ -1,7 +1,5 @@
 package org.asyndgan.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +17,10 @@ import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFile;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorSnapshot;
 import org.asyndgan.core.generator.SiteCode;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.core.site.SiteState;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import picocli.CommandLine.Command;
@@ -78,8 +76,13 @@ public final class ExportCommand implements Runnable {
                 requireNoAverage("segmentation trainer");
                 AtomicFile.write(out, file -> Files.copy(uNet, file, StandardCopyOption.REPLACE_EXISTING));
                 spec.commandLine().getOut().println("Wrote the segmentation network to " + out + ".");
+                return;
+            }
+            SnapshotFile snapshot = latestSnapshot();
+            if (snapshot.identity().role().equals("generator")) {
+                exportGenerator(snapshot);
             } else {
-                write(latestSnapshot());
+                exportDiscriminator(snapshot);
             }
         } catch (IOException e) {
             throw new CodedException(
@@ -107,41 +110,38 @@ public final class ExportCommand implements Runnable {
                                 + " folder of one run, such as state/RUN/generator, after it has trained."));
     }
 
-    private void write(SnapshotFile file) throws IOException {
+    private void exportGenerator(SnapshotFile file) throws IOException {
         RunSettings run = file.identity().run();
-        Snapshot<JsonNode> snapshot = file.read(JsonNode.class);
-        boolean isGenerator = file.identity().role().equals("generator");
-        Map<String, String> metadata = new TreeMap<>();
-        if (isGenerator) {
-            // The generator's input needs the code of the site whose images it shall imitate.
-            SiteCode codes = new SiteCode(new Seed(run.seed()), run.generator().siteCode());
-            snapshot.state()
-                    .requiredAt("/run/members")
-                    .fieldNames()
-                    .forEachRemaining(
-                            site -> metadata.put("site-code." + site, Arrays.toString(codes.of(new SiteId(site)))));
-        } else {
-            requireNoAverage("site");
+        GeneratorSnapshot snapshot = GeneratorSnapshot.read(file);
+        Map<String, String> metadata = new TreeMap<>(Map.of("step", Long.toString(snapshot.step())));
+        // The generator's input includes the code of the site whose images it imitates.
+        SiteCode codes = new SiteCode(new Seed(run.seed()), run.generator().siteCode());
+        snapshot.sites().forEach(site -> metadata.put("site-code." + site.slug(), Arrays.toString(codes.of(site))));
+        try (Network network = CentralGenerator.network(run)) {
+            network.parameters().assign(file.read(Object.class).tensor(average ? Snapshot.AVERAGE : Snapshot.WEIGHTS));
+            NetworkFile weights = NetworkFile.of("generator", run, network.parameters(), metadata);
+            snapshot.origin().map(weights::withOrigin).orElse(weights).writeTo(out);
+            report("generator", snapshot.step(), network);
         }
-        String step = snapshot.state()
-                .requiredAt(isGenerator ? "/run/version/step" : "/steps")
-                .asText();
-        metadata.put("step", step);
-        String name = isGenerator ? "generator" : "discriminator";
-        try (Network network = isGenerator
-                ? CentralGenerator.network(run)
-                : run.discriminatorNetwork().open(0)) {
-            network.parameters().assign(snapshot.tensor(average ? Snapshot.AVERAGE : Snapshot.WEIGHTS));
-            NetworkFile weights = NetworkFile.of(name, run, network.parameters(), metadata);
-            JsonNode origin = snapshot.state().path("originOrNull");
-            if (origin.isObject()) {
-                weights = weights.withOrigin(new JsonMapper().treeToValue(origin, WeightsOrigin.class));
-            }
-            weights.writeTo(out);
-            spec.commandLine()
-                    .getOut()
-                    .println("Wrote the " + name + " of step " + step + " ("
-                            + network.parameters().count() + " parameters) to " + out + ".");
+    }
+
+    private void exportDiscriminator(SnapshotFile file) throws IOException {
+        requireNoAverage("site");
+        RunSettings run = file.identity().run();
+        Snapshot<SiteState> snapshot = file.read(SiteState.class);
+        long step = snapshot.state().steps();
+        try (Network network = run.discriminatorNetwork().open(0)) {
+            network.parameters().assign(snapshot.tensor(Snapshot.WEIGHTS));
+            NetworkFile.of("discriminator", run, network.parameters(), Map.of("step", Long.toString(step)))
+                    .writeTo(out);
+            report("discriminator", step, network);
         }
+    }
+
+    private void report(String name, long step, Network network) {
+        long count = network.parameters().count();
+        spec.commandLine()
+                .getOut()
+                .println("Wrote the " + name + " of step " + step + " (" + count + " parameters) to " + out + ".");
     }
 }
