@@ -18,12 +18,12 @@ import picocli.CommandLine.Spec;
         subcommands = SoakCommand.class)
 public final class Bench implements Runnable {
 
-    private static final String JMH = "Options of JMH, such as -p for the benchmark's parameters; -lp lists those.";
+    private static final String JMH = "JMH options, such as -p to set a parameter or -lp to list the parameters.";
 
     @Spec
     private CommandSpec spec;
 
-    /** Runs one measurement and ends the process with its exit code: 0, 1 for a failure, 2 for wrong usage. */
+    /** Runs one command and exits with 0 on success, 1 on failure or 2 on a usage error. */
     public static void main(String[] arguments) {
         System.exit(commandLine().execute(arguments));
     }
@@ -51,8 +51,7 @@ public final class Bench implements Runnable {
     @Command(
             mixinStandardHelpOptions = true,
             description =
-                    "Counts the gradients that the generator folds in a second, of the same training in one process"
-                            + " and through Kafka.",
+                    "Measures the gradients applied per second, for the same training in one process and through Kafka.",
             footerHeading = "%nExample:%n",
             footer = "  ./asyndgan bench pipeline -p networks=DEMO -p sites=1")
     void pipeline(@Parameters(arity = "0..*", paramLabel = "OPTION", description = JMH) String... options)

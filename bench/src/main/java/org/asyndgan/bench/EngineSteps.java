@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Steps on AsynDGAN's engine, by the calls that the workers make. */
+/** Training steps on AsynDGAN's engine, using the same calls as the workers. */
 @State(Scope.Benchmark)
 public class EngineSteps {
 
@@ -50,8 +50,8 @@ public class EngineSteps {
         Network network = new ResnetGenerator(
                 new ResnetSettings(size.channels(), size.channels(), size.width(), size.depth(), 0.5), 1);
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        FloatTensor masks = draw(1, size, size.channels());
-        FloatTensor gradient = draw(2, size, size.channels());
+        FloatTensor masks = randomTensor(1, size, size.channels());
+        FloatTensor gradient = randomTensor(2, size, size.channels());
         long[] seeds = new long[size.batch()];
         return () -> {
             Arrays.setAll(seeds, i -> seeds[i] + 1);
@@ -67,8 +67,8 @@ public class EngineSteps {
         int batch = size.batch();
         Network network = new PatchDiscriminator(new PatchSettings(2 * channels, size.width(), size.depth()), 1);
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        FloatTensor real = draw(1, size, 2 * channels);
-        FloatTensor synthetic = draw(2, size, 2 * channels);
+        FloatTensor real = randomTensor(1, size, 2 * channels);
+        FloatTensor synthetic = randomTensor(2, size, 2 * channels);
         return () -> {
             network.parameters().zeroGradients();
             FloatTensor logits = network.forward(FloatTensor.concatRows(List.of(real, synthetic)));
@@ -76,16 +76,16 @@ public class EngineSteps {
                     LOSS.gradient(logits.rows(0, batch), true).times(0.5),
                     LOSS.gradient(logits.rows(batch, 2 * batch), false).times(0.5))));
             adam.step(RATE);
-            FloatTensor judged = network.forward(synthetic);
-            network.inputGradient(LOSS.generatorGradient(judged)).channels(channels, 2 * channels);
+            FloatTensor scores = network.forward(synthetic);
+            network.inputGradient(LOSS.generatorGradient(scores)).channels(channels, 2 * channels);
         };
     }
 
     private static Runnable unet(Size size) {
         Network network = new UNet(new UNetSettings(size.channels(), CLASSES, size.width(), size.depth()), 1);
         Adam adam = new Adam(network.parameters(), AdamSettings.SUPERVISED);
-        FloatTensor images = draw(1, size, size.channels());
-        FloatTensor gradient = draw(2, size, CLASSES);
+        FloatTensor images = randomTensor(1, size, size.channels());
+        FloatTensor gradient = randomTensor(2, size, CLASSES);
         return () -> {
             network.parameters().zeroGradients();
             network.forward(images);
@@ -94,7 +94,7 @@ public class EngineSteps {
         };
     }
 
-    private static FloatTensor draw(int stream, Size size, int channels) {
+    private static FloatTensor randomTensor(int stream, Size size, int channels) {
         CounterRandom random = new CounterRandom(1, stream);
         float[] values = new float[size.batch() * channels * size.side() * size.side()];
         for (int i = 0; i < values.length; i++) {

@@ -10,8 +10,8 @@ import org.asyndgan.command.run.ManagedWorkers;
 /**
  * One interruption of a worker or of the broker.
  *
- * @param step from which on it is due; the trainer's steps are counted on from the generator's last
- * @param delay after that step, so that kills meet all phases of a step
+ * @param step the step at which it is due; the trainer's steps continue the generator's count
+ * @param delay time to wait after that step, so that kills hit every phase of a step
  * @param isGraceful SIGTERM instead of SIGKILL: the worker saves a snapshot, from which later kills recover
  */
 record Kill(String victim, long step, Duration delay, boolean isGraceful) {
@@ -31,7 +31,7 @@ record Kill(String victim, long step, Duration delay, boolean isGraceful) {
         return new Kill(victim, step, Duration.ZERO, true);
     }
 
-    /** Draws at least 2 kills, by ascending step. One in six is graceful. The last two meet the trainer while it trains. */
+    /** Samples at least 2 kills in step order. One in six is graceful, and the last two hit the trainer. */
     static List<Kill> sample(SplittableRandom random, int count, long steps) {
         List<String> victims = new ArrayList<>(List.of(BROKER));
         victims.addAll(Collections.nCopies(5, ManagedWorkers.GENERATOR));

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The same networks, losses and steps on libtorch; autograd makes the backward passes. */
+/** The same networks, losses and steps on libtorch; autograd computes the backward passes. */
 @State(Scope.Benchmark)
 public class LibtorchSteps {
 
@@ -28,7 +28,7 @@ public class LibtorchSteps {
 
     @Setup
     public void open(NetworkBenchmark chosen) {
-        // Its native tear-down crashes now and then, which JMH would take for a failed benchmark.
+        // libtorch sometimes crashes on shutdown, which JMH would report as a failed benchmark.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(0)));
         torch.set_num_threads(chosen.setting.threads());
@@ -51,8 +51,8 @@ public class LibtorchSteps {
 
     private static Runnable generator(Size size) {
         Net net = new Net();
-        Tensor masks = draw(size, size.channels());
-        Tensor gradient = draw(size, size.channels());
+        Tensor masks = randomTensor(size, size.channels());
+        Tensor gradient = randomTensor(size, size.channels());
         return trainOn(net, () -> images(net, masks, size), gradient, 0.5);
     }
 
@@ -72,8 +72,8 @@ public class LibtorchSteps {
 
     private static Runnable unet(Size size) {
         Net net = new Net();
-        Tensor images = draw(size, size.channels());
-        Tensor gradient = draw(size, CLASSES);
+        Tensor images = randomTensor(size, size.channels());
+        Tensor gradient = randomTensor(size, CLASSES);
         return trainOn(
                 net, () -> net.conv(level(net, images, size.width(), size.depth()), CLASSES, 1, 1, 0), gradient, 0.9);
     }
@@ -92,7 +92,7 @@ public class LibtorchSteps {
         return net.unit(net.unit(x, width, 3, 1, 1), width, 3, 1, 1);
     }
 
-    /** @param gradient of the network's output */
+    /** Returns a training step that backpropagates a fixed output gradient. */
     private static Runnable trainOn(Net net, Supplier<Tensor> forward, Tensor gradient, double beta1) {
         Adam adam = net.adam(beta1, forward);
         return () -> {
@@ -105,14 +105,14 @@ public class LibtorchSteps {
 
     private static Runnable discriminator(Size size) {
         Net net = new Net();
-        Tensor real = draw(size, 2 * size.channels());
-        Tensor masks = draw(size, size.channels());
-        Tensor images = draw(size, size.channels());
-        Adam adam = net.adam(0.5, () -> judge(net, real, size));
+        Tensor real = randomTensor(size, 2 * size.channels());
+        Tensor masks = randomTensor(size, size.channels());
+        Tensor images = randomTensor(size, size.channels());
+        Adam adam = net.adam(0.5, () -> discriminate(net, real, size));
         return () -> {
             adam.zero_grad();
             Tensor synthetic = torch.cat(new TensorVector(masks, images), 1);
-            Tensor logits = judge(net, torch.cat(new TensorVector(real, synthetic), 0), size);
+            Tensor logits = discriminate(net, torch.cat(new TensorVector(real, synthetic), 0), size);
             Tensor ofReal = logits.narrow(0, 0, size.batch());
             Tensor ofSynthetic = logits.narrow(0, size.batch(), size.batch());
             torch.binary_cross_entropy_with_logits(ofReal, torch.ones_like(ofReal))
@@ -122,17 +122,17 @@ public class LibtorchSteps {
             adam.step();
             net.requireGradients(false);
             Tensor own = images.detach().requires_grad_(true);
-            Tensor judged = judge(net, torch.cat(new TensorVector(masks, own), 1), size);
-            torch.binary_cross_entropy_with_logits(judged, torch.ones_like(judged))
+            Tensor scores = discriminate(net, torch.cat(new TensorVector(masks, own), 1), size);
+            torch.binary_cross_entropy_with_logits(scores, torch.ones_like(scores))
                     .backward();
             net.requireGradients(true);
         };
     }
 
-    private static Tensor judge(Net net, Tensor pairs, Size size) {
+    private static Tensor discriminate(Net net, Tensor input, Size size) {
         net.rewind();
         Scalar slope = new Scalar(0.2f);
-        Tensor h = torch.leaky_relu_(net.conv(pairs, size.width(), 4, 2, 1), slope);
+        Tensor h = torch.leaky_relu_(net.conv(input, size.width(), 4, 2, 1), slope);
         for (int n = 1; n <= size.depth(); n++) {
             int width = size.width() << Math.min(n, 3);
             h = torch.leaky_relu_(net.norm(net.conv(h, width, 4, n < size.depth() ? 2 : 1, 1)), slope);
@@ -140,7 +140,7 @@ public class LibtorchSteps {
         return net.conv(h, 1, 4, 1, 1);
     }
 
-    private static Tensor draw(Size size, int channels) {
+    private static Tensor randomTensor(Size size, int channels) {
         return torch.randn(size.batch(), channels, size.side(), size.side()).tanh();
     }
 
@@ -148,7 +148,7 @@ public class LibtorchSteps {
         return torch.reflection_pad2d(x, border, border, border, border);
     }
 
-    /** Parameters in the order in which a pass takes them; the first pass makes them. */
+    /** A network's parameters in order of use, created during the first forward pass. */
     private static final class Net {
 
         private final List<Tensor> parameters = new ArrayList<>();
@@ -156,9 +156,9 @@ public class LibtorchSteps {
 
         private Tensor parameter(Supplier<Tensor> initial) {
             if (next == parameters.size()) {
-                Tensor made = initial.get();
-                made.requires_grad_(true);
-                parameters.add(made.retainReference());
+                Tensor created = initial.get();
+                created.requires_grad_(true);
+                parameters.add(created.retainReference());
             }
             return parameters.get(next++);
         }
@@ -171,7 +171,7 @@ public class LibtorchSteps {
             parameters.forEach(parameter -> parameter.requires_grad_(wanted));
         }
 
-        /** @param forward a pass, by which the parameters are made */
+        /** Runs one forward pass to create the parameters, and returns their optimiser. */
         @SuppressWarnings("try")
         Adam adam(double beta1, Supplier<Tensor> forward) {
             try (var scope = new PointerScope()) {
@@ -198,7 +198,7 @@ public class LibtorchSteps {
                     1);
         }
 
-        /** Twice as high and wide. */
+        /** A transposed convolution that doubles height and width. */
         Tensor transposed(Tensor x, int outputs) {
             long[] one = {1, 1};
             return torch.conv_transpose2d(

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.asyndgan.worker.telemetry.ResidentMemory;
 
 /**
- * Finds leaks by comparing a process's resident memory at its end with that half way through its life, when its heap has
- * reached its size. Linux only; processes that live less than two minutes are ignored.
+ * Finds leaks by comparing a process's resident memory at exit and halfway through its life, when its heap has stopped
+ * growing. Linux only; processes that live less than two minutes are ignored.
  */
 final class MemoryGrowth {
 
@@ -26,7 +26,7 @@ final class MemoryGrowth {
                         .orElse(0L));
     }
 
-    /** One phrase for each process that grew. */
+    /** Returns one description per process whose memory grew. */
     List<String> leaks() {
         List<String> leaks = new ArrayList<>();
         kibBySecond.forEach((process, samples) -> {

@@ -16,9 +16,9 @@ import org.openjdk.jmh.annotations.Warmup;
  * One training step of each network, on AsynDGAN's engine and on libtorch with autograd.
  *
  * <p>{@link NetworkKind#GENERATOR}: forward with dropout 0.5, backward from a given image gradient, Adam. {@link
- * NetworkKind#DISCRIMINATOR}: forward and backward on real and synthetic pairs, Adam, then forward and the image gradient of
- * the synthetic ones through the updated network. {@link NetworkKind#UNET}: forward, backward from a given logit gradient,
- * Adam. All with InstanceNorm, in float32.
+ * NetworkKind#DISCRIMINATOR}: forward and backward on real and synthetic samples, Adam, then forward and the image
+ * gradient of the synthetic ones through the updated network. {@link NetworkKind#UNET}: forward, backward from a given
+ * logit gradient, Adam. All with InstanceNorm, in float32.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

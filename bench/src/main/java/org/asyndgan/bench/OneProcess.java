@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Generator and discriminators on one thread: calls instead of messages. */
+/** Generator and discriminators on one thread, with method calls instead of messages. */
 @State(Scope.Benchmark)
 public class OneProcess {
 
@@ -32,7 +32,7 @@ public class OneProcess {
         sites = chosen.sites;
         RunSettings run = chosen.run(FoldMode.SYNC);
         Path folder = Files.createTempDirectory("asyndgan-bench");
-        chosen.drawSites(folder);
+        chosen.writeSites(folder);
         try (Stream<Path> folders = Files.list(folder)) {
             List<SiteDataset> datasets = folders.sorted()
                     .map(site -> SiteDataset.load(
@@ -44,7 +44,7 @@ public class OneProcess {
         }
     }
 
-    /** Goes on until one more gradient has been folded; a step folds one of every site. */
+    /** Trains until one more gradient has been folded. A step folds one gradient per site. */
     void fold() {
         if (folded == 0) {
             training.runTo(++step);

@@ -18,11 +18,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Gradients that the generator folds in a second: the same training in one process, and through Kafka as processes of
- * their own.
+ * Measures gradients folded per second, for the same training in one process and in separate processes over Kafka.
  *
- * <p>Every process computes on one thread. In sync mode with one site only one of them computes at a time, so that the two
- * compare on any machine.
+ * <p>Every process computes on one thread. In sync mode with one site only one of them computes at a time, so the two
+ * are comparable on any machine.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
@@ -33,7 +32,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class PipelineBenchmark {
 
     private static final int SIDE = 64;
-    private static final int PAIRS = 20;
+    private static final int CASES = 20;
 
     @Param
     public Networks networks;
@@ -43,10 +42,10 @@ public class PipelineBenchmark {
 
     /** Sizes of networks and batches. */
     public enum Networks {
-        /** About those of {@code asyndgan demo}. */
+        /** Approximately the sizes of {@code asyndgan demo}. */
         DEMO(4, 16, 4, 2),
 
-        /** Those of {@link Setting#A}. */
+        /** The sizes of {@link Setting#A}. */
         A(8, 32, 6, 3);
 
         final int batch;
@@ -84,10 +83,10 @@ public class PipelineBenchmark {
                 .with("discriminator.layers", networks.layers);
     }
 
-    /** Makes a folder of images for each site. */
-    void drawSites(Path folder) {
+    /** Creates a folder of images for each site. */
+    void writeSites(Path folder) {
         for (int site = 0; site < sites; site++) {
-            Squares.draw(folder.resolve("site-" + site), SIDE, PAIRS, new SplittableRandom(site));
+            Squares.write(folder.resolve("site-" + site), SIDE, CASES, new SplittableRandom(site));
         }
     }
 }

@@ -9,7 +9,7 @@ public enum Setting {
 
     B(128, 3, 4, 32, 9, 4),
 
-    /** The paper's. */
+    /** The sizes used in the paper. */
     C(256, 3, 1, 64, 9, 4),
 
     /** Workers that share a machine, one thread each. */
@@ -34,13 +34,13 @@ public enum Setting {
     }
 
     /**
-     * Of one network.
+     * The dimensions of one network.
      *
-     * @param side of the images, pixels
+     * @param side image width and height in pixels
      * @param channels of masks and of images alike
      * @param width feature maps of the first layer
      * @param depth blocks of the generator, layers of the discriminator, levels of the U-Net
-     * @param batch images a step; the discriminator sees as many real ones beside them
+     * @param batch images per step; the discriminator also sees as many real images
      */
     record Size(int side, int channels, int width, int depth, int batch) {}
 

@@ -17,16 +17,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan soak}: checks the promises of docs/reliability.md with real processes. */
+/** {@code asyndgan soak}: checks the guarantees of docs/reliability.md with real processes. */
 @Command(
         name = "soak",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Runs small trainings through a real broker. Kills and restarts workers (SIGKILL, one in six SIGTERM) and"
-                    + " restarts the broker at random moments.",
-            "Exit code 0: no answer was lost or folded twice, each run replays bit by bit, and the sync run has the weights"
-                    + " of an undisturbed one."
+            "Runs small training jobs through a real broker. Kills and restarts workers (SIGKILL, one in six SIGTERM)"
+                    + " and restarts the broker at random moments.",
+            "Exit code 0 means that no gradient was lost or applied twice, each run replays bit for bit, and the sync"
+                    + " run ends with the same weights as an uninterrupted run."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan soak --kills 10 --seed 7")
@@ -35,29 +35,29 @@ public final class SoakCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command;
 
-    @Option(names = "--kills", paramLabel = "N", description = "Kills, shared among the modes (${DEFAULT-VALUE}).")
+    @Option(names = "--kills", paramLabel = "N", description = "Total number of kills across all modes (${DEFAULT-VALUE}).")
     private int kills = 60;
 
     @Option(
             names = "--steps-per-kill",
             paramLabel = "N",
-            description = "Mean steps between kills (${DEFAULT-VALUE}). Memory leaks show with some thousands.")
+            description = "Mean steps between kills (${DEFAULT-VALUE}). Use several thousand to detect memory leaks.")
     private long stepsPerKill = 10;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed of the runs and of the kills (${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--mode", paramLabel = "MODE", split = ",", description = "Only sync or only async (both).")
+    @Option(names = "--mode", paramLabel = "MODE", split = ",", description = "Mode to test: sync or async (both).")
     private List<FoldMode> modes = List.of(FoldMode.SYNC, FoldMode.ASYNC);
 
-    @Option(names = "--runs", paramLabel = "DIR", description = "Parent of the soak's folder (${DEFAULT-VALUE}).")
+    @Option(names = "--runs", paramLabel = "DIR", description = "Parent of the output folder (${DEFAULT-VALUE}).")
     private Path runs = Path.of("runs");
 
     @Override
     public Integer call() throws IOException {
         if (kills < 2 * modes.size() || stepsPerKill < 1) {
             throw new ParameterException(
-                    command.commandLine(), "A soak needs at least 2 kills a mode and 1 step a kill.");
+                    command.commandLine(), "A soak test needs at least 2 kills per mode and 1 step per kill.");
         }
         LogFile.anywhere();
         Path folder = runs.toAbsolutePath().resolve(RunFolder.freeName(runs, "soak-" + seed));
@@ -80,7 +80,7 @@ public final class SoakCommand implements Callable<Integer> {
                 "Soak of %.1f minutes, seed %d: %s%n",
                 minutes,
                 seed,
-                held ? "every promise held." : "BROKEN.");
+                held ? "all guarantees held." : "BROKEN.");
         return held ? 0 : 1;
     }
 

@@ -11,13 +11,9 @@ public final class Squares {
 
     private Squares() {}
 
-    /**
-     * Draws a site's folder.
-     *
-     * @param side of the images, pixels
-     */
-    public static void draw(Path site, int side, int pairs, SplittableRandom random) {
-        for (int pair = 0; pair < pairs; pair++) {
+    /** Writes a site folder of images that are {@code side} pixels wide and high. */
+    public static void write(Path site, int side, int cases, SplittableRandom random) {
+        for (int index = 0; index < cases; index++) {
             int[] image = new int[side * side];
             int[] label = new int[side * side];
             int left = random.nextInt(side / 2);
@@ -29,7 +25,7 @@ public final class Squares {
                 image[at] = (inside ? 180 : 20) + random.nextInt(NOISE);
                 label[at] = inside ? 255 : 0;
             }
-            String name = String.format("%04d.png", pair);
+            String name = String.format("%04d.png", index);
             PngFile.write(site.resolve("images").resolve(name), image, 1, side, side);
             PngFile.write(site.resolve("labels").resolve(name), label, 1, side, side);
         }

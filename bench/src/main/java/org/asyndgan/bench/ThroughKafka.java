@@ -20,11 +20,11 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Generator and sites as processes of their own; the broker is in this one. */
+/** Generator and sites as separate processes, with the broker in this process. */
 @State(Scope.Benchmark)
 public class ThroughKafka {
 
-    /** What ./asyndgan gives on a machine of 8 GB: how many passes the generator keeps depends on it. */
+    /** The heap that ./asyndgan sets on an 8 GB machine. It limits the generator's activation cache. */
     private static final String HEAP = "-Xmx2g";
 
     @Param
@@ -42,7 +42,7 @@ public class ThroughKafka {
         folder = Files.createTempDirectory("asyndgan-bench");
         RunSettings run = chosen.run(mode);
         Path images = folder.resolve("images");
-        chosen.drawSites(images);
+        chosen.writeSites(images);
         stack = LocalStack.open(folder.resolve("stack"));
         workers = new ManagedWorkers(stack, run, images, RunFolder.create(folder, run.name()), Map.of(), List.of(HEAP));
         records = RunTail.all(workers.link(), run, List.of());
@@ -62,7 +62,7 @@ public class ThroughKafka {
         folded--;
     }
 
-    /** Ends the workers, whose states nobody needs. */
+    /** Kills the workers, since their state is not needed. */
     @TearDown
     public void end() throws IOException {
         workers.roles().stream()

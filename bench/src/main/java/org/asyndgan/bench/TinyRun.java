@@ -19,7 +19,7 @@ import org.asyndgan.localstack.LocalStack;
  */
 record TinyRun(Path root, RunSettings settings, Map<String, String> properties) {
 
-    /** Most of these workers' processor time is their start. */
+    /** JVM options for fast start-up, which dominates these workers' CPU time. */
     static final List<String> JAVA = List.of("-Xmx256m", "-Xms128m", "-XX:TieredStopAtLevel=1");
 
     static final List<String> SITES = List.of("east", "west");
@@ -47,18 +47,18 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties) 
         return root.resolve("runs");
     }
 
-    /** The run's folder, once {@link #workers} has made it. */
+    /** The run's folder, once {@link #workers} has created it. */
     RunFolder folder() {
         return RunFolder.existing(runs(), settings.name());
     }
 
-    /** Draws the images and opens the run. No worker is started yet. */
+    /** Writes the images and opens the run. No worker is started yet. */
     ManagedWorkers workers(LocalStack stack) {
         Path images = root.resolve("images");
         for (int i = 0; i < SITES.size(); i++) {
-            Squares.draw(images.resolve(SITES.get(i)), 32, 10 * (i + 1), new SplittableRandom(i));
+            Squares.write(images.resolve(SITES.get(i)), 32, 10 * (i + 1), new SplittableRandom(i));
         }
-        ClassArchive.ofWorkers().make(); // these workers are started again and again
+        ClassArchive.ofWorkers().make(); // these workers are restarted many times
         return new ManagedWorkers(stack, settings, images, RunFolder.create(runs(), settings.name()), properties, JAVA);
     }
 }

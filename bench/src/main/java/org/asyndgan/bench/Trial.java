@@ -26,7 +26,7 @@ import org.asyndgan.worker.StopSignal;
 /** One run with kills, followed by the audit and the replay of its journal. */
 final class Trial {
 
-    private static final Duration MAX_STANDSTILL = Duration.ofMinutes(5);
+    private static final Duration MAX_STALL = Duration.ofMinutes(5);
     private static final Pattern REPLAYED = Pattern.compile("Started .*replayed=(\\d+)");
 
     private final LocalStack stack;
@@ -37,7 +37,7 @@ final class Trial {
     private final Map<String, Integer> kills = new TreeMap<>();
     private int missed;
 
-    /** As {@link Kill#step} counts. */
+    /** The current step, counted as in {@link Kill#step}. */
     private long step;
 
     private Trial(LocalStack stack, TinyRun run, ManagedWorkers workers, StopSignal stop) {
@@ -47,7 +47,7 @@ final class Trial {
         this.stop = stop;
     }
 
-    /** @throws CodedException if a worker failed by itself, the run stood still, or a stop was requested */
+    /** Runs a trial. Throws {@link CodedException} if a worker fails on its own, or the run stalls or is stopped. */
     static TrialResult run(LocalStack stack, TinyRun run, List<Kill> plan, StopSignal stop) throws IOException {
         try (ManagedWorkers workers = run.workers(stack);
                 RunTail<RunEvent> events = workers.events()) {
@@ -81,12 +81,12 @@ final class Trial {
             }
             workers.requireHealthy();
             if (stop.isRequested()) {
-                throw new CodedException(ErrorCode.SOAK_STOPPED, "The soak was stopped before its end.");
+                throw new CodedException(ErrorCode.SOAK_STOPPED, "The soak test was stopped before it finished.");
             }
-            if (System.nanoTime() - lastEvent > MAX_STANDSTILL.toNanos()) {
+            if (System.nanoTime() - lastEvent > MAX_STALL.toNanos()) {
                 throw new CodedException(
                         ErrorCode.SOAK_STALLED,
-                        "The run has stood still at step " + step + " for " + MAX_STANDSTILL.toMinutes()
+                        "The run has been stalled at step " + step + " for " + MAX_STALL.toMinutes()
                                 + " minutes. Read the logs in " + run.folder().path() + ".");
             }
         }

@@ -7,10 +7,10 @@ import org.asyndgan.core.generator.RunAudit;
 /**
  * The outcome of a {@link Trial}.
  *
- * @param kills that met a living victim, by kind
- * @param missed kills whose victim had ended already
- * @param recoveries completed starts of generator and sites after their first
- * @param replayed records that those starts repeated
+ * @param kills number of kills of a running process, by kind
+ * @param missed kills whose target had already exited
+ * @param recoveries completed restarts of the generator and the sites
+ * @param replayed records replayed during those restarts
  * @param isReplayEqual true if a replay of the journal gave the recorded weights at every step
  * @param network checksum of the segmentation network's weights
  */

@@ -131,7 +131,7 @@ class TwoRunsIT {
         NetworkNamespace site = machines.add(new NetworkNamespace(root.resolve(name)));
         centre.connect(site, SITES.indexOf(name) + 1);
         Files.move(centre.file("federation/kits/" + name), site.file("kit"));
-        Squares.draw(site.file("data"), 32, 10, new SplittableRandom(name.hashCode()));
+        Squares.write(site.file("data"), 32, 10, new SplittableRandom(name.hashCode()));
         return serve(
                 site,
                 "site",

@@ -17,20 +17,20 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         versionProvider = VersionLines.class,
         synopsisSubcommandLabel = "COMMAND",
-        description = {"Trains one image generator across sites that keep their images, through Apache Kafka.", ""},
+        description = {"Trains one image generator over Apache Kafka, across sites that never share their images.", ""},
         footerHeading = "%n",
         footer = {
-            "Start here:",
-            "  ./asyndgan demo                         four sites, a few minutes",
-            "  ./asyndgan train --data DIR --run NAME  the same on your images",
-            "  ./asyndgan COMMAND --help               all its options, with an example",
-            "  ./asyndgan bench --help                 benchmarks; soak, which kills workers at random moments"
+            "Getting started:",
+            "  ./asyndgan demo                         train on sample data in a few minutes",
+            "  ./asyndgan train --data DIR --run NAME  the same on your own images",
+            "  ./asyndgan COMMAND --help               options and an example for a command",
+            "  ./asyndgan bench --help                 benchmarks and a crash-recovery soak test"
         })
 public final class Asyndgan implements Runnable {
 
     private static final int USAGE = 2;
 
-    /** In the order of the help. */
+    /** The subcommands, in the order in which the help lists them. */
     private static final List<Class<?>> COMMANDS = List.of(
             DemoCommand.class,
             TrainCommand.class,
@@ -54,9 +54,9 @@ public final class Asyndgan implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    /** Runs one command and ends the process with its exit code: 0, 1 for a failure, 2 for wrong usage. */
+    /** Runs one command and exits with 0 on success, 1 on failure or 2 on a usage error. */
     public static void main(String[] arguments) {
-        // Libraries that write names in capitals must not write them as Turkish or Azeri do.
+        // Keeps case conversion in libraries independent of the user's locale (the Turkish dotless i).
         Locale.setDefault(Locale.ROOT);
         System.exit(run(arguments));
     }
@@ -68,12 +68,12 @@ public final class Asyndgan implements Runnable {
         } catch (LinkageError | OutOfMemoryError e) {
             LogFile.anywhere();
             LoggerFactory.getLogger(Asyndgan.class).error("{}", e.getMessage(), e);
-            System.err.println(Failures.sentence(e));
+            System.err.println(Failures.message(e));
             return CommandLine.ExitCode.SOFTWARE;
         }
     }
 
-    /** The whole tree of commands. */
+    /** Builds the command line with all subcommands. */
     public static CommandLine commandLine() {
         return commandLine(new String[0]);
     }
@@ -100,8 +100,8 @@ public final class Asyndgan implements Runnable {
         return EngineOption.addTo(root)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true)
-                .setParameterExceptionHandler(Asyndgan::tellMisuse)
-                .setExecutionExceptionHandler(Asyndgan::tellFailure);
+                .setParameterExceptionHandler(Asyndgan::reportUsageError)
+                .setExecutionExceptionHandler(Asyndgan::reportFailure);
     }
 
     @Override
@@ -109,20 +109,20 @@ public final class Asyndgan implements Runnable {
         spec.commandLine().usage(spec.commandLine().getOut());
     }
 
-    private static int tellMisuse(ParameterException misuse, String[] arguments) {
-        CommandLine command = misuse.getCommandLine();
-        command.getErr().println(misuse.getMessage());
-        UnmatchedArgumentException.printSuggestions(misuse, command.getErr());
+    private static int reportUsageError(ParameterException error, String[] arguments) {
+        CommandLine command = error.getCommandLine();
+        command.getErr().println(error.getMessage());
+        UnmatchedArgumentException.printSuggestions(error, command.getErr());
         command.getErr()
                 .println("See ./" + command.getCommandSpec().qualifiedName()
-                        + " --help for what it takes, with an example.");
+                        + " --help for the options and an example.");
         return USAGE;
     }
 
-    private static int tellFailure(Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
+    private static int reportFailure(Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
         LogFile.anywhere();
         LoggerFactory.getLogger(Asyndgan.class).error("{}", failure.getMessage(), failure);
-        command.getErr().println(Failures.sentence(failure));
+        command.getErr().println(Failures.message(failure));
         return CommandLine.ExitCode.SOFTWARE;
     }
 }

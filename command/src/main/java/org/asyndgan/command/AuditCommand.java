@@ -38,16 +38,16 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Runs membership inference and reconstruction attacks on a run of demo or train. They use the synthetic images, the masks,"
-                    + " the sites' answers and the discriminators.",
-            "Writes audit.html and audit.json into the run's folder. A failed attack proves nothing."
+            "Runs membership inference and reconstruction attacks against a finished demo or train run, using its"
+                    + " synthetic images, masks, gradients and discriminators.",
+            "Writes audit.html and audit.json to the run folder. A failed attack does not prove privacy."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan privacy audit --run demo")
 public final class AuditCommand implements Runnable {
 
     private static final int MIN_MEMBERS = 4;
-    private static final int MIN_OTHERS = 2;
+    private static final int MIN_NON_MEMBERS = 2;
 
     @Spec
     private CommandSpec spec;
@@ -55,14 +55,15 @@ public final class AuditCommand implements Runnable {
     @Option(names = "--run", required = true, paramLabel = "NAME", description = "Name of the run.")
     private String name;
 
-    @Option(names = "--runs", paramLabel = "DIR", description = "Folder of the runs (${DEFAULT-VALUE}).")
+    @Option(names = "--runs", paramLabel = "DIR", description = "Folder that contains the runs (${DEFAULT-VALUE}).")
     private Path runs = Path.of("runs");
 
     @Option(
             names = "--images",
             paramLabel = "N",
             description =
-                    "Images per site to reconstruct; 0 for none. Each takes about a minute at 64 pixels (${DEFAULT-VALUE}).")
+                    "Number of images to reconstruct per site, or 0 for none. Each takes about a minute at 64 pixels"
+                            + " (${DEFAULT-VALUE}).")
     private int reconstructed = 2;
 
     @Override
@@ -77,7 +78,7 @@ public final class AuditCommand implements Runnable {
         List<PrivacyAudit> audits = new ArrayList<>();
         for (SiteFolder site : data.sites()) {
             SiteDataset images = data.load(site, folder.run());
-            if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_OTHERS) {
+            if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
                 PrivacyAudit audit = attack(folder, images, site.patientOfEach(Split.TRAIN));
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
@@ -91,13 +92,13 @@ public final class AuditCommand implements Runnable {
         if (audits.isEmpty()) {
             throw new CodedException(
                     ErrorCode.AUDIT_TOO_FEW_IMAGES,
-                    "No site of run " + name + " has the " + MIN_MEMBERS + " training and " + MIN_OTHERS
-                            + " held-out images that an audit needs. Mark more pairs \"test\" in the manifest's column"
-                            + " split and train again.");
+                    "No site of run " + name + " has the " + MIN_MEMBERS + " training and " + MIN_NON_MEMBERS
+                            + " held-out images that an audit needs. Mark more cases as \"test\" in the manifest's"
+                            + " split column and train again.");
         }
         ResultFolder results = new ResultFolder(folder.path());
         results.writeJson("audit.json", audits.stream().collect(Collectors.toMap(PrivacyAudit::site, audit -> audit)));
-        out.println("Read " + results.writeText("audit.html", PrivacyAudit.page(name, audits)));
+        out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits)));
     }
 
     private PrivacyAudit attack(RunFolder folder, SiteDataset images, List<String> patients) {
@@ -133,7 +134,7 @@ public final class AuditCommand implements Runnable {
     private Snapshot<Object> snapshot(Path state) {
         return SnapshotFolder.latestIn(state, spec.commandLine().getErr()::println)
                 .orElseThrow(() -> new CodedException(
-                        ErrorCode.NOTHING_TO_EXPORT, state + " holds no snapshot. Let the run finish first."))
+                        ErrorCode.NOTHING_TO_EXPORT, state + " contains no snapshot. Let the run finish first."))
                 .read(Object.class);
     }
 }

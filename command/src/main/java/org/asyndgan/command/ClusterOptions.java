@@ -18,13 +18,13 @@ public final class ClusterOptions {
     @Option(names = "--brokers", paramLabel = "HOST:PORT,...", description = "Kafka brokers.")
     private String brokers;
 
-    @Option(names = "--registry", paramLabel = "URL", description = "Schema registry.")
+    @Option(names = "--registry", paramLabel = "URL", description = "URL of the schema registry.")
     private String registry;
 
-    @Option(names = "--federation", paramLabel = "NAME", description = "The federation (the kit's, else asyndgan).")
+    @Option(names = "--federation", paramLabel = "NAME", description = "Federation name (from the kit, or else asyndgan).")
     private String federation;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "An application.yml, in place of a kit.")
+    @Option(names = "--config", paramLabel = "FILE", description = "An application.yml to use instead of a kit.")
     private Path config;
 
     /** The connection settings. Flags override the kit, which may be null. */

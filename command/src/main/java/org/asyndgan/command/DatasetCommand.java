@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Writes a run's synthetic images and masks as an nnU-Net v2 data set, with a data card.",
-            "demo and train write theirs by themselves, into runs/RUN/synthetic."
+            "demo and train do this automatically, in runs/RUN/synthetic."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic")
@@ -43,7 +43,7 @@ public final class DatasetCommand implements Callable<Integer> {
     @Option(names = "--kit", paramLabel = "DIR", description = "The segmentation trainer's kit.")
     private Path kit;
 
-    @Option(names = "--run", paramLabel = "NAME", description = "The run; by default the latest.")
+    @Option(names = "--run", paramLabel = "NAME", description = "Name of the run (the latest run).")
     private Optional<String> name = Optional.empty();
 
     @Mixin
@@ -55,7 +55,7 @@ public final class DatasetCommand implements Callable<Integer> {
     @Option(
             names = "--scores",
             paramLabel = "FILE",
-            description = "The trainer's score.json, for the data card; by default that in state/RUN/segmenter.")
+            description = "The trainer's score.json, for the data card; by default the one in state/RUN/segmenter.")
     private Path scores;
 
     @Override
@@ -70,13 +70,13 @@ public final class DatasetCommand implements Callable<Integer> {
         List<SyntheticSample> samples = PublishedSamples.read(link, run);
         if (folder.exists()) {
             folder.requireWrittenFrom(samples, run.name());
-            say(folder.path() + " holds the data set of run " + run.name() + " already; nothing was changed.");
+            print(folder.path() + " already contains the data set of run " + run.name() + "; nothing was changed.");
             return 0;
         }
         folder.write(samples, run.name(), scores(run), List.of());
-        say(samples.size() + " synthetic images with their masks are in " + folder.path()
+        print(samples.size() + " synthetic images with their masks are in " + folder.path()
                 + "; to train nnU-Net on them:");
-        say(folder.nnUNet(run.name()));
+        print(folder.nnUNet(run.name()));
         return 0;
     }
 
@@ -93,12 +93,12 @@ public final class DatasetCommand implements Callable<Integer> {
             throw new CodedException(
                     ErrorCode.SCORE_UNREADABLE,
                     "The score in " + file + " cannot be read: " + FileErrors.reason(e)
-                            + ". Name the score.json that ./asyndgan segment has written.",
+                            + ". Pass the score.json written by ./asyndgan segment.",
                     e);
         }
     }
 
-    private void say(String line) {
+    private void print(String line) {
         spec.commandLine().getOut().println(line);
     }
 }

@@ -23,15 +23,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan dead-letters}: the records of a run that were refused, and why. */
+/** {@code asyndgan dead-letters}: the records of a run that were rejected, and why. */
 @Command(
         name = "dead-letters",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Prints the latest records that a run's workers refused: when, which record of which site, the kind of"
-                    + " refusal, and why.",
-            "RUN is a run of demo or train on this machine that has ended. For a federation, give the operator's folder."
+            "Prints the latest records that a run's workers rejected, with time, offset, site, kind and reason.",
+            "RUN is a finished demo or train run on this machine. For a federation, pass the operator's kit."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -50,7 +49,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
     @Mixin
     private final LocalRunOption local = new LocalRunOption();
 
-    @Option(names = "--run", paramLabel = "NAME", description = "A run of the federation (the latest).")
+    @Option(names = "--run", paramLabel = "NAME", description = "Name of a run in the federation (the latest run).")
     private String run;
 
     @Mixin
@@ -59,10 +58,10 @@ public final class DeadLettersCommand implements Callable<Integer> {
     @Option(
             names = "--kit",
             paramLabel = "DIR",
-            description = "The folder operator/ that provision made; parties may not read dead letters.")
+            description = "The operator/ folder created by provision. Other parties cannot read dead letters.")
     private Path kit;
 
-    @Option(names = "--limit", paramLabel = "N", description = "Maximum number to print (${DEFAULT-VALUE}).")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of records to print (${DEFAULT-VALUE}).")
     private int limit = 100;
 
     @Option(names = "--json", description = "Prints JSON.")
@@ -74,7 +73,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
         if (local.isGiven() == (run != null || kit != null || cluster.isGiven())) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "Name either a RUN on this machine or, with --kit or --brokers and --registry, a federation.");
+                    "Specify either a local RUN, or a federation with --kit or with --brokers and --registry.");
         }
         if (limit < 1) {
             throw new ParameterException(spec.commandLine(), "--limit " + limit + " must be 1 or more.");
@@ -103,9 +102,9 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
     private static void printTable(DeadLetters found, PrintWriter out) {
         if (found.entries().isEmpty()) {
-            out.println("No record was refused.");
+            out.println("No records were rejected.");
         } else {
-            out.printf(ROW, "when", "record", "site", "kind", "reason: the record ...");
+            out.printf(ROW, "when", "record", "site", "kind", "reason");
         }
         for (RunTail.Entry<DeadLetter> entry : found.entries()) {
             DeadLetter letter = entry.value();

@@ -15,15 +15,15 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Runs the whole pipeline on the sample images of nuclei. It takes a few minutes on two cores.",
-            "It starts Kafka, a schema registry, a generator, four sites and a segmentation trainer. The synthetic"
-                    + " data set and a report go to runs/demo."
+            "Runs the whole pipeline on the sample nuclei images. Takes a few minutes on two cores.",
+            "Starts Kafka, a schema registry, a generator, four sites and a segmentation trainer, and writes the"
+                    + " synthetic data set and a report to runs/demo."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan demo --steps 1000")
 public final class DemoCommand implements Callable<Integer> {
 
-    /** Where the demo differs from {@code train}: a short run, and the discriminators that suit nuclei. */
+    /** Overrides of the {@code train} defaults: a short run, with discriminators suited to nuclei. */
     private static final Map<String, Object> SHORT_RUN = Map.of(
             "image.size",
             64,

@@ -41,7 +41,7 @@ public final class EngineOption {
 
     private static String chosen(String property, String text, List<String> known) {
         if (!known.contains(text)) {
-            throw new TypeConversionException("'" + text + "' is none of " + String.join(", ", known));
+            throw new TypeConversionException("'" + text + "' is not one of " + String.join(", ", known));
         }
         System.setProperty(property, text);
         return text;

@@ -33,9 +33,10 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Trains the same U-Net on real images, on synthetic ones and on both, and scores each on held-out real images.",
-            "It runs in this process, without Kafka. Finished GANs and U-Nets are kept in --out, so the command can be"
-                    + " repeated with more training sets or seeds. An interrupted training begins anew."
+            "Trains the same U-Net on real images, synthetic images and both, and evaluates each on held-out real"
+                    + " images.",
+            "Runs in one process, without Kafka. Finished GANs and U-Nets are cached in --out, so you can rerun with"
+                    + " more training sets or seeds. Interrupted training restarts from the beginning."
         },
         footerHeading = "%nExample:%n",
         footer = {
@@ -48,10 +49,10 @@ public final class ExperimentCommand implements Runnable {
     private static final RunSettings DEFAULTS =
             RunSettings.DEFAULT.with(Map.of("mode", FoldMode.SYNC, "steps", 4000, "segmentation.steps", 1200));
 
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with the sites' folders.")
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
     private Path data;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder of the results.")
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Output folder for the results.")
     private Path out;
 
     @Option(
@@ -59,27 +60,27 @@ public final class ExperimentCommand implements Runnable {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "Training sets to compare: real-all, real-SITE, syn-all (one GAN of the pooled images), asyndgan,"
-                            + " asyndgan+real-SITE. Write sites for SITE to get one for each site (all).")
+                    "Training sets to compare: real-all, real-SITE, syn-all (one GAN trained on the pooled images),"
+                            + " asyndgan, asyndgan+real-SITE. Use the word sites as SITE to select every site (all).")
     private List<String> trainOn = List.of("all");
 
-    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds, from --seed on (${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds, starting at --seed (${DEFAULT-VALUE}).")
     private int seeds = 1;
 
-    @Option(names = "--sites", paramLabel = "SITE", split = ",", description = "Sites that train (all that can).")
+    @Option(names = "--sites", paramLabel = "SITE", split = ",", description = "Sites to train on (all with training data).")
     private List<String> sites = List.of();
 
-    @Option(names = "--tuning", description = "Scores on every fifth training patient instead of the test patients.")
+    @Option(names = "--tuning", description = "Evaluates on every fifth training patient, not on the test set.")
     private boolean tuning;
 
     @Option(names = "--target", paramLabel = "N", split = ",", description = "Label values to score (all above 0).")
     private List<Integer> target = List.of();
 
     @Option(
-            names = "--least-object",
+            names = "--min-object-size",
             paramLabel = "N",
-            description = "Minimum pixels of an object in object Dice and AJI (0).")
-    private int leastObject;
+            description = "Minimum object size in pixels for object Dice and AJI (0).")
+    private int minObjectSize;
 
     @Option(names = "--mask-source", paramLabel = "KIND", description = "Masks that sites share: OWN, MORPHED (OWN).")
     private MaskSource maskSource = MaskSource.OWN;
@@ -87,10 +88,11 @@ public final class ExperimentCommand implements Runnable {
     @Option(
             names = "--privacy-epsilon",
             paramLabel = "E",
-            description = "Differential privacy of AsynDGAN's discriminators, by patient if the manifest names them.")
+            description = "Differential privacy budget of AsynDGAN's discriminators; per patient if the manifest lists"
+                    + " patients.")
     private Optional<Double> epsilon = Optional.empty();
 
-    @Option(names = "--threads", paramLabel = "N", description = "Compute threads; results depend on their number (1).")
+    @Option(names = "--threads", paramLabel = "N", description = "Number of compute threads; affects results (1).")
     private int threads = 1;
 
     @Mixin
@@ -101,12 +103,12 @@ public final class ExperimentCommand implements Runnable {
 
     @Mixin
     private final RunFlags flags = new RunFlags(DEFAULTS, "name", "mode", "quorum", "deadline", "maxStaleness")
-            .showing("as in the data", "image.channels", "image.labels")
-            .showing("if they see each image 40 times", AUGMENTED);
+            .showing("from the data", "image.channels", "image.labels")
+            .showing("true if each image is seen at least 40 times", AUGMENTED);
 
     @Override
     public void run() {
-        // A run file may say otherwise, but the GANs compare only if each step folds all sites.
+        // Overrides the run file: the GANs are comparable only if each step uses a gradient from every site.
         RunSettings given = flags.settings().with(Map.of("mode", FoldMode.SYNC, "quorum", 0));
         List<Long> allSeeds = Experiment.seeds(given, seeds);
         LogFile.at(out.resolve("experiment.log"));
@@ -121,7 +123,7 @@ public final class ExperimentCommand implements Runnable {
             described.put("label-map", labels.rules().toString());
             described.put("tuning", Boolean.toString(tuning));
             folder.requireSettings(described);
-            screen.note(settings.realSamples() + " training pairs of " + String.join(", ", settings.sites()));
+            screen.note(settings.realSamples() + " training samples from " + String.join(", ", settings.sites()));
             Comparison.requireMemory(settings, sets);
             screen.note(forecast(settings));
             ScoreTable scores = experiment.run(sets, screen);
@@ -130,7 +132,7 @@ public final class ExperimentCommand implements Runnable {
         }
     }
 
-    /** The data decide labels, channels and the discriminators' augmentation, unless those are given. */
+    /** Derives labels, channels and discriminator augmentation from the data, unless the user set them. */
     private ExperimentSettings settings(RunSettings given, Screen screen) {
         Path slices = SliceCache.of(
                 data, out.resolve("slices"), report -> report.lines().forEach(screen::note));
@@ -139,8 +141,8 @@ public final class ExperimentCommand implements Runnable {
         DatasetSummary summary = DatasetSummary.of(files);
         RunSettings run = withDefault(given, "image.labels", summary.classes().values());
         run = withDefault(run, "image.channels", summary.channels());
-        var settings = new ExperimentSettings(run, files, sites, target, leastObject, maskSource, epsilon);
-        screen.show(Inspection.of(files, summary), warnings.areAccepted());
+        var settings = new ExperimentSettings(run, files, sites, target, minObjectSize, maskSource, epsilon);
+        screen.show(Inspection.of(files, summary), warnings.areIgnored());
         double timesSeen =
                 (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realSamples();
         return settings.with(
@@ -151,8 +153,8 @@ public final class ExperimentCommand implements Runnable {
         RunSettings run = settings.run();
         RunForecast forecast =
                 new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1);
-        return "Expected on one thread: about " + RunForecast.time(run.steps() * forecast.step(run)) + " a GAN and "
-                + RunForecast.time(forecast.segmentation(run)) + " a U-Net";
+        return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run)) + " per GAN and "
+                + RunForecast.time(forecast.segmentation(run)) + " per U-Net";
     }
 
     private RunSettings withDefault(RunSettings run, String path, Object value) {

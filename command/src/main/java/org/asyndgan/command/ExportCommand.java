@@ -29,14 +29,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan export}: a worker's trained weights for PyTorch and others. */
+/** {@code asyndgan export}: exports a worker's trained weights for use in PyTorch. */
 @Command(
         name = "export",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
             "Writes the weights of a generator, a site's discriminator or a segmentation network as safetensors,",
-            "under the names and in the layouts of the reference code's PyTorch modules."
+            "using the parameter names and layouts of the reference PyTorch implementation."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan export --state state/nuclei/generator --out generator.safetensors")
@@ -49,7 +49,7 @@ public final class ExportCommand implements Runnable {
             names = "--state",
             required = true,
             paramLabel = "DIR",
-            description = "One worker's folder of one run, such as state/RUN/generator; its latest snapshot is taken.")
+            description = "A worker's state folder, such as state/RUN/generator. The latest snapshot is exported.")
     private Path state;
 
     @Option(names = "--out", required = true, paramLabel = "FILE", description = "File to write.")
@@ -57,7 +57,7 @@ public final class ExportCommand implements Runnable {
 
     @Option(
             names = "--average",
-            description = "Exports the moving average of a generator's weights, which draws the release.")
+            description = "Exports the moving average of a generator's weights, which generates the synthetic data set.")
     private boolean average;
 
     @Option(names = "--overwrite", description = "Replaces an existing file.")
@@ -68,7 +68,7 @@ public final class ExportCommand implements Runnable {
         if (Files.exists(out) && !overwrite) {
             throw new CodedException(
                     ErrorCode.EXPORT_NOT_WRITTEN,
-                    out + " is there already. Name another file with --out, or add --overwrite to replace it.");
+                    out + " already exists. Choose another file with --out, or add --overwrite to replace it.");
         }
         Path uNet = state.resolve(SegmentationTrainer.NETWORK_FILE);
         try {
@@ -87,17 +87,17 @@ public final class ExportCommand implements Runnable {
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.EXPORT_NOT_WRITTEN,
-                    out + " could not be written (" + FileErrors.reason(e) + "). Give another --out.",
+                    out + " could not be written (" + FileErrors.reason(e) + "). Choose another --out.",
                     e);
         }
     }
 
-    private void requireNoAverage(String whose) {
+    private void requireNoAverage(String role) {
         if (average) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--average needs a generator, and " + state + " is the state folder of a " + whose
-                            + ", which keeps no average of its weights; leave it out.");
+                    "--average requires a generator, but " + state + " is the state folder of a " + role
+                            + ", which has no averaged weights. Remove the option.");
         }
     }
 
@@ -106,8 +106,8 @@ public final class ExportCommand implements Runnable {
                 .filter(file -> !file.identity().role().equals(SegmentationTrainer.NAME))
                 .orElseThrow(() -> new CodedException(
                         ErrorCode.NOTHING_TO_EXPORT,
-                        state + " holds no snapshot of a generator or a site, and no finished U-Net. Name one worker's"
-                                + " folder of one run, such as state/RUN/generator, after it has trained."));
+                        state + " contains no generator or site snapshot and no trained U-Net. Pass the state folder"
+                                + " of a worker that has trained, such as state/RUN/generator."));
     }
 
     private void exportGenerator(SnapshotFile file) throws IOException {

@@ -6,33 +6,33 @@ import java.util.concurrent.ExecutionException;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.JvmErrors;
 
-/** Turns an exception into one sentence for the screen. */
+/** Converts an exception to a message for the terminal. */
 final class Failures {
 
     private Failures() {}
 
     /**
-     * The message of the first cause with a code, or else the outermost one. Unexpected exceptions also name their
-     * class.
+     * Returns the message of the first cause that has an error code, or else of the outermost exception. The message
+     * for an unexpected exception includes its class.
      */
-    static String sentence(Throwable failure) {
+    static String message(Throwable failure) {
         return JvmErrors.sentence(failure)
                 .or(() -> CodedException.in(failure).map(Throwable::getMessage))
                 .orElseGet(() -> uncoded(failure));
     }
 
     private static String uncoded(Throwable failure) {
-        Throwable telling = failure;
-        while ((telling instanceof CompletionException || telling instanceof ExecutionException)
-                && telling.getCause() != null) {
-            telling = telling.getCause();
+        Throwable cause = failure;
+        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+                && cause.getCause() != null) {
+            cause = cause.getCause();
         }
-        String message = Objects.requireNonNullElse(telling.getMessage(), "");
-        boolean foreseen = telling instanceof IllegalArgumentException || telling instanceof IllegalStateException;
-        if (foreseen && !message.isBlank()) {
+        String message = Objects.requireNonNullElse(cause.getMessage(), "");
+        boolean isExpected = cause instanceof IllegalArgumentException || cause instanceof IllegalStateException;
+        if (isExpected && !message.isBlank()) {
             return message;
         }
-        return "Unexpected error: " + telling.getClass().getSimpleName() + (message.isBlank() ? "" : ": " + message)
+        return "Unexpected error: " + cause.getClass().getSimpleName() + (message.isBlank() ? "" : ": " + message)
                 + ". The log has the details.";
     }
 }

@@ -19,19 +19,19 @@ import picocli.CommandLine.Option;
         description = {
             "Trains one generator against three sites that hold one Gaussian each, and measures its distance to their"
                     + " mixture. The baselines are a GAN on the pooled data and one for each site.",
-            "It needs no data and no Kafka."
+            "Requires neither data nor Kafka."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan gaussians --seeds 5")
 public final class GaussiansCommand implements Runnable {
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Folder of the page (${DEFAULT-VALUE}).")
+    @Option(names = "--out", paramLabel = "DIR", description = "Output folder for the report (${DEFAULT-VALUE}).")
     private Path out = Path.of("runs", "gaussians");
 
-    @Option(names = "--steps", paramLabel = "N", description = "Steps of every generator (${DEFAULT-VALUE}).")
+    @Option(names = "--steps", paramLabel = "N", description = "Training steps per generator (${DEFAULT-VALUE}).")
     private long steps = 2000;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "Seeds 1 to N of every GAN (${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds per GAN (${DEFAULT-VALUE}).")
     private int seeds = 1;
 
     @Override

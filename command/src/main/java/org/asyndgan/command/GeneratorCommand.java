@@ -9,14 +9,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan generator}: the central generator alone, against given brokers. */
+/** {@code asyndgan generator}: runs the central generator against existing brokers. */
 @Command(
         name = "generator",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         modelTransformer = GeneratorCommand.GeneratorFlags.class,
         description = {
-            "Creates a run and trains its central generator. Sites that are up join it by themselves.",
+            "Creates a run and trains its central generator. Running sites discover the run automatically.",
             "If the run exists, the generator resumes it: its settings need not be repeated and cannot be changed."
         },
         footerHeading = "%nExamples:%n",

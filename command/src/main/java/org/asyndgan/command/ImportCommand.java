@@ -12,16 +12,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan import}: volumes and HDF5 files to a site's folder of slices. */
+/** {@code asyndgan import}: converts volumes and HDF5 files to a site folder of slices. */
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Cuts NIfTI volumes, DICOM series or the paper's HDF5 files into slices for one site. A manifest names"
-                    + " the patients, so that none is in both training and test.",
-            "The input folder holds images/PATIENT.nii.gz or a DICOM series images/PATIENT/, and labels/ likewise."
-                    + " Patient names and ids inside DICOM files are never read.",
+            "Converts NIfTI volumes, DICOM series or the paper's HDF5 files to 2D slices for one site. A manifest"
+                    + " records the patients, so that no patient is in both the training and the test set.",
+            "The input folder contains images/PATIENT.nii.gz or a DICOM series images/PATIENT/, and a matching labels/"
+                    + " folder. Patient names and ids inside DICOM files are never read.",
             "Labels are aligned with images in patient coordinates. Skipped files are listed. See docs/data.md."
         },
         footerHeading = "%nExample:%n",
@@ -41,7 +41,7 @@ public final class ImportCommand implements Callable<Integer> {
             description = "Folder of volumes or series, or HDF5 file.")
     private Path from;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder for the site's folder.")
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Parent of the new site folder.")
     private Path out;
 
     @Option(names = "--site", required = true, paramLabel = "NAME", description = "Name of the site.")
@@ -50,32 +50,32 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--least-labelled",
             paramLabel = "PIXELS",
-            description = "Slices with fewer labelled pixels are left out, as in the paper (${DEFAULT-VALUE}).")
+            description = "Skips slices with fewer labelled pixels, as in the paper (${DEFAULT-VALUE}).")
     private int leastLabelled = ImportSettings.MIN_LABELLED;
 
-    @Option(names = "--outline", description = "Marks the edge of the head as a class of its own, value 255.")
+    @Option(names = "--outline", description = "Labels the outline of the head as a separate class, value 255.")
     private boolean outline;
 
-    @Option(names = "--per-slice", description = "Scales intensities by slice instead of by volume.")
+    @Option(names = "--per-slice", description = "Scales intensities per slice instead of per volume.")
     private boolean perSlice;
 
     @Option(
             names = "--modality",
             paramLabel = "NAME",
-            description = "Data set of an HDF5 brain file to take (${DEFAULT-VALUE}).")
+            description = "Data set to read from an HDF5 brain file (${DEFAULT-VALUE}).")
     private String modality = "t2";
 
     @Option(
             names = "--plane",
             paramLabel = "NAME",
-            description = "Cuts all volumes axial, coronal or sagittal. Otherwise each is cut as it was acquired, and"
-                    + " all must be alike.")
+            description = "Slicing plane: axial, coronal or sagittal. By default the acquisition plane, which must be"
+                    + " the same for all volumes.")
     private Plane plane;
 
     @Option(names = "--by-index", description = "Aligns labels by voxel index if neither file has patient coordinates.")
     private boolean byIndex;
 
-    @Option(names = "--overwrite", description = "Replaces the site's folder of an earlier import.")
+    @Option(names = "--overwrite", description = "Replaces the site folder from an earlier import.")
     private boolean overwrite;
 
     @Override

@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Reads every image of a folder and prints what would be used: sites, numbers, sizes, classes, intensities,"
-                    + " the split, and what looks wrong.",
+            "Checks every image in a folder and prints a summary: sites, image counts, sizes, classes, intensities,"
+                    + " the train/test split and any warnings.",
             "The exit code is 1 if the folder is unusable."
         },
         footerHeading = "%nExample:%n",
@@ -31,7 +31,7 @@ public final class InspectCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with the sites' folders.")
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
     private Path data;
 
     @Mixin
@@ -50,7 +50,7 @@ public final class InspectCommand implements Callable<Integer> {
         }
         inspection.all().forEach(out::println);
         if (!inspection.seriousWarnings().isEmpty()) {
-            out.println("train and experiment stop at this, unless told --ignore-warnings.");
+            out.println("train and experiment reject this data unless you pass --ignore-warnings.");
         }
         out.flush();
         return inspection.isUsable() ? 0 : 1;

@@ -8,15 +8,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan live}: the live page of a run, against given brokers. */
+/** {@code asyndgan live}: serves the live page of a run from existing brokers. */
 @Command(
         name = "live",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         modelTransformer = LiveCommand.LiveFlags.class,
         description = {
-            "Serves a page that shows a run while it trains: state, sites, losses, probe images, scores.",
-            "It only reads, and shows the whole run even if it starts late. Without --run it follows the latest run."
+            "Serves a live dashboard of a run: state, sites, losses, preview images and scores.",
+            "It is read-only and shows the whole run even if started late. Without --run it follows the latest run."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan live --kit kits/live --http-port 8088")

@@ -21,18 +21,18 @@ import org.asyndgan.worker.setting.Settings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that {@code demo} and {@code train} share, and the start of their run. */
+/** The options and start-up logic shared by {@code demo} and {@code train}. */
 final class LocalOptions {
 
     static final RunSettings DEFAULTS = RunSettings.DEFAULT.with("mode", FoldMode.SYNC);
 
-    @Option(names = "--runs", paramLabel = "DIR", description = "Folder for the run's folder (${DEFAULT-VALUE}).")
+    @Option(names = "--runs", paramLabel = "DIR", description = "Parent of the run folder (${DEFAULT-VALUE}).")
     Path runs = Path.of("runs");
 
-    @Option(names = "--resume", description = "Continues an interrupted run with the settings that it began with.")
+    @Option(names = "--resume", description = "Resumes an interrupted run with its original settings.")
     boolean resume;
 
-    @Option(names = "--no-baselines", description = "Leaves out the U-Nets on real images.")
+    @Option(names = "--no-baselines", description = "Skips the baseline U-Nets trained on real images.")
     private boolean noBaselines;
 
     @Option(
@@ -44,7 +44,7 @@ final class LocalOptions {
     @Option(
             names = "--set",
             paramLabel = "SETTING=VALUE",
-            description = "A worker's own setting by its full name, such as asyndgan.site.mask-source=morphed.")
+            description = "Sets a worker property by its full name, such as asyndgan.site.mask-source=morphed.")
     Map<String, String> properties = new LinkedHashMap<>();
 
     @Mixin
@@ -58,42 +58,42 @@ final class LocalOptions {
 
     static RunFlags runFlags(RunSettings defaults) {
         return new RunFlags(defaults)
-                .showing("by the data", "image.channels", "image.labels", "image.symmetry", "discriminator.augmented");
+                .showing("from the data", "image.channels", "image.labels", "image.symmetry", "discriminator.augmented");
     }
 
     /**
-     * Begins or resumes a run, and returns the exit code.
+     * Starts or resumes a run and returns the exit code.
      *
-     * @param given run settings by path, with the name; {@link RunPlan} chooses some of the others
+     * @param given run settings by path, including the name; {@link RunPlan} chooses some of the others
      */
     int execute(Map<String, Object> given, Path data, OptionalDouble hours) {
         LogFile.anywhere();
         page.requireConsistent();
-        RunSettings asked = DEFAULTS.with(given);
+        RunSettings requested = DEFAULTS.with(given);
         RunPlan plan = new RunPlan(given.keySet(), hours, local(data));
-        RunFolder folder = resume ? RunFolder.existing(runs, asked.name()) : RunFolder.create(runs, asked.name());
+        RunFolder folder = resume ? RunFolder.existing(runs, requested.name()) : RunFolder.create(runs, requested.name());
         try (Screen screen = Screen.open()) {
             if (resume) {
                 folder.requireUnchanged(folder.run().with(given), plan.local());
             }
             if (Files.exists(folder.report())) {
-                screen.note("Run " + asked.name() + " is finished. Read " + folder.report());
+                screen.note("Run " + requested.name() + " is already finished. Report: " + folder.report());
                 return 0;
             }
             screen.stage("Reading the images in " + (resume ? folder.data() : data));
-            LocalData images = resume ? LocalData.of(plan.local(), folder) : prepare(asked, plan, folder, screen);
+            LocalData images = resume ? LocalData.of(plan.local(), folder) : prepare(requested, plan, folder, screen);
             LogFile.at(folder.log("command"));
             return new LocalRun(folder, images, screen, page).execute();
         }
     }
 
-    /** Checks all that can be checked before the start, and writes the settings. A refused run leaves no folder. */
-    private LocalData prepare(RunSettings asked, RunPlan plan, RunFolder folder, Screen screen) {
+    /** Validates the run before it starts and saves its settings. A rejected run leaves no folder behind. */
+    private LocalData prepare(RunSettings requested, RunPlan plan, RunFolder folder, Screen screen) {
         try {
             LocalData data = LocalData.of(plan.local(), folder);
             screen.note(data.describe());
-            screen.show(data.inspection(), warnings.areAccepted());
-            RunSettings run = RunFlags.checked(plan.settle(asked, data, screen::note));
+            screen.show(data.inspection(), warnings.areIgnored());
+            RunSettings run = RunFlags.checked(plan.settle(requested, data, screen::note));
             if (plan.given().contains("image.labels")) {
                 // Fails on a label value that the run does not have.
                 data.folder().sites().forEach(site -> data.load(site, run));
@@ -117,8 +117,8 @@ final class LocalOptions {
         Settings.requireKnown(properties);
         for (String name : properties.keySet()) {
             if (!noBaselines && name.startsWith("asyndgan.segmenter.")) {
-                throw new IllegalArgumentException("--set " + name + " would hold for the U-Net on synthetic images"
-                        + " alone, which makes the comparison unfair; add --no-baselines");
+                throw new IllegalArgumentException("--set " + name + " would apply only to the U-Net trained on"
+                        + " synthetic images, which makes the comparison unfair; add --no-baselines");
             }
         }
         return new LocalSettings(data.toString(), labels.rules(), !noBaselines, properties);

@@ -13,7 +13,7 @@ public final class LocalRunOption {
     @Option(
             names = "--runs",
             paramLabel = "DIR",
-            description = "Folder of the runs on this machine (${DEFAULT-VALUE}).")
+            description = "Folder that contains the local runs (${DEFAULT-VALUE}).")
     private Path runs = Path.of("runs");
 
     public boolean isGiven() {

@@ -16,12 +16,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan privacy}: budgets of differential privacy, and attacks. */
+/** {@code asyndgan privacy}: differential privacy budgets and privacy audits. */
 @Command(
         name = "privacy",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "Plans a differential privacy budget, prints what was spent, or attacks a finished run.",
+        description = "Plans a differential privacy budget, shows the budget spent, or audits a finished run.",
         subcommands = {PrivacyCommand.PlanCommand.class, PrivacyCommand.LedgerCommand.class, AuditCommand.class})
 public final class PrivacyCommand implements Runnable {
 
@@ -39,11 +39,11 @@ public final class PrivacyCommand implements Runnable {
             mixinStandardHelpOptions = true,
             sortOptions = false,
             description = {
-                "Prints the noise that a budget requires, and how many steps it allows with other noise.",
-                "Sigma is the noise's standard deviation over the clipping norm. A unit is what is protected: an image, or"
-                        + " a patient with all images."
-                        + " Epsilon uses zero-out adjacency: a unit's contribution is replaced by zero, and the number of"
-                        + " units is public. The plan covers one run."
+                "Prints the noise that a budget requires, and the steps that it allows at other noise levels.",
+                "Sigma is the noise multiplier: the noise's standard deviation divided by the clipping norm. The"
+                        + " privacy unit is an image, or a patient with all their images. Epsilon uses zero-out"
+                        + " adjacency: a unit's contribution is replaced by zero, and the number of units is public."
+                        + " The plan covers one run."
             },
             footerHeading = "%nExample:%n",
             footer = "  ./asyndgan privacy plan --images 500 --patients 45 --batch 8 --steps 2000 --epsilon 3")
@@ -54,29 +54,29 @@ public final class PrivacyCommand implements Runnable {
         @Spec
         private CommandSpec spec;
 
-        @Option(names = "--images", required = true, paramLabel = "N", description = "Training images of the site.")
+        @Option(names = "--images", required = true, paramLabel = "N", description = "Number of training images.")
         private long images;
 
         @Option(names = "--patients", paramLabel = "P", description = "Number of patients, if known.")
         private Long patients;
 
         @Option(
-                names = "--most-images",
+                names = "--max-images",
                 paramLabel = "M",
-                description = "Maximum images of one patient (the mean, rounded up).")
-        private Long mostImages;
+                description = "Maximum number of images per patient (the mean, rounded up).")
+        private Long maxImages;
 
         @Option(
                 names = "--batch",
                 required = true,
                 paramLabel = "B",
-                description = "Mean number of units drawn in a step.")
+                description = "Expected number of units sampled per step.")
         private long batch;
 
-        @Option(names = "--steps", required = true, paramLabel = "T", description = "Steps of the discriminator.")
+        @Option(names = "--steps", required = true, paramLabel = "T", description = "Number of discriminator steps.")
         private long steps;
 
-        @Option(names = "--epsilon", required = true, paramLabel = "E", description = "Budget.")
+        @Option(names = "--epsilon", required = true, paramLabel = "E", description = "Epsilon of the budget.")
         private double epsilon;
 
         @Option(names = "--delta", paramLabel = "D", description = "Delta of the budget (${DEFAULT-VALUE}).")
@@ -87,13 +87,13 @@ public final class PrivacyCommand implements Runnable {
             require(images >= 1 && batch >= 1 && steps >= 1, "--images, --batch and --steps must be at least 1");
             require(patients == null || (patients >= 1 && patients <= images), "--patients must be from 1 to --images");
             require(
-                    mostImages == null || (mostImages >= 1 && mostImages <= images),
-                    "--most-images must be from 1 to --images");
+                    maxImages == null || (maxImages >= 1 && maxImages <= images),
+                    "--max-images must be from 1 to --images");
             require(epsilon > 0, "--epsilon must be above 0");
-            require(delta >= 1e-9 && delta < 1, "--delta must be from 1e-9 to 1, well below 1 over the units");
+            require(delta >= 1e-9 && delta < 1, "--delta must be from 1e-9 to 1, and well below 1 / (number of units)");
             require(
                     batch <= (patients == null ? images : patients),
-                    "--batch must be at most the number of units; a step cannot draw more than there are");
+                    "--batch must not exceed the number of units (images or patients)");
             PrintWriter out = spec.commandLine().getOut();
             print(out, "image", images);
             if (patients != null) {
@@ -105,8 +105,9 @@ public final class PrivacyCommand implements Runnable {
             out.println();
             out.printf(
                     Locale.ROOT,
-                    "A Gaussian guarantee of epsilon %s at delta %s leaves the best attack on who took part an AUC of at most"
-                            + " %.3f,%nand finds at most %.1f %% of the units with 1 %% false alarms.%n",
+                    "A Gaussian guarantee of epsilon %s at delta %s limits any membership attack to an AUC of at most"
+                            + " %.3f,%nand to a true positive rate of at most %.1f %% at a false positive rate of 1"
+                            + " %%.%n",
                     epsilon,
                     delta,
                     ceiling.auc(),
@@ -115,9 +116,9 @@ public final class PrivacyCommand implements Runnable {
             return 0;
         }
 
-        private void require(boolean isMet, String otherwise) {
+        private void require(boolean isMet, String message) {
             if (!isMet) {
-                throw new ParameterException(spec.commandLine(), otherwise + ".");
+                throw new ParameterException(spec.commandLine(), message + ".");
             }
         }
 
@@ -126,7 +127,7 @@ public final class PrivacyCommand implements Runnable {
             PrivacyPlan plan = new PrivacyPlan(rate, epsilon, delta);
             out.printf(
                     Locale.ROOT,
-                    "Unit %s: %d units, %d a step on the average (q = %.4g), delta %s%s%n",
+                    "Unit %s: %d units, %d per step on average (q = %.4g), delta %s%s%n",
                     unit,
                     units,
                     batch,
@@ -136,14 +137,14 @@ public final class PrivacyCommand implements Runnable {
             out.printf(Locale.ROOT, "  %-8s %12s %10s%n", "sigma", "steps", "epsilon");
             OptionalDouble noise = plan.noiseFor(steps);
             if (noise.isPresent()) {
-                row(out, plan, noise.getAsDouble(), steps, "  the noise for your steps");
+                row(out, plan, noise.getAsDouble(), steps, "  required for --steps");
             } else {
-                out.printf(Locale.ROOT, "  no noise keeps %d steps within epsilon %s%n", steps, epsilon);
+                out.printf(Locale.ROOT, "  no noise level keeps %d steps within epsilon %s%n", steps, epsilon);
             }
             for (double sigma : NOISES) {
                 long allowed = plan.stepsFor(sigma);
                 if (allowed == 0) {
-                    out.printf(Locale.ROOT, "  %-8.2f %12d   not one step is within the budget%n", sigma, 0);
+                    out.printf(Locale.ROOT, "  %-8.2f %12d   a single step exceeds the budget%n", sigma, 0);
                 } else {
                     row(out, plan, sigma, allowed, "");
                 }
@@ -152,7 +153,7 @@ public final class PrivacyCommand implements Runnable {
 
         /** Group privacy: a patient's k images together have k times the epsilon. */
         private void warn(PrintWriter out) {
-            long together = mostImages == null ? (images + patients - 1) / patients : mostImages;
+            long together = maxImages == null ? (images + patients - 1) / patients : maxImages;
             out.printf(
                     Locale.ROOT,
                     "  With images as units, all %d images of a patient together have epsilon %s, and a larger delta.%n",
@@ -170,7 +171,7 @@ public final class PrivacyCommand implements Runnable {
             name = "ledger",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Prints what a site's ledger has been charged, run by run, and the epsilon of all together.",
+            description = "Prints the charges in a site's privacy ledger per run, and the total epsilon.",
             footerHeading = "%nExample:%n",
             footer = "  ./asyndgan privacy ledger /var/lib/asyndgan/ledger")
     static final class LedgerCommand implements Callable<Integer> {
@@ -178,13 +179,13 @@ public final class PrivacyCommand implements Runnable {
         @Spec
         private CommandSpec spec;
 
-        @Parameters(paramLabel = "DIR", description = "Folder of the ledger: the site's setting privacy-ledger.")
+        @Parameters(paramLabel = "DIR", description = "Ledger folder (the site's privacy-ledger setting).")
         private Path folder;
 
         @Option(
                 names = "--delta",
                 paramLabel = "D",
-                description = "Delta at which epsilon is given (${DEFAULT-VALUE}).")
+                description = "Delta at which epsilon is reported (${DEFAULT-VALUE}).")
         private double delta = 1e-5;
 
         @Option(
@@ -204,11 +205,11 @@ public final class PrivacyCommand implements Runnable {
             if (adopt) {
                 PrivacyLedger.adopt(folder);
             }
-            LedgerState book = LedgerState.read(folder);
+            LedgerState ledger = LedgerState.read(folder);
             PrintWriter out = spec.commandLine().getOut();
-            out.printf("Ledger %s, by %s%n", folder, book.unit());
+            out.printf("Ledger %s, by %s%n", folder, ledger.unit());
             out.printf("  %-24s %10s %12s %10s%n", "run", "sigma", "rate", "steps");
-            book.charges()
+            ledger.charges()
                     .forEach(charge -> out.printf(
                             Locale.ROOT,
                             "  %-24s %10.2f %12.4g %10d%n",
@@ -216,16 +217,16 @@ public final class PrivacyCommand implements Runnable {
                             charge.step().noise(),
                             charge.step().rate(),
                             charge.steps()));
-            if (book.unnamed() > 0) {
+            if (ledger.unnamed() > 0) {
                 out.printf(
-                        "  %d of these steps were reserved and are not known to have been drawn: a run goes on, or ended"
-                                + " without warning.%n",
-                        book.unnamed());
+                        "  %d of these steps are reserved but not confirmed: a run is in progress or exited"
+                                + " unexpectedly.%n",
+                        ledger.unnamed());
             }
             out.printf(
                     Locale.ROOT,
-                    "Epsilon %.3f at delta %s, zero-out adjacency (RDP), of all runs together.%n",
-                    book.epsilon(delta),
+                    "Epsilon %.3f at delta %s, zero-out adjacency (RDP), for all runs combined.%n",
+                    ledger.epsilon(delta),
                     delta);
             out.flush();
             return 0;

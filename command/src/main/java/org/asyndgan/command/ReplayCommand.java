@@ -14,17 +14,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan replay}: a run computed again from its log. */
+/** {@code asyndgan replay}: recomputes a run from its log. */
 @Command(
         name = "replay",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         modelTransformer = ReplayCommand.ReplayFlags.class,
         description = {
-            "Computes a run's generator again from its log and compares its weights, step by step, with the recorded"
-                    + " ones. It writes nothing to Kafka.",
-            "RUN is a run of demo or train on this machine; for another, give the generator's kit."
-                    + " Exit code 0 says that all weights are equal."
+            "Replays a run's generator from its log and compares the weights with the recorded ones at every step."
+                    + " Nothing is written to Kafka.",
+            "RUN is a demo or train run on this machine; for other runs, pass the generator's kit. Exit code 0 means"
+                    + " that all weights match."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  ./asyndgan replay demo", "  ./asyndgan replay --kit kits/generator --run nuclei --threads 1"})
@@ -40,13 +40,13 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Option(
             names = FROM_SNAPSHOT,
-            description = "Begins at the generator's oldest snapshot instead of at step 0; needs its --state.")
+            description = "Starts from the generator's oldest snapshot instead of step 0; requires its --state.")
     private boolean fromSnapshot;
 
     @Option(
             names = "--initial-weights",
             paramLabel = "FILE",
-            description = "The run's initial weights, if --state lacks them.")
+            description = "The run's initial weights, if they are not in --state.")
     private String initialWeights;
 
     @Override
@@ -62,7 +62,7 @@ public final class ReplayCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     "Run " + local.name()
-                            + " on this machine brings its settings along; leave out all flags but --runs and "
+                            + " is a local run and uses its saved settings; remove all flags except --runs and "
                             + FROM_SNAPSHOT + ".");
         }
         return LocalReplay.of(local.runs(), local.name()).execute(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * A picocli mixin with one flag for each setting of {@link RunSettings}: {@code image.size} is {@code --image-size},
- * and {@code name} is {@code --run}. Flags win over {@code --run-file}, which wins over {@code --preset}.
+ * and {@code name} is {@code --run}. Flags override {@code --run-file}, which overrides {@code --preset}.
  */
 public final class RunFlags {
 
@@ -40,22 +40,22 @@ public final class RunFlags {
     @Option(
             names = "--preset",
             paramLabel = "NAME",
-            description = "Named settings: private (small discriminators, for differential privacy),"
-                    + " paper-brain or paper-nuclei (the paper's networks, for a GPU).")
+            description = "Predefined settings: private (small discriminators, for differential privacy), paper-brain"
+                    + " or paper-nuclei (the paper's networks, for a GPU).")
     private String preset;
 
     public RunFlags() {
         this(RunSettings.DEFAULT);
     }
 
-    /** @param withoutFlag paths of the settings that mean nothing to this command */
+    /** Creates flags for all settings except the paths in {@code withoutFlag}. */
     public RunFlags(RunSettings defaults, String... withoutFlag) {
         this.defaults = defaults;
         this.shownDefaults = defaults.values();
         this.withoutFlag = Set.of(withoutFlag);
     }
 
-    /** Makes the help show a text instead of the default, for settings that the command chooses by itself. */
+    /** Shows a text instead of the default in the help, for settings that the command chooses automatically. */
     public RunFlags showing(String text, String... paths) {
         List.of(paths).forEach(path -> shownDefaults.put(path, text));
         return this;
@@ -68,9 +68,9 @@ public final class RunFlags {
     }
 
     /**
-     * The command's defaults, changed by what was given.
+     * Returns the command's defaults with the user's overrides applied.
      *
-     * @throws IllegalArgumentException if a setting is wrong or the networks do not fit the images
+     * @throws IllegalArgumentException if a setting is invalid or the networks do not fit the images
      */
     public RunSettings settings() {
         return checked(over(defaults));
@@ -83,13 +83,13 @@ public final class RunFlags {
         return run;
     }
 
-    /** Other settings, changed by what was given; networks and images are not compared. */
+    /** Applies the user's overrides to other settings, without checking that the networks fit the images. */
     public RunSettings over(RunSettings base) {
         return base.with(given());
     }
 
     /**
-     * What preset, file and flags say, by path, for {@link RunSettings#with(Map)}.
+     * Returns the overrides from preset, file and flags by path, for {@link RunSettings#with(Map)}.
      *
      * @throws IllegalArgumentException if the preset is unknown or the file unreadable
      */
@@ -100,7 +100,7 @@ public final class RunFlags {
             given.putAll(file == null ? Map.of() : RunSettings.valuesIn(Files.readString(file)));
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "--run-file " + file + " cannot be read: " + FileErrors.reason(e) + "; name a JSON file", e);
+                    "--run-file " + file + " cannot be read: " + FileErrors.reason(e) + "; pass a readable JSON file", e);
         }
         options.forEach((path, option) -> Optional.ofNullable(option.getValue()).ifPresent(v -> given.put(path, v)));
         return given;

@@ -17,14 +17,14 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan runs}: a site's decisions. It works on the audit log alone, so it needs no kit, broker or terminal. */
+/** {@code asyndgan runs}: manages a site's approvals. Uses only the audit log, so it needs no kit or broker. */
 @Command(
         name = "runs",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "[COMMAND]",
         description = {
-            "At a site: lists the runs that it has seen, approves or declines one, pauses or resumes the site.",
-            "It works on the site's state folder. A running worker follows a decision at once."
+            "Lists the runs that a site has seen, approves or declines a run, and pauses or resumes the site.",
+            "Operates on the site's state folder. A running worker applies each decision immediately."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -48,14 +48,14 @@ public final class RunsCommand implements Runnable {
             names = "--name",
             paramLabel = "SITE",
             scope = ScopeType.INHERIT,
-            description = "The site, if several share the folder.")
+            description = "Site name, if several sites share the folder.")
     private String site;
 
     @Option(
             names = "--by",
             paramLabel = "PERSON",
             scope = ScopeType.INHERIT,
-            description = "Who decides. The audit log records it beside the name of the system's user.")
+            description = "The person making the decision, recorded in the audit log with the system user name.")
     private String person;
 
     @Override
@@ -70,8 +70,8 @@ public final class RunsCommand implements Runnable {
         reviews.forEach(review -> print(String.format("%-24s %s", review.run(), review.state())));
         print(
                 reviews.isEmpty()
-                        ? "The site has seen no run yet."
-                        : "`asyndgan runs show RUN` prints what a run asks for.");
+                        ? "The site has not seen any runs yet."
+                        : "`asyndgan runs show RUN` prints the details of a run.");
         print("The audit log is " + decisions.log().file());
     }
 
@@ -79,13 +79,13 @@ public final class RunsCommand implements Runnable {
             name = "show",
             mixinStandardHelpOptions = true,
             description =
-                    "Prints a run's file, what would leave the site, and what differs from the last approved run.")
+                    "Prints the run file, the data that would leave the site, and changes since the last approved run.")
     void show(@Parameters(paramLabel = "RUN", description = "Name of the run.") String run) {
         RunReview review = decisions().review(run);
         print("Run file, with SHA-256 " + review.sha256() + ":\n" + review.runFile());
         print(review.summary() + "\n");
         if (review.comparedWith().isEmpty()) {
-            print("The site has approved no other run.");
+            print("The site has not approved any other run.");
         } else {
             print("Differences from the last approved run, " + review.comparedWith() + ":"
                     + (review.differences().isEmpty() ? " none" : ""));
@@ -113,7 +113,7 @@ public final class RunsCommand implements Runnable {
                             names = "--sha256",
                             required = true,
                             paramLabel = "HASH",
-                            description = "As `runs show` has printed it.")
+                            description = "The hash printed by `runs show`.")
                     String sha256) {
         SiteDecisions decisions = decisions();
         decisions.approve(run, sha256, by());
@@ -123,14 +123,14 @@ public final class RunsCommand implements Runnable {
     @Command(
             name = "decline",
             mixinStandardHelpOptions = true,
-            description = "Declines a run, or withdraws its approval. The run goes on without the site.")
+            description = "Declines a run, or withdraws its approval. The run continues without the site.")
     void decline(
             @Parameters(paramLabel = "RUN", description = "Name of the run.") String run,
             @Option(
                             names = "--note",
                             defaultValue = "",
                             paramLabel = "TEXT",
-                            description = "Why; it stays at the site.")
+                            description = "Reason; it is not sent to the centre.")
                     String note) {
         decisions().decline(run, by(), note);
         print("Run " + run + " is declined.");
@@ -139,22 +139,22 @@ public final class RunsCommand implements Runnable {
     @Command(
             name = "pause",
             mixinStandardHelpOptions = true,
-            description = "Takes the site out of all runs until it is resumed, also after a restart.")
+            description = "Pauses the site in all runs until it is resumed, even across restarts.")
     void pause(
             @Option(
                             names = "--note",
                             defaultValue = "",
                             paramLabel = "TEXT",
-                            description = "Why; it stays at the site.")
+                            description = "Reason; it is not sent to the centre.")
                     String note) {
         decisions().log().append(AuditEntry.of(AuditEvent.PAUSED, by(), note));
         print("The site is paused.");
     }
 
-    @Command(name = "resume", mixinStandardHelpOptions = true, description = "Ends a pause, whatever has caused it.")
+    @Command(name = "resume", mixinStandardHelpOptions = true, description = "Resumes the site after any kind of pause.")
     void resume() {
         decisions().log().append(AuditEntry.of(AuditEvent.RESUMED, by(), ""));
-        print("The site takes part again in the runs that are approved.");
+        print("The site has resumed its approved runs.");
     }
 
     private SiteDecisions decisions() {

@@ -19,15 +19,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan segment}: the segmentation trainer alone, against given brokers. */
+/** {@code asyndgan segment}: runs the segmentation trainer against existing brokers. */
 @Command(
         name = "segment",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         modelTransformer = SegmentCommand.SegmenterFlags.class,
         description = {
-            "Trains a U-Net on a run's synthetic pairs, scores it on held-out real ones, and writes report.html into"
-                    + " its state folder.",
+            "Trains a U-Net on a run's synthetic data set, evaluates it on held-out real images, and writes"
+                    + " report.html to its state folder.",
             "With --predict it segments new images with a trained network instead."
         },
         footerHeading = "%nExample:%n",
@@ -44,7 +44,7 @@ public final class SegmentCommand implements Callable<Integer> {
     @Option(
             names = "--predict",
             paramLabel = "DIR",
-            description = "Folder of PNG, TIFF, JPEG or NIfTI files to segment; needs --weights and --out.")
+            description = "Folder of PNG, TIFF, JPEG or NIfTI files to segment; requires --weights and --out.")
     private Path predict;
 
     @Option(names = "--weights", paramLabel = "FILE", description = "For --predict: a trainer's network.safetensors.")
@@ -56,7 +56,7 @@ public final class SegmentCommand implements Callable<Integer> {
     @Option(names = "--overwrite", description = "For --predict: replaces existing masks.")
     private boolean overwrite;
 
-    /** For {@code train}, which compares and reports by itself. */
+    /** Used by {@code train}, which runs the baselines and writes the report itself. */
     @Option(names = "--score-only", hidden = true)
     private boolean scoreOnly;
 
@@ -66,7 +66,7 @@ public final class SegmentCommand implements Callable<Integer> {
             if (weights == null || out == null) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--predict needs --weights, a trained network's file, and --out, a folder for the masks.");
+                        "--predict requires --weights (a trained network) and --out (a folder for the masks).");
             }
             LogFile.anywhere();
             return predict();
@@ -74,8 +74,7 @@ public final class SegmentCommand implements Callable<Integer> {
         if (weights != null || out != null || overwrite) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--weights, --out and --overwrite need --predict; name the folder of new images with it, or leave"
-                            + " them out to train.");
+                    "--weights, --out and --overwrite require --predict. Add --predict DIR, or remove them to train.");
         }
         return SegmentationTrainer.run(
                 WorkerFlags.start(spec), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
@@ -87,7 +86,7 @@ public final class SegmentCommand implements Callable<Integer> {
             ImageKind kind = volumes.areIn(predict) ? volumes : new RasterImages();
             var outcome = new Prediction(kind, predict, weights, out, overwrite).run((done, all) -> {
                 if (done == 0) {
-                    screen.stage("Segmenting " + all + " images of " + predict + " with " + Engine.describe());
+                    screen.stage("Segmenting " + all + " images in " + predict + " with " + Engine.describe());
                 } else {
                     screen.progress("images", done, all, "");
                 }

@@ -11,17 +11,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan site}: one site's discriminator, beside the site's images. */
+/** {@code asyndgan site}: runs one site's discriminator where its images are stored. */
 @Command(
         name = "site",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         modelTransformer = SiteCommand.SiteFlags.class,
         description = {
-            "Runs one site's discriminator beside the site's images, which it never sends anywhere.",
-            "The site sends its masks, and gradients and losses on synthetic images.",
-            "It joins one run after the other, each only within its policy and after approval: see `asyndgan runs`.",
-            "Run flags are further conditions: it declines runs with other values."
+            "Trains one site's discriminator on its local images, which never leave the site.",
+            "The site sends only its masks, and the gradients and losses for synthetic images.",
+            "It joins one run at a time, if the run meets its policy and is approved; see `asyndgan runs`.",
+            "Run flags act as additional requirements: the site declines runs with different values."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -37,7 +37,7 @@ public final class SiteCommand implements Callable<Integer> {
             names = "--dry-run",
             paramLabel = "DIR",
             description =
-                    "Writes what the site would publish into this folder, with a summary, and connects to nothing.")
+                    "Writes the data that the site would publish, and a summary, to this folder without connecting.")
     private Path dryRun;
 
     @Override

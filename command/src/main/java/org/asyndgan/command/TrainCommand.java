@@ -15,27 +15,27 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = {
             "Runs the whole pipeline on your images, all on this machine.",
-            "Each folder in DIR with images/ and labels/ in it is a site. PNG, TIFF or JPEG, 8 or 16 bit, grey or colour;"
-                    + " a label's values are the classes, 0 is the background. Every fifth pair, or those that"
-                    + " manifest.csv marks as test, are held out to score on. An nnU-Net v2 data set also counts as a site."
+            "Each subfolder of DIR that contains images/ and labels/, or an nnU-Net v2 data set, is a site. Images are"
+                    + " PNG, TIFF or JPEG, 8 or 16 bit, greyscale or colour. Label values are classes; 0 is the"
+                    + " background. Every fifth case is held out for testing, unless manifest.csv defines the split."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan train --data /data/nuclei --run first")
 public final class TrainCommand implements Callable<Integer> {
 
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with the sites' folders.")
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
     private Path data;
 
     @Option(
             names = "--hours",
             paramLabel = "X",
-            description = "Time budget; image size and steps are chosen to fit (by default up to 1).")
+            description = "Time budget in hours; image size and steps are chosen to fit (up to 1).")
     private Double hours;
 
     @Option(
             names = "--initial-weights",
             paramLabel = "FILE",
-            description = "Initial weights of the generator, as export writes them (random).")
+            description = "Initial weights of the generator, from the export command (random).")
     private Path initialWeights;
 
     @Mixin
@@ -43,7 +43,7 @@ public final class TrainCommand implements Callable<Integer> {
 
     @Mixin
     private final RunFlags flags =
-            LocalOptions.runFlags(LocalOptions.DEFAULTS).showing("by --hours", "steps", "image.size");
+            LocalOptions.runFlags(LocalOptions.DEFAULTS).showing("chosen to fit --hours", "steps", "image.size");
 
     @Override
     public Integer call() {

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.asyndgan.command.report.Versions;
 import picocli.CommandLine.IVersionProvider;
 
-/** What {@code --version} says. */
+/** Provides the output of {@code --version}. */
 final class VersionLines implements IVersionProvider {
 
     @Override

@@ -8,9 +8,9 @@ public final class WarningOption {
     @Option(
             names = "--ignore-warnings",
             description = "Starts even if inspect finds a problem that makes scores unreliable.")
-    private boolean areAccepted;
+    private boolean areIgnored;
 
-    public boolean areAccepted() {
-        return areAccepted;
+    public boolean areIgnored() {
+        return areIgnored;
     }
 }

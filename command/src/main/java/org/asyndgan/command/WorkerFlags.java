@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /**
- * Gives a worker's command one flag for each setting that has a {@link Flag}, and turns what was given into {@link
+ * Gives a worker's command one flag for each setting that has a {@link Flag}, and converts the parsed flags to {@link
  * WorkerArguments}. A command names its properties records in a subclass, which is its {@code modelTransformer}.
  */
 abstract class WorkerFlags implements IModelTransformer {
@@ -42,10 +42,10 @@ abstract class WorkerFlags implements IModelTransformer {
         records.addAll(List.of(WorkerProperties.class, LinkProperties.class, HttpProperties.class));
     }
 
-    /** The flags of the run file, if the command has them. By default they are conditions. */
+    /** Returns the flags for run settings, if any. By default they are requirements that a run must meet. */
     Optional<RunFlags> runFlags() {
         String[] paths = RunSettings.DEFAULT.values().keySet().toArray(String[]::new);
-        return Optional.of(new RunFlags(RunSettings.DEFAULT, "name").showing("a condition; any", paths));
+        return Optional.of(new RunFlags(RunSettings.DEFAULT, "name").showing("if set, the run must match", paths));
     }
 
     @Override
@@ -71,7 +71,7 @@ abstract class WorkerFlags implements IModelTransformer {
         return arguments;
     }
 
-    /** @throws IllegalArgumentException if the file of {@code --run-file} cannot be read */
+    /** Collects the parsed flags. Throws {@link IllegalArgumentException} if {@code --run-file} is unreadable. */
     static WorkerArguments arguments(CommandSpec command) {
         SettingSources sources = (SettingSources) command.mixins().get(SOURCES).userObject();
         CommandSpec runFlags = command.mixins().get(RUN);
@@ -95,7 +95,7 @@ abstract class WorkerFlags implements IModelTransformer {
 
     private static OptionSpec optionOf(RecordComponent setting) {
         Flag flag = setting.getAnnotation(Flag.class);
-        Bindable usual = setting.getAccessor().getAnnotation(Bindable.class);
+        Bindable binding = setting.getAccessor().getAnnotation(Bindable.class);
         Class<?> type = setting.getType();
         boolean isNumber = type.isPrimitive() || Number.class.isAssignableFrom(type);
         OptionSpec.Builder option = OptionSpec.builder(
@@ -104,7 +104,7 @@ abstract class WorkerFlags implements IModelTransformer {
                 .paramLabel(!flag.label().isEmpty() ? flag.label() : isNumber ? "N" : "WORD")
                 .description(flag.value()
                         + (type.isEnum() ? " One of ${COMPLETION-CANDIDATES}." : "")
-                        + (usual == null || type == boolean.class ? "" : " Default: " + usual.defaultValue() + "."))
+                        + (binding == null || type == boolean.class ? "" : " Default: " + binding.defaultValue() + "."))
                 .userObject(setting);
         return (type == List.class ? option.auxiliaryTypes(String.class).splitRegex(",") : option).build();
     }
@@ -114,20 +114,20 @@ abstract class WorkerFlags implements IModelTransformer {
         @Option(
                 names = "--kit",
                 paramLabel = "DIR",
-                description = "This party's kit from provision: addresses and keys.")
+                description = "This party's kit folder, created by provision; contains addresses and keys.")
         Path kit;
 
         @Option(
                 names = "--config",
                 paramLabel = "FILE",
-                description = "An application.yml. It wins over the kit, the environment over both, flags over all.")
+                description = "An application.yml. Precedence: flags, environment, this file, kit.")
         Path config;
 
         @Option(
                 names = "--set",
                 paramLabel = "SETTING=VALUE",
                 description =
-                        "A setting by its full name, such as asyndgan.http.linger=30s. Passwords belong in --config.")
+                        "Sets a property by its full name, such as asyndgan.http.linger=30s. Put passwords in --config.")
         Map<String, String> more = new LinkedHashMap<>();
     }
 }

@@ -42,10 +42,10 @@ import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
- * Trains and scores the U-Nets of one seed, and the GANs that they learn from.
+ * Trains and evaluates the U-Nets of one seed, and the GANs that generate their training data.
  *
- * <p>A result depends on the settings and its {@link TrainingSet} alone. A finished one is kept in the folder and not computed
- * again; an interrupted training begins anew. Several threads may score different baselines at once.
+ * <p>A result depends only on the settings and its {@link TrainingSet}. Finished results are cached in the folder;
+ * interrupted training restarts from the beginning. Different baselines may be scored concurrently.
  */
 public final class Comparison {
 
@@ -59,20 +59,20 @@ public final class Comparison {
     private final SegmentationData real;
     private final TestSet test;
 
-    /** Reads the real pairs, once it has checked the memory for these sets. */
+    /** Checks that these training sets fit in memory, then loads the real samples. */
     Comparison(ExperimentSettings settings, ResultFolder folder, List<TrainingSet> sets) {
         this.settings = settings;
         this.run = settings.run();
         this.folder = folder;
         requireMemory(settings, sets);
         this.real = SegmentationData.load(run, settings.data().sites(), settings.sites());
-        this.test = new TestSet(real.test(), real.classes(), settings.leastObject());
+        this.test = new TestSet(real.test(), real.classes(), settings.minObjectSize());
     }
 
     /**
-     * Reads the real pairs for {@link TrainingSet#baselines}, which are scored on all classes.
+     * Reads the real samples for {@link TrainingSet#baselines}, which are scored on all classes.
      *
-     * @throws CodedException ADG-610 if the pairs and a U-Net do not fit into memory
+     * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
      */
     public static Comparison ofBaselines(RunSettings run, DatasetFolder data, Path results) {
         var settings = new ExperimentSettings(run, data, List.of(), List.of(), 0, MaskSource.OWN, Optional.empty());
@@ -80,9 +80,9 @@ public final class Comparison {
     }
 
     /**
-     * The score of a U-Net that learns from a baseline.
+     * Trains a U-Net on a baseline training set and returns its score.
      *
-     * @param steps receives the number of each step, from 1; an exception thrown there ends the training
+     * @param steps receives the number of each step, from 1; an exception thrown by it aborts training
      */
     public UNetScore score(TrainingSet baseline, LongConsumer steps) {
         return score(baseline, List.of(), steps);
@@ -95,11 +95,11 @@ public final class Comparison {
     }
 
     private UNetResult trainUNet(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
-        List<TrainingSample> own = set.realSites().stream()
+        List<TrainingSample> realSamples = set.realSites().stream()
                 .flatMap(site -> real.training(site).stream())
                 .toList();
         try (SegmentationTraining uNet = new SegmentationTraining(run, real.validation())) {
-            uNet.learnFrom(synthetic, own);
+            uNet.learnFrom(synthetic, realSamples);
             List<Double> losses = new ArrayList<>();
             while (!uNet.isFinished()) {
                 losses.add(uNet.step());
@@ -123,25 +123,25 @@ public final class Comparison {
         Set<Integer> target = settings.targetClasses();
         List<TrainingSample> showing = real.test().values().stream()
                 .flatMap(List::stream)
-                .filter(pair -> 100
+                .filter(sample -> 100
                                 * target.stream()
-                                        .mapToInt(k -> pair.labels().histogram()[k])
+                                        .mapToInt(k -> sample.labels().histogram()[k])
                                         .sum()
-                        > pair.labels().size())
+                        > sample.labels().size())
                 .toList();
         return pictures(
                 showing,
-                pair -> Picture.of(
-                        pair.image(),
-                        pair.labels(),
-                        uNet.predict(List.of(pair.image())).get(0),
+                sample -> Picture.of(
+                        sample.image(),
+                        sample.labels(),
+                        uNet.predict(List.of(sample.image())).get(0),
                         target));
     }
 
-    private static List<String> pictures(List<TrainingSample> pairs, Function<TrainingSample, String> picture) {
-        long count = Math.min(PICTURES, pairs.size());
+    private static List<String> pictures(List<TrainingSample> samples, Function<TrainingSample, String> picture) {
+        long count = Math.min(PICTURES, samples.size());
         return LongStream.range(0, count)
-                .mapToObj(i -> pairs.get((int) ((2 * i + 1) * pairs.size() / (2 * count))))
+                .mapToObj(i -> samples.get((int) ((2 * i + 1) * samples.size() / (2 * count))))
                 .map(picture)
                 .toList();
     }
@@ -149,27 +149,27 @@ public final class Comparison {
     List<TrainingSample> synthetic(String gan, ExperimentObserver observer) {
         String file = "pairs/" + gan + "-seed" + run.seed() + ".json";
         StoredCase[] stored = folder.computeIfAbsent(file, StoredCase[].class, () -> trainGan(gan, observer));
-        return Stream.of(stored).map(pair -> pair.decode(run)).toList();
+        return Stream.of(stored).map(sample -> sample.decode(run)).toList();
     }
 
     private StoredCase[] trainGan(String gan, ExperimentObserver observer) {
         observer.stage("seed " + run.seed() + ": GAN " + gan);
         try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN) ? pooledGan() : asyndgan()) {
-            List<TrainingSample> pairs = training.finish(observer);
+            List<TrainingSample> samples = training.finish(observer);
             GanResult result = new GanResult(
                     training.losses(),
-                    KernelDistance.of(features(real.training()), features(pairs)),
-                    pictures(pairs, pair -> Picture.of(pair.labels())),
-                    pictures(pairs, pair -> Picture.of(pair.image(), "synthetic")));
+                    KernelDistance.of(features(real.training()), features(samples)),
+                    pictures(samples, sample -> Picture.of(sample.labels())),
+                    pictures(samples, sample -> Picture.of(sample.image(), "synthetic")));
             folder.writeJson(GanResult.file(gan, run.seed()), result);
             observer.note(
                     gan + ", seed " + run.seed() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
             training.copyCheckResults().forEach(observer::note);
-            return pairs.stream().map(StoredCase::of).toArray(StoredCase[]::new);
+            return samples.stream().map(StoredCase::of).toArray(StoredCase[]::new);
         }
     }
 
-    /** Its one discriminator sees as many images a step as all of AsynDGAN's. */
+    /** Creates the pooled GAN, whose discriminator sees as many images per step as all of AsynDGAN's together. */
     private InProcessTraining pooledGan() {
         List<SiteDataset> sites =
                 settings.siteFolders().stream().map(this::load).toList();
@@ -204,39 +204,39 @@ public final class Comparison {
         return SiteDataset.load(site, real.classes(), run.dataset());
     }
 
-    private List<double[]> features(List<TrainingSample> pairs) {
+    private List<double[]> features(List<TrainingSample> samples) {
         RandomFeatures features = new RandomFeatures(run.image().channels(), run.classes());
-        return pairs.stream()
-                .map(pair -> features.of(pair.image(), pair.labels()))
+        return samples.stream()
+                .map(sample -> features.of(sample.image(), sample.labels()))
                 .toList();
     }
 
-    /** @throws CodedException ADG-610 if these sets' pairs do not fit into memory beside a GAN, or beside a U-Net */
+    /** Fails with ADG-610 if the samples of these sets do not fit in memory together with a GAN or a U-Net. */
     public static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
         RunSettings run = settings.run();
-        long pairs = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
+        long bytes = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
         if (sets.stream().anyMatch(set -> set.gan().isPresent())) {
             int side = run.image().size();
             int samples = run.generator().samples();
-            pairs += (samples > 0 ? samples : settings.realSamples()) * CaseMemory.ofOnePair(run.dataset());
+            bytes += (samples > 0 ? samples : settings.realSamples()) * CaseMemory.ofOnePair(run.dataset());
             int rows = run.batchSize() * settings.sites().size();
             MemoryEstimate gan = ResnetGenerator.memory(run.generatorNetwork(), rows, side, side);
             for (SiteFolder site : settings.siteFolders()) {
                 gan = gan.plus(run.discriminatorNetwork().memory(run.batchSize(), side, side))
                         .plusImages(CaseMemory.of(site, run.dataset()).kept());
             }
-            require(gan.plusImages(pairs));
+            require(gan.plusImages(bytes));
         }
-        require(SegmentationTraining.memory(run).plusImages(pairs));
+        require(SegmentationTraining.memory(run).plusImages(bytes));
     }
 
-    private static void require(MemoryEstimate need) {
-        need.shortage().ifPresent(sentence -> {
-            throw new CodedException(ErrorCode.OUT_OF_MEMORY, sentence + ".");
+    private static void require(MemoryEstimate estimate) {
+        estimate.shortage().ifPresent(message -> {
+            throw new CodedException(ErrorCode.OUT_OF_MEMORY, message + ".");
         });
     }
 
-    /** @param segmentations {@linkplain Picture pictures} of some test images */
+    /** The result of one U-Net, with {@linkplain Picture pictures} of some segmented test images. */
     record UNetResult(UNetScore score, Curve losses, List<String> segmentations) {
 
         static String file(TrainingSet set, long seed) {
@@ -245,8 +245,9 @@ public final class Comparison {
     }
 
     /**
-     * @param distance kernel distance to the real training pairs, on {@link RandomFeatures}
-     * @param masks {@linkplain Picture pictures} of some pairs, as {@code images} are
+     * The result of one GAN, with {@linkplain Picture pictures} of some masks and images.
+     *
+     * @param distance kernel distance to the real training samples, on {@link RandomFeatures}
      */
     record GanResult(List<Curve> losses, double distance, List<String> masks, List<String> images) {
 
@@ -258,8 +259,8 @@ public final class Comparison {
     @SuppressWarnings("ArrayRecordComponent") // Jackson writes byte arrays as Base64; never compared
     record StoredCase(byte[] image, byte[] labels) {
 
-        static StoredCase of(TrainingSample pair) {
-            return new StoredCase(EightBit.encode(pair.image()), pair.labels().toArray());
+        static StoredCase of(TrainingSample sample) {
+            return new StoredCase(EightBit.encode(sample.image()), sample.labels().toArray());
         }
 
         TrainingSample decode(RunSettings run) {

@@ -18,7 +18,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
-/** A {@link Comparison} for each of several seeds, with {@code table.csv} and {@code report.html} of the results so far. */
+/** Runs a {@link Comparison} per seed, and updates {@code table.csv} and {@code report.html} as it goes. */
 public final class Experiment {
 
     private final ExperimentSettings settings;
@@ -26,8 +26,9 @@ public final class Experiment {
     private final ResultFolder folder;
 
     /**
-     * @param seeds at least one; each replaces the run's
-     * @throws CodedException ADG-620 if a patient has both training and test pairs
+     * Creates an experiment with one or more seeds, each of which replaces the run's seed.
+     *
+     * @throws CodedException ADG-620 if a patient has both training and test cases
      */
     public Experiment(ExperimentSettings settings, List<Long> seeds, ResultFolder folder) {
         settings.data().sites().forEach(Experiment::requireDisjointPatients);
@@ -37,9 +38,9 @@ public final class Experiment {
     }
 
     /**
-     * So many seeds, from the run's on.
+     * Returns {@code count} consecutive seeds, starting at the run's seed.
      *
-     * @throws IllegalArgumentException if that is less than one
+     * @throws IllegalArgumentException if {@code count} is less than 1
      */
     public static List<Long> seeds(RunSettings run, int count) {
         if (count < 1) {
@@ -54,16 +55,16 @@ public final class Experiment {
         if (!both.isEmpty()) {
             throw new CodedException(
                     ErrorCode.PATIENT_LEAKAGE,
-                    "At site " + site.name() + " " + both.size() + " patients have both training and test pairs,"
-                            + " so that a test would reward remembering them. Give all pairs of a patient the same"
-                            + " split in the manifest.");
+                    "At site " + site.name() + ", " + both.size() + " patients have both training and test cases, so"
+                            + " the scores would reward memorisation. Give all cases of a patient the same split in"
+                            + " the manifest.");
         }
     }
 
     /**
-     * Computes the results that the folder lacks, seed by seed.
+     * Computes the results that are not in the folder yet, seed by seed.
      *
-     * @return all scores that the folder has for these seeds, also of other sets
+     * @return all scores in the folder for these seeds, including those of other sets
      * @throws CodedException ADG-610 before anything is trained if memory is short, ADG-624 as {@link ResultFolder}
      */
     public ScoreTable run(List<TrainingSet> sets, ExperimentObserver observer) {
@@ -137,7 +138,7 @@ public final class Experiment {
                 charts.add(LineChart.figure("Losses of seed " + seed, "step", result.losses()));
             });
         }
-        String note = Html.note("The kernel distance to the real pairs uses fixed random filters; less is better.");
+        String note = Html.note("The kernel distance to the real samples uses fixed random filters; lower is better.");
         return charts.isEmpty() ? "" : Html.heading("GAN " + gan) + Html.pictures(pictures) + note + Html.grid(charts);
     }
 }

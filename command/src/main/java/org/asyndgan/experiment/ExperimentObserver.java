@@ -1,16 +1,16 @@
 package org.asyndgan.experiment;
 
-/** Receives the progress of an experiment, on the thread that trains. An exception thrown here ends the training. */
+/** Receives the progress of an experiment, on the thread that trains. An exception thrown here aborts training. */
 public interface ExperimentObserver {
 
-    /** A new stage begins, such as {@code seed 1: U-Net on real-all}. */
+    /** Called when a stage starts, such as {@code seed 1: U-Net on real-all}. */
     void stage(String what);
 
-    /** A result or remark within the stage. */
+    /** Reports a result or remark within the stage. */
     void note(String what);
 
     /**
-     * The work done in the stage; may be called at every step.
+     * Reports progress within the stage; may be called at every step.
      *
      * @param unit of the work, such as {@code steps}
      * @param details such as the losses; may be empty

@@ -16,26 +16,26 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.nn.backend.Engine;
 
 /**
- * All that the results of an experiment depend on.
+ * Everything that the results of an experiment depend on.
  *
- * @param run with the data's labels and channels
- * @param data whose test pairs are all scored on, also those of sites that do not train
- * @param sites that train; empty for all that have training pairs
- * @param target label values that are scored; empty for all but the background
- * @param leastObject pixels from which an object counts in the object measures
- * @param maskSource of AsynDGAN's sites
- * @param epsilon of their differential privacy, if they have any
+ * @param run run settings that include the labels and channels of the data
+ * @param data the data set; the test cases of all sites are used, even of sites that do not train
+ * @param sites the sites to train on; empty for all that have training cases
+ * @param target label values to score; empty for all except the background
+ * @param minObjectSize minimum object size in pixels for the object-level metrics
+ * @param maskSource the kind of masks that AsynDGAN's sites share
+ * @param epsilon the sites' differential privacy budget, if any
  */
 public record ExperimentSettings(
         RunSettings run,
         DatasetFolder data,
         List<String> sites,
         List<Integer> target,
-        int leastObject,
+        int minObjectSize,
         MaskSource maskSource,
         Optional<Double> epsilon) {
 
-    /** @throws CodedException ADG-218, ADG-622 or ADG-625 if sites or target do not fit the data */
+    /** Fails with ADG-218, ADG-622 or ADG-625 if the sites or the target do not match the data. */
     public ExperimentSettings {
         List<String> training =
                 data.trainingSites().stream().map(SiteFolder::name).toList();
@@ -44,19 +44,19 @@ public record ExperimentSettings(
                 || data.sites().stream().allMatch(site -> site.pairs(Split.TEST).isEmpty())) {
             throw new CodedException(
                     ErrorCode.EXPERIMENT_DATA_MISSING,
-                    "Folder " + data.root() + " lacks training or test pairs, and an experiment needs both."
-                            + " Mark some \"train\" and some \"test\" in the manifest's column split.");
+                    "Folder " + data.root() + " lacks training or test cases, and an experiment needs both. Mark some"
+                            + " \"train\" and some \"test\" in the manifest's split column.");
         }
         if (!training.containsAll(sites)) {
             throw new CodedException(
                     ErrorCode.EXPERIMENT_DATA_MISSING,
-                    "Not all of --sites " + String.join(",", sites) + " have training pairs in " + data.root()
+                    "Not all of --sites " + String.join(",", sites) + " have training cases in " + data.root()
                             + ". Choose from " + String.join(", ", training) + ".");
         }
         if (sites.contains("all")) {
             throw new CodedException(
                     ErrorCode.SITE_NAME_INVALID,
-                    "Site all in " + data.root() + " has the name that stands for all sites. Rename its folder.");
+                    "Site all in " + data.root() + " uses a reserved name. Rename its folder.");
         }
         List<Integer> foreground = run.image().labels().subList(1, run.classes());
         target = target.isEmpty() ? foreground : List.copyOf(target);
@@ -69,10 +69,10 @@ public record ExperimentSettings(
     }
 
     public ExperimentSettings with(RunSettings other) {
-        return new ExperimentSettings(other, data, sites, target, leastObject, maskSource, epsilon);
+        return new ExperimentSettings(other, data, sites, target, minObjectSize, maskSource, epsilon);
     }
 
-    /** Training pairs of the sites that train; each view of an image counts. */
+    /** The number of training samples at the selected sites, counting each view of an image. */
     public long realSamples() {
         long images = siteFolders().stream()
                 .mapToLong(site -> site.pairs(Split.TRAIN).size())
@@ -100,7 +100,7 @@ public record ExperimentSettings(
                     training + " training, " + site.pairs(Split.TEST).size() + " test images");
         }
         all.put("target", target.toString());
-        all.put("least-object", Integer.toString(leastObject));
+        all.put("least-object", Integer.toString(minObjectSize));
         all.put("mask-source", maskSource.name());
         epsilon.ifPresent(value -> all.put("privacy-epsilon", value.toString()));
         all.put("engine", Engine.describe());

@@ -9,9 +9,9 @@ import org.asyndgan.experiment.LineChart.Curve;
 import org.knowm.xchart.Histogram;
 
 /**
- * What the GANs drew, compared with the true mixture by the Wasserstein-1 distance.
+ * The GANs' samples, compared with the true mixture by the Wasserstein-1 distance.
  *
- * @param samples y by GAN, one array a seed, in the order of the paper's figure
+ * @param samples the values y by GAN, one array per seed, in the order of the paper's figure
  */
 public record GaussianResults(Map<String, List<double[]>> samples) {
 
@@ -40,7 +40,7 @@ public record GaussianResults(Map<String, List<double[]>> samples) {
                     TextTable.decimal(seeds.getMin(), 3),
                     TextTable.decimal(seeds.getMax(), 3)));
         }
-        return new TextTable(List.of("GAN", "Wasserstein-1, mean", "least", "most"), rows);
+        return new TextTable(List.of("GAN", "Wasserstein-1, mean", "min", "max"), rows);
     }
 
     /** The paper's figure and the table as one page. */
@@ -57,17 +57,17 @@ public record GaussianResults(Map<String, List<double[]>> samples) {
     }
 
     private String chart(String gan) {
-        List<Double> drawn = DoubleStream.of(samples.get(gan).get(0)).boxed().toList();
-        Histogram histogram = new Histogram(drawn, BINS, -Gaussians.SCALE, Gaussians.SCALE);
-        double area = drawn.size() * 2 * Gaussians.SCALE / BINS;
+        List<Double> generated = DoubleStream.of(samples.get(gan).get(0)).boxed().toList();
+        Histogram histogram = new Histogram(generated, BINS, -Gaussians.SCALE, Gaussians.SCALE);
+        double area = generated.size() * 2 * Gaussians.SCALE / BINS;
         List<Double> y = histogram.getxAxisData();
         Curve truth = new Curve(
                 "true mixture", y, y.stream().map(Mixture.PAPER::density).toList());
-        Curve learnt = new Curve(
+        Curve learned = new Curve(
                 gan,
                 y,
                 histogram.getyAxisData().stream().map(count -> count / area).toList());
-        return LineChart.figure(gan, "y", List.of(truth, learnt));
+        return LineChart.figure(gan, "y", List.of(truth, learned));
     }
 
     DoubleSummaryStatistics distances(String gan) {

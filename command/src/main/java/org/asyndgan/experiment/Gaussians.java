@@ -26,11 +26,11 @@ import org.asyndgan.nn.architecture.PerceptronSettings;
 import org.asyndgan.nn.network.Network;
 
 /**
- * Trains the paper's GANs Syn-All, Syn-Subset-1 to 3 and AsynDGAN by the same {@link InProcessTraining} as images.
+ * Trains the paper's GANs Syn-All, Syn-Subset-1 to 3 and AsynDGAN with the same {@link InProcessTraining} as images.
  *
- * <p>A site's image is a square of independent draws y from its distribution, and its mask is the site's number: the condition x.
- * The networks are perceptrons that see one position at a time. They see y / 8 in 8 bits, which moves a Wasserstein distance by
- * at most 0.03.
+ * <p>A site's image is a square of independent samples y from its distribution, and its mask is the site's number: the
+ * condition x. The networks are perceptrons that see one position at a time. They see y / 8 in 8 bits, which changes a
+ * Wasserstein distance by at most 0.03.
  */
 public final class Gaussians {
 
@@ -57,7 +57,7 @@ public final class Gaussians {
     private Gaussians() {}
 
     /**
-     * Trains each GAN with the seeds from 1 on.
+     * Trains each GAN with consecutive seeds, starting at 1.
      *
      * @throws IllegalArgumentException if steps or seeds are below 1
      */
@@ -71,7 +71,7 @@ public final class Gaussians {
         Map<String, List<double[]>> samples = new LinkedHashMap<>();
         gans.forEach((name, data) -> {
             for (long seed : Experiment.seeds(RUN, seeds)) {
-                // Every GAN sees three images a step.
+                // Every GAN sees three images per step.
                 RunSettings run = RUN.with(Map.of("steps", steps, "seed", seed, "batchSize", SITES / data.size()));
                 observer.stage(name + ", seed " + seed);
                 samples.computeIfAbsent(name, first -> new ArrayList<>()).add(train(run, data, observer));
@@ -83,7 +83,7 @@ public final class Gaussians {
     private static SiteDataset site(int site) {
         Mixture.Gaussian part = Mixture.PAPER.parts().get(site);
         SplittableRandom random = new Seed(17).at("gaussian").at(site).random();
-        List<TrainingSample> pairs = new ArrayList<>();
+        List<TrainingSample> images = new ArrayList<>();
         for (int i = 0; i < IMAGES; i++) {
             float[] values = new float[SIDE * SIDE];
             byte[] labels = new byte[SIDE * SIDE];
@@ -92,10 +92,10 @@ public final class Gaussians {
                 values[p] = (float) Math.max(-1, Math.min(1, y / SCALE));
                 labels[p] = (byte) site;
             }
-            pairs.add(new TrainingSample(
+            images.add(new TrainingSample(
                     FloatTensor.adopt(values, 1, SIDE, SIDE), LabelMap.adopt(SIDE, SIDE, SITES, labels)));
         }
-        return SiteDataset.of("site-" + (site + 1), new ClassTable(RUN.image().labels()), RUN.dataset(), pairs);
+        return SiteDataset.of("site-" + (site + 1), new ClassTable(RUN.image().labels()), RUN.dataset(), images);
     }
 
     private static double[] train(RunSettings run, List<SiteDataset> data, ExperimentObserver observer) {

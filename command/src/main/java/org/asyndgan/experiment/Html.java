@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** A page that needs no other file, and its elements. Titles and texts are escaped here. */
+/** Builds self-contained HTML pages and their elements. Titles and text are escaped. */
 public final class Html {
 
     private Html() {}
@@ -49,7 +49,7 @@ public final class Html {
         return table + "</table></div>";
     }
 
-    /** Text that is safe in an element or a quoted attribute. */
+    /** Escapes text for use in an element or a quoted attribute. */
     public static String escaped(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")

@@ -20,7 +20,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.network.Network;
 
 /**
- * A GAN in one process, with the generator, folding and discriminators of a run over Kafka.
+ * Trains a GAN in one process, with the same generator and discriminator code as a run over Kafka.
  *
  * <p>With one site it is an ordinary conditional GAN. Deterministic. Not thread-safe.
  */
@@ -34,7 +34,7 @@ public final class InProcessTraining implements AutoCloseable {
     private final List<Double> generatorLosses = new ArrayList<>();
     private final List<Double> discriminatorLosses = new ArrayList<>();
 
-    /** With the run's networks and without privacy. */
+    /** Uses the run's networks, without differential privacy. */
     public InProcessTraining(RunSettings run, List<SiteDataset> data) {
         this(
                 run,
@@ -43,7 +43,7 @@ public final class InProcessTraining implements AutoCloseable {
                 Map.of());
     }
 
-    /** Takes over the generator and the sites, and closes them. */
+    /** Takes ownership of the generator and the sites, which are closed with this object. */
     public InProcessTraining(
             RunSettings run, Network generator, List<LocalSite> sites, Map<SiteId, CopyCheck> copyChecks) {
         this.run = run;
@@ -60,7 +60,7 @@ public final class InProcessTraining implements AutoCloseable {
         loops.runTo(step);
     }
 
-    /** Takes all steps and returns the released pairs, rounded to 8 bits. */
+    /** Trains to the last step and returns the synthetic data set, quantised to 8 bits. */
     public List<TrainingSample> finish(ExperimentObserver observer) {
         for (int step = 1; step <= run.steps(); step++) {
             runTo(step);
@@ -71,7 +71,7 @@ public final class InProcessTraining implements AutoCloseable {
                 .toList();
     }
 
-    /** One line for each site with a copy check. Call it once, after the training: it then plants copies to test the check. */
+    /** Returns one line per site with a copy check. Call it once, after training, because it plants test copies. */
     List<String> copyCheckResults() {
         return sites.stream()
                 .map(LocalSite::masks)
@@ -89,7 +89,7 @@ public final class InProcessTraining implements AutoCloseable {
                 + PlantedCopies.COUNT + " planted copies found";
     }
 
-    /** Means over the sites. The discriminators' curve is empty under differential privacy. */
+    /** The loss curves, averaged over sites. The discriminator curve is empty under differential privacy. */
     List<Curve> losses() {
         return List.of(
                 Curve.bySteps("generator", generatorLosses), Curve.bySteps("discriminators", discriminatorLosses));

@@ -17,7 +17,7 @@ import org.knowm.xchart.style.Styler.LegendLayout;
 import org.knowm.xchart.style.Styler.LegendPosition;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
-/** Curves as SVG, drawn by XChart. */
+/** Renders curves as SVG with XChart. */
 public final class LineChart {
 
     private static final int WIDTH = 560;
@@ -30,21 +30,21 @@ public final class LineChart {
     private LineChart() {}
 
     /**
-     * The chart as an element of a page. A note replaces it if no line has a point, or if Java has no fonts.
+     * Renders the chart as an HTML element. A note replaces it if no line has a point, or if Java has no fonts.
      *
-     * @param lines with different names
+     * @param lines curves with distinct names
      */
     public static String figure(String title, String xTitle, List<Curve> lines) {
         List<Curve> shown = lines.stream().filter(line -> !line.x().isEmpty()).toList();
         if (shown.isEmpty()) {
-            return Html.note(title + ": there is nothing to draw.");
+            return Html.note(title + ": no data.");
         }
         try {
-            // The SVG has its letters as shapes, which a screen reader cannot read.
+            // The SVG contains text as outlines, which a screen reader cannot read.
             return "<div class=\"card\" role=\"img\" aria-label=\"" + Html.escaped(title) + "\">"
                     + svg(chart(title, xTitle, shown)) + "</div>";
         } catch (LinkageError | InternalError | NullPointerException e) {
-            return Html.note(title + ": not drawn, because Java has no fonts. Install fontconfig and any font.");
+            return Html.note(title + ": not rendered, because Java has no fonts. Install fontconfig and any font.");
         }
     }
 
@@ -82,11 +82,11 @@ public final class LineChart {
     /**
      * One curve.
      *
-     * @param x as many as y
+     * @param x one value per element of {@code y}
      */
     public record Curve(String name, List<Double> x, List<Double> y) {
 
-        /** The smoothed curve of one value a step, from step 1 on. */
+        /** The smoothed curve of one value per step, starting at step 1. */
         public static Curve bySteps(String name, List<Double> values) {
             List<Double> steps = IntStream.rangeClosed(1, values.size())
                     .mapToObj(Double::valueOf)
@@ -94,7 +94,7 @@ public final class LineChart {
             return new Curve(name, steps, values).smoothed();
         }
 
-        /** At most 120 points, each the mean of an equal share of this line's. */
+        /** Downsamples to at most 120 points, each the mean of an equal part of the curve. */
         public Curve smoothed() {
             return new Curve(name, means(x), means(y));
         }

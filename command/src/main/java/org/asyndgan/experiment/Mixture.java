@@ -3,14 +3,10 @@ package org.asyndgan.experiment;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Normal distributions in equal parts.
- *
- * @param parts one a site
- */
+/** An equally weighted mixture of normal distributions, one per site. */
 record Mixture(List<Gaussian> parts) {
 
-    /** The paper's: N(-3, 2), N(1, 1), N(3, 0.5), the second numbers taken as variances (the paper does not say). */
+    /** The paper's mixture: N(-3, 2), N(1, 1), N(3, 0.5), assuming that the second parameter is the variance. */
     static final Mixture PAPER =
             new Mixture(List.of(new Gaussian(-3, Math.sqrt(2)), new Gaussian(1, 1), new Gaussian(3, Math.sqrt(0.5))));
 

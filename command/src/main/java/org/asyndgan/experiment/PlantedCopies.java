@@ -14,8 +14,8 @@ import org.asyndgan.imaging.image.Dihedral;
 /**
  * The positive control of a {@link CopyCheck}: a site's real images, disguised and sent under a random mask.
  *
- * <p>Each is mirrored, shifted by up to 3/64 of its side, reduced to 80 % of its contrast and brightened, and gets Gaussian noise
- * with a deviation of 2.5 % of the intensity range.
+ * <p>Each is mirrored, shifted by up to 3/64 of its side, reduced to 80 % of its contrast and brightened, and gets
+ * Gaussian noise with a standard deviation of 2.5 % of the intensity range.
  */
 final class PlantedCopies {
 

@@ -17,7 +17,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
 /**
- * A folder of results. Each file is written whole or not at all, and the folder is made with the first.
+ * A folder of results. Each file is written atomically, and the folder is created on the first write.
  *
  * <p>All methods throw {@link CodedException} ADG-624 if a file cannot be read or written.
  */
@@ -27,7 +27,7 @@ public record ResultFolder(Path path) {
     private static final String SETTINGS = "settings.json";
 
     /**
-     * Records the settings of a new folder, or compares them with those of a used one.
+     * Records the settings of a new folder, or compares them with those of an existing one.
      *
      * @throws CodedException ADG-623 if they differ
      */
@@ -44,18 +44,18 @@ public record ResultFolder(Path path) {
         if (!differences.isEmpty()) {
             throw new CodedException(
                     ErrorCode.OTHER_RESULTS,
-                    "Folder " + path + " holds results of other settings: " + differences
-                            + ". One table needs one set of them; use the same options, or another --out.");
+                    "Folder " + path + " contains results with different settings: " + differences
+                            + ". They would not be comparable; use the same options or another --out.");
         }
     }
 
     public void writeJson(String file, Object value) {
-        write(file, fresh -> JSON.writeValue(fresh.toFile(), value));
+        write(file, temporary -> JSON.writeValue(temporary.toFile(), value));
     }
 
-    /** @return the path of the file */
+    /** Writes a text file and returns its path. */
     public Path writeText(String file, String text) {
-        write(file, fresh -> Files.writeString(fresh, text));
+        write(file, temporary -> Files.writeString(temporary, text));
         return path.resolve(file);
     }
 
@@ -89,8 +89,8 @@ public record ResultFolder(Path path) {
                     "File " + file + " cannot be read: "
                             + e.getMessage().lines().findFirst().orElse("")
                             + (name.equals(SETTINGS)
-                                    ? ". Restore it, or name another --out."
-                                    : ". Delete it, and it is computed again."),
+                                    ? ". Restore it, or choose another --out."
+                                    : ". Delete it to recompute it."),
                     e);
         }
     }

@@ -12,9 +12,9 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
 /**
- * The scores of U-Nets on one test set, a row for each name: mean and standard deviation (n - 1) over its seeds.
+ * The scores of U-Nets on one test set, one row per name: mean and standard deviation (n - 1) over its seeds.
  *
- * @param scores in the order of the rows; several of one name are its seeds
+ * @param scores in row order; scores with the same name are different seeds
  */
 public record ScoreTable(List<UNetScore> scores) {
 
@@ -27,11 +27,11 @@ public record ScoreTable(List<UNetScore> scores) {
             new ScoreColumn("object Dice", 3, SegmentationScore::objectDice),
             new ScoreColumn("AJI", 3, SegmentationScore::aggregatedJaccard));
 
-    /** AsynDGAN's Dice beside that of real images, in one or two sentences. */
+    /** Compares AsynDGAN's Dice with that of the baselines, in one or two sentences. */
     public String verdict() {
         List<UNetScore> ours = seedsOf(UNetScore.ASYNDGAN);
         if (ours.isEmpty()) {
-            return "The run has no score of AsynDGAN’s images.";
+            return "The run has no score for AsynDGAN’s images.";
         }
         int sites = ours.get(0).sites().size();
         String dice = dice(UNetScore.ASYNDGAN);
@@ -66,11 +66,11 @@ public record ScoreTable(List<UNetScore> scores) {
         List<ScoreColumn> classes =
                 first.classes().keySet().stream().map(ScoreColumn::diceOf).toList();
         String legend = "Every row is the same U-Net with the same settings, scored on the same " + first.images()
-                + " held-out real images. asyndgan learnt from AsynDGAN’s images, real-SITE from one site’s real ones,"
-                + " real-all from those of all sites. Scores are means over images and classes; HD95 is in pixels, and"
-                + " less is better.";
+                + " held-out real images. asyndgan was trained on AsynDGAN’s images, real-SITE on one site’s real"
+                + " images, and real-all on those of all sites. Scores are means over images and classes; HD95 is in"
+                + " pixels, and lower is better.";
         String byClass = table(classes).html()
-                + Html.note("A dash marks a class that no test image shows; it is not part of the means.");
+                + Html.note("A dash marks a class that appears in no test image; it is excluded from the means.");
         return table().html() + Html.note(legend) + (classes.size() > 1 ? byClass : "");
     }
 

@@ -14,17 +14,17 @@ import java.util.stream.Stream;
  */
 public record TextTable(List<String> header, List<List<String>> rows) {
 
-    /** A number with a decimal point and so many places, in any locale; a dash for NaN. */
+    /** Formats a number with the given decimal places, independent of the locale. NaN becomes a dash. */
     public static String decimal(double value, int places) {
         return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, "%." + places + "f", value);
     }
 
-    /** A share of 1 in per cent, such as {@code 12.5 %}. */
+    /** Formats a fraction as a percentage, such as {@code 12.5 %}. */
     public static String percent(double share) {
         return decimal(100 * share, 1) + " %";
     }
 
-    /** An element of a page, with all text escaped. AsynDGAN's row is highlighted. */
+    /** Renders the table as HTML, with all text escaped. AsynDGAN's row is highlighted. */
     public String html() {
         String body = rows.stream().map(row -> html("td", row)).collect(Collectors.joining("\n"));
         return "<div class=\"card\"><table><thead>" + html("th", header) + "</thead>\n" + body + "</table></div>";

@@ -9,17 +9,17 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.segmentation.UNetScore;
 
 /**
- * What a U-Net of the comparison learns from.
+ * The training data of one U-Net in the comparison.
  *
- * @param name in flags, files and tables, such as {@code real-all} or {@code asyndgan+real-cs}
- * @param gan that draws its synthetic pairs: {@code asyndgan}, or {@code syn-all} of the pooled images
- * @param realSites whose real pairs it holds
+ * @param name used in flags, files and tables, such as {@code real-all} or {@code asyndgan+real-cs}
+ * @param gan the source of its synthetic samples: {@code asyndgan}, or {@code syn-all} for the pooled GAN
+ * @param realSites the sites whose real samples it includes
  */
 public record TrainingSet(String name, Optional<String> gan, List<String> realSites) {
 
     static final String POOLED_GAN = "syn-all";
 
-    /** The real pairs of all sites, if there are several, and those of each site. */
+    /** Returns one baseline per site and, if there are several sites, one for all of them. */
     public static List<TrainingSet> baselines(List<String> sites) {
         return named(sites.size() > 1 ? List.of(UNetScore.REAL_ALL, "real-sites") : List.of("real-sites"), sites);
     }
@@ -27,7 +27,7 @@ public record TrainingSet(String name, Optional<String> gan, List<String> realSi
     /**
      * The sets with these names, in the order of the table.
      *
-     * @param names {@code all}, {@code real-sites} and {@code asyndgan+real-sites} stand for several
+     * @param names {@code all}, {@code real-sites} and {@code asyndgan+real-sites} each select several sets
      * @param sites at least one
      * @throws CodedException ADG-621 if a name is unknown
      */
@@ -39,7 +39,7 @@ public record TrainingSet(String name, Optional<String> gan, List<String> realSi
                         ErrorCode.UNKNOWN_TRAINING_SET,
                         "--train-on " + name + " is unknown. Choose from "
                                 + all.stream().map(TrainingSet::name).collect(Collectors.joining(", "))
-                                + "; real-sites, asyndgan+real-sites and all stand for several.");
+                                + "; real-sites, asyndgan+real-sites and all each select several sets.");
             }
         }
         return all.stream().filter(set -> names.stream().anyMatch(set::matches)).toList();

@@ -1,5 +1,6 @@
 /**
- * The paper's comparison in one process: the same U-Net learns from real or synthetic pairs and is scored on held-out real ones.
+ * The paper's comparison in one process: the same U-Net is trained on real or synthetic samples and evaluated on
+ * held-out real ones.
  *
  * <p>{@link org.asyndgan.experiment.Comparison} trains and scores with one seed, for {@code train}'s baselines too.
  * {@link org.asyndgan.experiment.Experiment} repeats it over seeds and writes the report. {@code Gaussians} is the

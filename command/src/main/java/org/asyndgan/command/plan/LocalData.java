@@ -19,15 +19,15 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.volume.SliceCache;
 
-/** The data set of a run on this machine. Every file has been read once, so no worker meets a wrong one. */
+/** The data set of a local run. Every file has been validated, so workers never encounter an invalid one. */
 public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection inspection) {
 
     /**
-     * Opens the data set that the run's folder keeps; at the first start it is made from the user's.
+     * Opens the run's data set, creating it from the user's data on the first start.
      *
-     * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is wrong
-     * @throws CodedException ADG-703 if it cannot be kept, ADG-711 if a file has changed since, ADG-706 without training or
-     *     test images, ADG-218 if a site is called "all"
+     * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid
+     * @throws CodedException ADG-703 if it cannot be saved, ADG-711 if a file has changed, ADG-706 without training or
+     *     test images, ADG-218 if a site is named "all"
      */
     public static LocalData of(LocalSettings local, RunFolder run) {
         if (Files.exists(run.data())) {
@@ -53,15 +53,15 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
                     ErrorCode.EMPTY_SPLIT,
                     "None of the images under " + local.data() + " is a "
                             + (summary.pairs(Split.TRAIN) == 0 ? "train" : "test")
-                            + " image. Without a manifest every fifth image of a site is for testing; add images, or"
-                            + " fill the manifest's column split.");
+                            + " image. Without a manifest every fifth image of a site is held out for testing; add"
+                            + " images, or fill in the manifest's split column.");
         }
         LocalData data = new LocalData(folder, summary, Inspection.of(folder, summary));
         if (data.siteIds().contains(new SiteId("all")) && local.baselines()) {
             throw new CodedException(
                     ErrorCode.SITE_NAME_INVALID,
-                    "Site all in " + local.data() + " has the name that stands for all sites in the"
-                            + " comparison. Rename its folder, or add --no-baselines.");
+                    "Site all in " + local.data() + " uses a name that is reserved for the baseline trained on all"
+                            + " sites. Rename its folder, or add --no-baselines.");
         }
         return data;
     }
@@ -88,7 +88,7 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         return siteNames().stream().map(SiteId::new).toList();
     }
 
-    /** Reads a site's pairs into memory, as its worker does. */
+    /** Reads a site's cases into memory, as its worker does. */
     public SiteDataset load(SiteFolder site, RunSettings run) {
         return SiteDataset.load(site, new ClassTable(run.image().labels()), run.dataset());
     }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a run on this machine has beside its run file; kept as {@code local.json}.
+ * The settings of a local run that are not in its run file, saved as {@code local.json}.
  *
- * @param data absolute path of the folder with the sites' folders
+ * @param data absolute path of the folder that contains the site folders
  * @param labelMap rules for label values, such as {@code mercy:255=1}
- * @param baselines whether U-Nets are trained on real images too, for comparison
- * @param properties the workers' own settings by full name, such as {@code asyndgan.site.mask-source}
+ * @param baselines whether to train baseline U-Nets on real images
+ * @param properties worker properties by full name, such as {@code asyndgan.site.mask-source}
  */
 public record LocalSettings(String data, List<String> labelMap, boolean baselines, Map<String, String> properties) {
 

@@ -21,7 +21,7 @@ import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.SiteFolder;
 
 /**
- * A run's fixed data set: links to the user's files, and the slices that were cut for it.
+ * A run's fixed data set: links to the user's files, and the slices extracted from volumes.
  *
  * <p>A manifest records the split and {@code SHA256SUMS} the contents. Files added later are ignored, and a changed or
  * missing file is an error.
@@ -34,7 +34,7 @@ final class RunData {
     private RunData() {}
 
     /**
-     * Writes the folder whole or not at all.
+     * Writes the folder atomically.
      *
      * @throws CodedException ADG-703 if it cannot be written
      */
@@ -75,7 +75,7 @@ final class RunData {
         }
     }
 
-    /** @return the line of the file among the checksums */
+    /** Links or moves a file into the folder and returns its line for the checksum file. */
     private static String keep(Path original, Path folder, String file, RunFolder run) throws IOException {
         Path real = original.toRealPath();
         if (Files.exists(run.slices()) && real.startsWith(run.slices().toRealPath())) {
@@ -89,7 +89,7 @@ final class RunData {
     /**
      * Opens the folder of a run.
      *
-     * @throws CodedException ADG-711 if a file of it is gone or changed
+     * @throws CodedException ADG-711 if a file is missing or has changed
      */
     static DatasetFolder open(Path folder) {
         try {
@@ -111,14 +111,14 @@ final class RunData {
         try {
             problem = sha256(file).equals(sum) ? "" : " has changed";
         } catch (NoSuchFileException e) {
-            problem = " is gone";
+            problem = " has been removed";
         }
         if (!problem.isEmpty()) {
             Path original = Files.isSymbolicLink(file) ? Files.readSymbolicLink(file) : file;
             throw new CodedException(
                     ErrorCode.RUN_DATA_CHANGED,
                     "File " + original + problem
-                            + " since the run began. Put it back as it was, or begin another run.");
+                            + " since the run started. Restore it, or start a new run.");
         }
     }
 
@@ -126,7 +126,7 @@ final class RunData {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

@@ -8,17 +8,17 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 
 /**
- * Disk space for the Kafka log of a local run. All of it is kept, so that the run can be replayed.
+ * Disk space for the Kafka log of a local run. The whole log is retained, so that the run can be replayed.
  *
- * @param log bytes of all synthetic images and gradients, before they are compressed
- * @param free bytes that the disk has left; {@code Long.MAX_VALUE} if unknown
+ * @param log bytes of all synthetic images and gradients, before compression
+ * @param free free bytes on the disk; {@code Long.MAX_VALUE} if unknown
  */
 public record RunDisk(long log, long free) {
 
-    /** One byte for an image's element and one for its gradient. */
+    /** One byte per image element, plus one for its gradient. */
     private static final long BYTES_PER_ELEMENT = 2;
 
-    /** @param folder on the disk that will hold the run */
+    /** Estimates the log size of a run and reads the free space on the disk of {@code folder}. */
     public static RunDisk of(RunSettings run, int sites, Path folder) {
         long elements =
                 (long) run.image().channels() * run.image().size() * run.image().size();
@@ -27,27 +27,27 @@ public record RunDisk(long log, long free) {
 
     /** Free bytes on the disk of a folder, which need not exist; {@code Long.MAX_VALUE} if unknown. */
     public static long free(Path folder) {
-        Path there = folder.toAbsolutePath();
-        while (!Files.exists(there)) {
-            there = there.getParent();
+        Path existing = folder.toAbsolutePath();
+        while (!Files.exists(existing)) {
+            existing = existing.getParent();
         }
         try {
-            return Files.getFileStore(there).getUsableSpace();
+            return Files.getFileStore(existing).getUsableSpace();
         } catch (IOException e) {
             // The first write reports what is wrong with the folder.
             return Long.MAX_VALUE;
         }
     }
 
-    /** @throws CodedException ADG-710 if the log does not fit */
+    /** Fails with ADG-710 if the log does not fit on the disk. */
     public void require() {
         if (log > free) {
             throw new CodedException(
                     ErrorCode.DISK_TOO_SMALL,
                     "The log of this run may take " + RunMemory.size(log) + ", and the disk has "
                             + RunMemory.size(free)
-                            + " left. Make room, or take fewer steps (--steps), smaller images (--image-size) or another"
-                            + " disk (--runs).");
+                            + " free. Free up space, or use fewer steps (--steps), smaller images (--image-size) or"
+                            + " another disk (--runs).");
         }
     }
 }

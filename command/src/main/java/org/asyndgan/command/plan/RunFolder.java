@@ -23,39 +23,39 @@ import org.asyndgan.transport.log.LinkSettings;
 
 /**
  * The folder of a run on this machine: settings, data, the broker's log, the workers' state and logs, and the report.
- * Methods that write throw {@link CodedException} ADG-703 if they cannot.
+ * Methods that write throw {@link CodedException} ADG-703 on failure.
  *
- * @param path absolute
+ * @param path an absolute path
  */
 public record RunFolder(Path path) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LOCAL = "local.json";
 
-    /** Marks a folder that this class made. No other folder with contents is ever replaced. */
+    /** Marks a folder created by this class. A non-empty folder without the marker is never replaced. */
     private static final String MARKER = ".asyndgan-run";
 
-    /** All that the folder can hold before the generator's first step. */
+    /** The entries that can exist before the generator's first step. */
     private static final Set<String> BEFORE_FIRST_STEP =
             Set.of("slices", "data", "data.new", "broker", "registry", "state", "logs", "run.json", LOCAL, MARKER);
 
     /**
-     * Makes the folder of a new run. It replaces a run that failed before its first step.
+     * Creates the folder of a new run, replacing a run that failed before its first step.
      *
-     * @throws CodedException ADG-702 if there is such a run already
+     * @throws CodedException ADG-702 if the run already exists
      */
     public static RunFolder create(Path runs, String name) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (Files.exists(runs) && !Files.isDirectory(runs)) {
             throw new CodedException(
                     ErrorCode.RUN_FOLDER_NOT_WRITTEN,
-                    "The place for runs, " + runs + ", is a file. Name a folder with --runs.");
+                    "The runs folder " + runs + " is a file. Pass a folder to --runs.");
         }
         if (folder.path.toString().contains(",")) {
             throw new CodedException(
                     ErrorCode.RUN_FOLDER_NOT_WRITTEN,
                     "Kafka cannot keep its log in " + folder.path
-                            + ", a path with a comma. Choose another with --runs.");
+                            + " because the path contains a comma. Choose another with --runs.");
         }
         try {
             if (folder.isLeftOver()) {
@@ -69,27 +69,27 @@ public record RunFolder(Path path) {
         } catch (FileAlreadyExistsException e) {
             throw new CodedException(
                     ErrorCode.RUN_EXISTS,
-                    "There is a run " + name + " already, in " + folder.path + ". Begin a new one with --run "
-                            + freeName(runs, name) + ", or continue it with --resume and unchanged settings.",
+                    "Run " + name + " already exists in " + folder.path + ". Start a new one with --run "
+                            + freeName(runs, name) + ", or resume it with --resume and unchanged settings.",
                     e);
         } catch (IOException e) {
             throw folder.notWritable(e);
         }
     }
 
-    /** @throws CodedException ADG-322 if there is no such run */
+    /** Opens the folder of an existing run, or fails with ADG-322. */
     public static RunFolder existing(Path runs, String name) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (!Files.isRegularFile(folder.settings())) {
             throw new CodedException(
                     ErrorCode.RUN_FOLDER_MISSING,
                     "There is no run " + name + " in " + runs + ": no file " + folder.settings()
-                            + ". Name a run that demo or train has made there, or say with --runs where it is.");
+                            + ". Specify a run created by demo or train, or set its parent folder with --runs.");
         }
         return folder;
     }
 
-    /** A name that is not taken yet: the stem itself, or the stem with the first free number. */
+    /** Returns an unused name: the stem itself, or the stem with the first free number appended. */
     public static String freeName(Path runs, String stem) {
         String name = stem;
         for (int number = 2; Files.exists(runs.resolve(name)); number++) {
@@ -98,7 +98,7 @@ public record RunFolder(Path path) {
         return name;
     }
 
-    /** The last of the names that {@link #freeName} has given; the stem itself if it has given none. */
+    /** Returns the latest existing name in the sequence of {@link #freeName}, or the stem if there is none. */
     public static String latestName(Path runs, String stem) {
         String name = stem;
         for (int number = 2; Files.exists(runs.resolve(stem + "-" + number)); number++) {
@@ -119,7 +119,7 @@ public record RunFolder(Path path) {
         write("run.json", run.toJson());
     }
 
-    /** @throws CodedException ADG-322 if {@code run.json} cannot be read */
+    /** Reads {@code run.json}, or fails with ADG-322. */
     public RunSettings run() {
         try {
             return RunSettings.fromJson(Files.readString(settings()));
@@ -128,7 +128,7 @@ public record RunFolder(Path path) {
         }
     }
 
-    /** @throws CodedException ADG-322 if {@code local.json} cannot be read */
+    /** Reads {@code local.json}, or fails with ADG-322. */
     public LocalSettings local() {
         try {
             return JSON.readValue(path.resolve(LOCAL).toFile(), LocalSettings.class);
@@ -137,28 +137,28 @@ public record RunFolder(Path path) {
         }
     }
 
-    /** @throws CodedException ADG-709 naming the first setting that differs from those that were kept */
+    /** Fails with ADG-709, naming the first setting that differs from the saved settings. */
     public void requireUnchanged(RunSettings run, LocalSettings local) {
         requireEqual(run().values(), run.values());
         requireEqual(local().values(), local.values());
     }
 
-    private void requireEqual(Map<String, Object> kept, Map<String, Object> asked) {
+    private void requireEqual(Map<String, Object> saved, Map<String, Object> requested) {
         for (String setting :
-                Stream.concat(kept.keySet().stream(), asked.keySet().stream()).toList()) {
-            if (!Objects.equals(kept.get(setting), asked.get(setting))) {
+                Stream.concat(saved.keySet().stream(), requested.keySet().stream()).toList()) {
+            if (!Objects.equals(saved.get(setting), requested.get(setting))) {
                 String name = run().name();
                 throw new CodedException(
                         ErrorCode.RUN_SETTINGS_CHANGED,
-                        "Run " + name + " was begun with " + setting + " " + kept.getOrDefault(setting, "unset")
-                                + ", not " + asked.getOrDefault(setting, "unset") + ", and a run never changes. Begin"
-                                + " a new one with --run " + freeName(path.getParent(), name) + " and without --resume;"
-                                + " --initial-weights takes over an exported generator.");
+                        "Run " + name + " was started with " + setting + " " + saved.getOrDefault(setting, "unset")
+                                + ", not " + requested.getOrDefault(setting, "unset") + ", and its settings are fixed."
+                                + " Start a new one with --run " + freeName(path.getParent(), name) + " and without"
+                                + " --resume; --initial-weights continues from an exported generator.");
             }
         }
     }
 
-    /** Removes the folder of a run that was refused before it started. */
+    /** Removes the folder of a run that was rejected before it started. */
     public void discard() {
         try {
             FolderTree.remove(path);
@@ -167,7 +167,7 @@ public record RunFolder(Path path) {
         }
     }
 
-    /** Notes the generator's first step; from now on no new run replaces the folder. */
+    /** Records that the generator took its first step, after which a new run never replaces this folder. */
     public void markBegun() {
         write("begun", "");
     }
@@ -176,17 +176,17 @@ public record RunFolder(Path path) {
         return path.resolve("run.json");
     }
 
-    /** The file that is written last: a run that has it is over. */
+    /** The report. It is written last, so its presence marks a finished run. */
     public Path report() {
         return path.resolve("report.html");
     }
 
-    /** What all workers are given as {@code --state}. */
+    /** The folder passed to every worker as {@code --state}. */
     public Path state() {
         return path.resolve("state");
     }
 
-    /** @param role {@code generator}, {@code site-NAME} or {@code segmenter} */
+    /** The state folder of a role: {@code generator}, {@code site-NAME} or {@code segmenter}. */
     public Path stateOf(String role) {
         return state().resolve(run().name()).resolve(role);
     }
@@ -195,17 +195,17 @@ public record RunFolder(Path path) {
         return path.resolve("data");
     }
 
-    /** @param role of a child process, or {@code command} */
+    /** The log file of a child process's role, or of {@code command}. */
     public Path log(String role) {
         return path.resolve("logs").resolve(role + ".log");
     }
 
-    /** Where volumes are cut before their slices are kept. */
+    /** The temporary folder for slices extracted from volumes. */
     Path slices() {
         return path.resolve("slices");
     }
 
-    /** Writes a file of the folder whole or not at all. */
+    /** Writes a file in this folder atomically. */
     public void write(String name, String text) {
         try {
             AtomicFile.write(path.resolve(name), file -> Files.writeString(file, text));
@@ -225,7 +225,7 @@ public record RunFolder(Path path) {
     private static CodedException unreadable(Path file, Exception cause) {
         return new CodedException(
                 ErrorCode.RUN_FOLDER_MISSING,
-                file + " cannot be read: " + cause.getMessage() + ". Restore it, or begin a new run.",
+                file + " cannot be read: " + cause.getMessage() + ". Restore it, or start a new run.",
                 cause);
     }
 
@@ -233,9 +233,9 @@ public record RunFolder(Path path) {
         if (!Files.isDirectory(path) || isInUse()) {
             return false;
         }
-        Set<String> own = Files.exists(path.resolve(MARKER)) ? BEFORE_FIRST_STEP : Set.of();
+        Set<String> expected = Files.exists(path.resolve(MARKER)) ? BEFORE_FIRST_STEP : Set.of();
         try (Stream<Path> entries = Files.list(path)) {
-            return entries.allMatch(entry -> own.contains(entry.getFileName().toString()));
+            return entries.allMatch(entry -> expected.contains(entry.getFileName().toString()));
         }
     }
 

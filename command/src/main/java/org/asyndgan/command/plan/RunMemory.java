@@ -10,13 +10,13 @@ import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
- * The estimated memory of a local run's networks.
+ * The estimated memory use of a local run's networks.
  *
- * <p>Each worker checks again in its own process, with its images included.
+ * <p>Each worker repeats the check in its own process, including its images.
  *
- * @param generator with as many images as it evaluates at once
- * @param discriminator of one site, with a batch of real and one of synthetic images
- * @param uNet of the segmentation trainer and of each comparison
+ * @param generator the generator, for its largest forward pass
+ * @param discriminator one discriminator, for a real and a synthetic batch
+ * @param uNet the U-Net of the segmentation trainer or of one baseline
  * @param sites number of discriminators
  */
 public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, MemoryEstimate uNet, int sites) {
@@ -33,27 +33,27 @@ public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, 
                 sites);
     }
 
-    /** @throws CodedException ADG-610 if one process cannot have what it needs */
+    /** Fails with ADG-610 if any process would run out of memory. */
     public void require() {
-        for (MemoryEstimate need : List.of(generator, discriminator, uNet)) {
-            need.shortage().ifPresent(sentence -> {
-                throw new CodedException(ErrorCode.OUT_OF_MEMORY, sentence + ".");
+        for (MemoryEstimate estimate : List.of(generator, discriminator, uNet)) {
+            estimate.shortage().ifPresent(message -> {
+                throw new CodedException(ErrorCode.OUT_OF_MEMORY, message + ".");
             });
         }
     }
 
-    /** Such as "Memory of the networks: generator 410 MiB, discriminators 40 MiB each, U-Net 880 MiB; 1.4 GiB in all". */
+    /** Summarises the estimates in one line. */
     public String describe() {
-        return "Memory of the networks: generator " + size(bytes(generator)) + ", discriminators "
+        return "Estimated network memory: generator " + size(bytes(generator)) + ", discriminators "
                 + size(bytes(discriminator)) + " each, U-Net " + size(bytes(uNet)) + "; "
-                + size(bytes(generator) + sites * bytes(discriminator) + bytes(uNet)) + " in all";
+                + size(bytes(generator) + sites * bytes(discriminator) + bytes(uNet)) + " in total";
     }
 
-    private static long bytes(MemoryEstimate need) {
-        return need.heapBytes() + need.nativeBytes();
+    private static long bytes(MemoryEstimate estimate) {
+        return estimate.heapBytes() + estimate.nativeBytes();
     }
 
-    /** Such as "410 MiB" or "1.4 GiB". */
+    /** Formats a size, such as "410 MiB" or "1.4 GiB". */
     public static String size(long bytes) {
         return bytes < GIBIBYTE
                 ? String.format(Locale.ROOT, "%.0f MiB", Math.ceil(bytes / MEBIBYTE))

@@ -15,20 +15,20 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 
 /**
- * Chooses the settings that nobody gave, from the images and the speed of this machine.
+ * Chooses the settings that the user did not specify, based on the images and the speed of this machine.
  *
- * @param given paths of the settings that stay as they are
- * @param hours that the run may take; empty for one hour and the usual number of steps at most
+ * @param given paths of the settings that the user specified
+ * @param hours the time budget; if empty, one hour and at most the default number of steps
  */
 public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings local) {
 
-    /** The schedule that the defaults were chosen with. A sync step folds a gradient of every site. */
+    /** The number of steps that the defaults were tuned for. A sync step folds one gradient per site. */
     private static final long SYNC_STEPS = 4000;
 
-    /** The longest schedule that was measured, as a multiple of the usual one (docs/experiments.md). */
-    private static final long LONGER = 10;
+    /** The longest schedule that was measured, as a multiple of the default (docs/experiments.md). */
+    private static final long MAX_STEP_FACTOR = 10;
 
-    /** Fewer steps draw nothing useful, so a run rather ends late. */
+    /** Fewer steps give no useful images, so this minimum takes priority over the time budget. */
     private static final long MIN_STEPS = 1000;
 
     private static final List<Integer> SIZES = List.of(128, 96, 64);
@@ -40,14 +40,14 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     }
 
     /**
-     * Makes every choice. If size or steps are open, it times the networks for a few seconds.
+     * Chooses all unspecified settings. Benchmarks the networks for a few seconds if size or steps are among them.
      *
-     * @param notes receives the choices and the expected time, a sentence each
+     * @param notes receives one message per choice, and the estimated time
      */
-    public RunSettings settle(RunSettings asked, LocalData data, Consumer<String> notes) {
+    public RunSettings settle(RunSettings requested, LocalData data, Consumer<String> notes) {
         DatasetSummary images = data.summary();
         int sites = data.sites().size();
-        RunSettings run = choose(asked, "image.channels", images.channels());
+        RunSettings run = choose(requested, "image.channels", images.channels());
         run = choose(run, "image.labels", images.classes().values());
         run = choose(run, "image.symmetry", images.symmetry());
         if (!given.containsAll(Set.of("steps", "image.size"))) {
@@ -58,11 +58,11 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
             int cores = Runtime.getRuntime().availableProcessors();
             RunForecast forecast = new RunForecast(StepTimes.measure(run), sites, uNets, cores);
             run = withSchedule(run, shorterSide(run, images), forecast);
-            notes.accept(forecast.describe(run) + "; --hours, --image-size and --steps change it");
+            notes.accept(forecast.describe(run) + "; adjust with --hours, --image-size or --steps");
         }
         run = withAugmentation(run, sites, images.pairs(Split.TRAIN));
-        notes.accept("Shown to the networks " + run.image().symmetry().words() + " (--image-symmetry)"
-                + (run.discriminator().augmented() ? ", to discriminators augmented (--discriminator-augmented)" : ""));
+        notes.accept("Training images are used " + run.image().symmetry().words() + " (--image-symmetry)"
+                + (run.discriminator().augmented() ? ", with discriminator augmentation (--discriminator-augmented)" : ""));
         if (run.image().symmetry() == Augmentation.DIHEDRAL
                 && run.discriminator().kind() == DiscriminatorKind.CLASSWISE_PATCH) {
             notes.accept("If these are nuclei, --discriminator-kind segmenting_patch gives better images");
@@ -70,17 +70,17 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         return run;
     }
 
-    /** Takes the largest size at which the usual steps fit into the time: steps are worth more than pixels. */
-    RunSettings withSchedule(RunSettings asked, int shorterSide, RunForecast forecast) {
-        long usual = asked.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
+    /** Picks the largest image size at which the default steps fit the budget: steps matter more than resolution. */
+    RunSettings withSchedule(RunSettings requested, int shorterSide, RunForecast forecast) {
+        long defaultSteps = requested.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
         // Under differential privacy more steps mean more noise in each.
-        long most = hours.isPresent() && !local.hasDifferentialPrivacy() ? LONGER * usual : usual;
-        RunSettings run = asked;
-        for (int size : sizes(asked, shorterSide)) {
-            run = choose(asked, "image.size", size);
+        long maxSteps = hours.isPresent() && !local.hasDifferentialPrivacy() ? MAX_STEP_FACTOR * defaultSteps : defaultSteps;
+        RunSettings run = requested;
+        for (int size : sizes(requested, shorterSide)) {
+            run = choose(requested, "image.size", size);
             long fitting = forecast.stepsWithin(hours.orElse(1) * 3600, run);
-            run = choose(run, "steps", Math.max(MIN_STEPS, Math.min(most, fitting)));
-            if (fitting >= (given.contains("steps") ? asked.steps() : usual)) {
+            run = choose(run, "steps", Math.max(MIN_STEPS, Math.min(maxSteps, fitting)));
+            if (fitting >= (given.contains("steps") ? requested.steps() : defaultSteps)) {
                 break;
             }
         }
@@ -97,7 +97,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                 !local.hasDifferentialPrivacy() && DiscriminatorAugmentation.helps(timesSeen));
     }
 
-    /** For all sites together; an async step usually folds one gradient. */
+    /** Counts the images generated for all sites. An async step usually folds one gradient. */
     static long imagesGenerated(RunSettings run, int sites) {
         return run.steps() * run.batchSize() * (run.mode() == FoldMode.SYNC ? sites : 1);
     }

@@ -14,28 +14,28 @@ import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 
 /**
- * Seconds for each pixel on one thread, measured on a few steps of the run's networks.
+ * Single-threaded seconds per pixel, measured over a few steps of the run's networks.
  *
  * <p>Small batches suffice, because a convolution's time is proportional to the number of pixels.
  *
- * @param drawing of the generator, forward
- * @param generator step: forward, backward and Adam
- * @param discriminator step: forward and backward on a real and a synthetic image, Adam, and the synthetic image's gradient
- * @param uNet step: forward, backward and Adam
+ * @param generation the generator's forward pass
+ * @param generator a generator step: forward, backward and Adam
+ * @param discriminator a discriminator step on a real and a synthetic image, plus the synthetic image's gradient
+ * @param uNet a U-Net step: forward, backward and Adam
  */
-public record StepTimes(double drawing, double generator, double discriminator, double uNet) {
+public record StepTimes(double generation, double generator, double discriminator, double uNet) {
 
     private static final int SIDE = 64;
     private static final int BATCH = 2;
 
-    /** Warms up the JVM's compiler: its first passes are many times slower. */
+    /** Enough steps to warm up the JIT compiler; the first passes are many times slower. */
     private static final int MIN_STEPS = 6;
 
     private static final double SECONDS_EACH = 0.8;
     private static final double NANOS = 1e9;
     private static final double RATE = 1e-4;
 
-    /** Measures on one thread, as workers compute; takes a few seconds. */
+    /** Measures on one thread, as used by the workers. Takes a few seconds. */
     public static StepTimes measure(RunSettings run) {
         int threads = Threads.count();
         Engine.useThreads(1);
@@ -63,7 +63,7 @@ public record StepTimes(double drawing, double generator, double discriminator, 
         }
     }
 
-    /** The output serves as its own gradient: the time of a loss is negligible. */
+    /** Times a training step. The output is reused as its gradient, since the cost of a loss is negligible. */
     private static double secondsOfStep(Network network, FloatTensor input, long... seeds) {
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
         return seconds(() -> {
@@ -73,7 +73,7 @@ public record StepTimes(double drawing, double generator, double discriminator, 
         });
     }
 
-    /** The fastest of several runs. On a CPU it is processor time, so that other programs do not count. */
+    /** Returns the fastest of several runs. Uses CPU time where possible, to exclude other programs. */
     private static double seconds(Runnable step) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         boolean isGpu = "cuda".equals(System.getProperty(Engine.DEVICE));

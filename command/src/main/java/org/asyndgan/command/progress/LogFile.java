@@ -13,14 +13,14 @@ import org.slf4j.LoggerFactory;
 /** Configures logback. Stack traces go to a file; a child process keeps the configuration that it was started with. */
 public final class LogFile {
 
-    private static final String TOLD = "logback.configurationFile";
+    private static final String CONFIGURATION_PROPERTY = "logback.configurationFile";
     private static final String FILE = "org.asyndgan.log";
     private static final String FORMAT = "ASYNDGAN_LOG_FORMAT";
-    private static boolean isConfigured = System.getProperty(TOLD) != null;
+    private static boolean isConfigured = System.getProperty(CONFIGURATION_PROPERTY) != null;
 
     private LogFile() {}
 
-    /** Logs to the screen and the file, or as JSON to the screen only if ASYNDGAN_LOG_FORMAT is {@code json}. */
+    /** Logs to the console and the file, or only to the console as JSON if ASYNDGAN_LOG_FORMAT is {@code json}. */
     public static void ofWorker(Path file) {
         if (!isConfigured && "json".equalsIgnoreCase(System.getenv(FORMAT))) {
             configure("logback-worker-json.xml");
@@ -58,10 +58,10 @@ public final class LogFile {
     }
 
     private static String configuration(String resource) {
-        return "-D" + TOLD + "=" + LogFile.class.getPackageName().replace('.', '/') + "/" + resource;
+        return "-D" + CONFIGURATION_PROPERTY + "=" + LogFile.class.getPackageName().replace('.', '/') + "/" + resource;
     }
 
-    /** A site's log holds losses on real images. */
+    /** Creates a file that only its owner can read, because a site's log contains losses on real images. */
     static void createPrivate(Path file) {
         try {
             Files.createDirectories(
@@ -87,7 +87,7 @@ public final class LogFile {
             configurator.doConfigure(LogFile.class.getResource(resource));
             isConfigured = true;
         } catch (JoranException e) {
-            throw new IllegalStateException("The log's own configuration " + resource + " is wrong", e);
+            throw new IllegalStateException("The logging configuration " + resource + " is invalid", e);
         }
     }
 }

@@ -15,8 +15,8 @@ import org.asyndgan.imaging.inspect.Inspection;
 /** Prints a command's stages and their progress: a bar on a terminal, else a line every 10 s. Not thread-safe. */
 public final class Screen implements ExperimentObserver, AutoCloseable {
 
-    private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
-    private static final int WIDEST_BAR = 160;
+    private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
+    private static final int MAX_BAR_WIDTH = 160;
 
     private final PrintStream out;
     private final InstantSource clock;
@@ -24,7 +24,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     private final Instant start;
     private ProgressBar bar;
 
-    /** The first report of the stage's progress, from which the rate counts; null before it. */
+    /** The time of the stage's first progress update, from which the rate is computed; null until then. */
     private Instant firstSeen;
 
     private long firstDone;
@@ -37,7 +37,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
         this.start = clock.instant();
     }
 
-    /** Standard output, in UTF-8 whatever the locale. */
+    /** Opens a screen on standard output, in UTF-8 regardless of the locale. */
     public static Screen open() {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         return new Screen(out, InstantSource.system(), Boolean.getBoolean("org.asyndgan.terminal"));
@@ -57,7 +57,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
     /**
      * Prints the remarks and warnings about a data set.
      *
-     * @throws org.asyndgan.imaging.dataset.DatasetException ADG-220 for serious warnings that were not accepted
+     * @throws org.asyndgan.imaging.dataset.DatasetException ADG-220 for serious warnings unless they are ignored
      */
     public void show(Inspection inspection, boolean ignoresWarnings) {
         inspection.remarks().forEach(this::note);
@@ -71,13 +71,13 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
         if (firstSeen == null) {
             firstSeen = now;
             firstDone = done;
-            nextLine = now.plus(BETWEEN_LINES);
+            nextLine = now.plus(LINE_INTERVAL);
         }
         if (isTerminal) {
             bar = bar == null ? newBar(unit, done, total) : bar;
             bar.stepTo(done).setExtraMessage(" " + details);
         } else if (!now.isBefore(nextLine) || (done >= total && !nextLine.equals(Instant.MAX))) {
-            nextLine = done < total ? now.plus(BETWEEN_LINES) : Instant.MAX;
+            nextLine = done < total ? now.plus(LINE_INTERVAL) : Instant.MAX;
             note((unit + " " + done + "/" + total + rate(done, total, now) + "  " + details).strip());
         }
     }
@@ -105,7 +105,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
                 .startsFrom(done, Duration.ZERO)
                 .setUnit(" " + unit, 1)
                 .showSpeed()
-                .setMaxRenderedLength(WIDEST_BAR)
+                .setMaxRenderedLength(MAX_BAR_WIDTH)
                 .setConsumer(new ConsoleProgressBarConsumer(out))
                 .build();
     }

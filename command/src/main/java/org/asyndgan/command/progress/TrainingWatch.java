@@ -29,7 +29,7 @@ public final class TrainingWatch {
         }
         step = Math.max(step, event.step());
         if (event.type().equals("stepped")) {
-            // A new epoch takes lost steps again.
+            // A new generator epoch repeats the steps that were lost.
             curves.values().forEach(curve -> curve.tailMap(event.step()).clear());
             event.values().forEach((name, value) -> {
                 if (CURVE.matcher(name).matches()) {
@@ -39,12 +39,12 @@ public final class TrainingWatch {
         }
     }
 
-    /** What a person has to be told of an event: that a site does not take part, or that no step can be taken. */
+    /** Returns a message for events that need attention: a copy alarm, an absent site or a stalled run. */
     public static Optional<String> noteOf(RunEvent event) {
         if (event.type().equals("copied")) {
             return Optional.of(
-                    "The copy check of " + event.source() + " has raised an alarm: a synthetic image is very close"
-                            + " to a real one. The data card will say so (" + ErrorCode.COPY_ALARM + ").");
+                    "The copy check of " + event.source() + " has raised an alarm: a synthetic image is very close to"
+                            + " a real one. The data card will report it (" + ErrorCode.COPY_ALARM + ").");
         }
         if (!event.source().equals("generator")) {
             return Optional.empty();
@@ -63,12 +63,12 @@ public final class TrainingWatch {
         return step;
     }
 
-    /** The latest number of this name from a source. */
+    /** The latest numeric value that a source reported under this name. */
     public Optional<Double> value(String source, String name) {
         return Optional.ofNullable(values.get(source + " " + name));
     }
 
-    /** The latest text of this name from a source. */
+    /** The latest text value that a source reported under this name. */
     public Optional<String> text(String source, String name) {
         return Optional.ofNullable(texts.get(source + " " + name));
     }

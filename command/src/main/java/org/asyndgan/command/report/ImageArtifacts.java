@@ -11,32 +11,32 @@ import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.imaging.metric.Variety;
 
 /**
- * Measures two defects of released images: checkerboard artefacts and mode collapse.
+ * Measures two defects of synthetic images: checkerboard artefacts and mode collapse.
  *
- * @param grid share of the fine detail that repeats every few pixels, see {@link GridPattern}
- * @param realGrid the same of the real images
- * @param variety of the images, 1 being that of real ones, see {@link Variety}
+ * @param grid fraction of fine detail that repeats every few pixels, see {@link GridPattern}
+ * @param realGrid the same measure for the real images
+ * @param variety diversity relative to the real images, see {@link Variety}
  */
 public record ImageArtifacts(double grid, double realGrid, double variety) {
 
     /**
-     * Excess over the real images' share at which a grid is visible. Vessels drawn through transposed
-     * convolutions for 500 steps had 0.27, brains drawn without them 0.02.
+     * The excess over real images at which a checkerboard is visible. Vessel images from a transposed-convolution
+     * decoder scored 0.27 after 500 steps; brain images generated without one scored 0.02.
      */
-    static final double PLAIN_GRID = 0.15;
+    static final double VISIBLE_GRID = 0.15;
 
-    /** Variety below which the generator has collapsed; the demo's images, which are good ones, have 0.67. */
+    /** Variety below which the generator has collapsed; the demo's images score 0.67. */
     static final double COLLAPSED = 0.25;
 
     private static final int MAX_COUNT = 200;
 
-    /** Compares as many released images as real ones, if there are two of each. */
-    public static Optional<ImageArtifacts> of(List<TrainingSample> released, List<TrainingSample> real) {
-        int count = Math.min(MAX_COUNT, Math.min(released.size(), real.size()));
+    /** Compares equal numbers of synthetic and real images. Returns empty if either list has fewer than two. */
+    public static Optional<ImageArtifacts> of(List<TrainingSample> generated, List<TrainingSample> real) {
+        int count = Math.min(MAX_COUNT, Math.min(generated.size(), real.size()));
         if (count < 2) {
             return Optional.empty();
         }
-        List<TrainingSample> synthetic = spread(released, count);
+        List<TrainingSample> synthetic = spread(generated, count);
         List<TrainingSample> others = spread(real, count);
         return Optional.of(
                 new ImageArtifacts(grid(synthetic), grid(others), Variety.of(features(others), features(synthetic))));
@@ -50,31 +50,31 @@ public record ImageArtifacts(double grid, double realGrid, double variety) {
         return chosen;
     }
 
-    private static double grid(List<TrainingSample> pairs) {
-        return GridPattern.of(pairs.stream().map(TrainingSample::image).toList());
+    private static double grid(List<TrainingSample> samples) {
+        return GridPattern.of(samples.stream().map(TrainingSample::image).toList());
     }
 
-    private static List<double[]> features(List<TrainingSample> pairs) {
-        TrainingSample first = pairs.get(0);
+    private static List<double[]> features(List<TrainingSample> samples) {
+        TrainingSample first = samples.get(0);
         RandomFeatures features =
                 new RandomFeatures(first.image().dim(0), first.labels().classes());
-        return pairs.stream()
-                .map(pair -> features.of(pair.image(), pair.labels()))
+        return samples.stream()
+                .map(sample -> features.of(sample.image(), sample.labels()))
                 .toList();
     }
 
-    /** What is wrong and what to change, in whole sentences with a blank after each; empty if nothing is. */
+    /** Describes each defect and its remedy, with a trailing space; empty if there are no defects. */
     String text() {
-        return (grid - realGrid < PLAIN_GRID
+        return (grid - realGrid < VISIBLE_GRID
                         ? ""
-                        : "A grid lies over the images: " + TextTable.percent(grid)
-                                + " of their fine detail repeats every few pixels, of that of real images "
-                                + TextTable.percent(realGrid) + ". Use --generator-decoder=nearest_mask. ")
+                        : "The images have checkerboard artefacts: " + TextTable.percent(grid)
+                                + " of their fine detail repeats every few pixels, compared with "
+                                + TextTable.percent(realGrid) + " in real images. Use --generator-decoder=nearest_mask. ")
                 + (variety < COLLAPSED
                         ? String.format(
                                 Locale.ROOT,
-                                "The images are nearly all the same: they differ from each other %.2f times as much as real"
-                                        + " ones. Use a lower --learning-rate. ",
+                                "The images are nearly identical (mode collapse): their diversity is %.2f times that"
+                                        + " of real images. Use a lower --learning-rate. ",
                                 variety)
                         : "");
     }

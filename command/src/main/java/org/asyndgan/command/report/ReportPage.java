@@ -15,7 +15,7 @@ import org.asyndgan.experiment.LineChart.Curve;
 import org.asyndgan.experiment.ScoreTable;
 import org.asyndgan.experiment.TextTable;
 
-/** The report as one HTML page that needs no other file and no network. */
+/** Renders the report as a self-contained HTML page. */
 final class ReportPage {
 
     private static final List<String> TRAFFIC = List.of(
@@ -26,13 +26,13 @@ final class ReportPage {
     static String html(RunReport report, String pictures, SyntheticFolder synthetic) {
         List<String> page = new ArrayList<>();
         page.add(Html.verdict(report.verdict()));
-        page.add(Html.heading("What the images are worth"));
+        page.add(Html.heading("Segmentation scores"));
         page.add(new ScoreTable(report.scores()).html());
         page.add(pictures);
         report.training().ifPresent(gan -> {
             page.add(Html.heading("Previews and losses"));
             page.add(charts(gan));
-            page.add(Html.heading("What went through Kafka"));
+            page.add(Html.heading("Kafka traffic"));
             page.add(new TextTable(
                             TRAFFIC,
                             report.sites().stream().map(ReportPage::row).toList())
@@ -45,8 +45,8 @@ final class ReportPage {
         }
         List<List<String>> settings = new ArrayList<>();
         report.provenance().forEach((name, value) -> settings.add(List.of(name, value.toString())));
-        page.add(Html.heading("How to get these numbers again"));
-        page.add("<details><summary>Machine, versions and settings; it took " + RunForecast.time(report.wallSeconds())
+        page.add(Html.heading("Reproducibility"));
+        page.add("<details><summary>Machine, versions and settings; total time: " + RunForecast.time(report.wallSeconds())
                 + "</summary>" + new TextTable(List.of("name", "value"), settings).html() + "</details>");
         return Html.page("AsynDGAN run " + report.run(), page);
     }
@@ -60,8 +60,8 @@ final class ReportPage {
                     .put(score.step(), value));
         }
         return Html.grid(List.of(
-                chart("contrast of the masks’ classes in the previews", contrast),
-                chart("change from preview to preview", Map.of("all sites", change)),
+                chart("class contrast in the previews", contrast),
+                chart("change between consecutive previews", Map.of("all sites", change)),
                 chart("generator’s loss at each site", gan.adversarialLoss()),
                 gan.discriminatorLoss().values().stream().allMatch(Map::isEmpty)
                         ? Html.note("The discriminators’ losses depend on real images and stay at the sites, unless"

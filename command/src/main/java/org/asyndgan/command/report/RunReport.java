@@ -21,13 +21,13 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.ScoreTable;
 
 /**
- * The numbers of a finished run, as {@code report.json} holds them.
+ * The results of a finished run, as stored in {@code report.json}.
  *
  * @param sites ordered by name; empty in the report of a segmentation trainer
- * @param scores of all U-Nets, that of the synthetic images first
- * @param wallSeconds from the command's start to the last score
- * @param provenance start, machine, versions and settings, by name
- * @param flaws empty if there are too few images to measure them
+ * @param scores of all U-Nets, starting with the one trained on synthetic images
+ * @param wallSeconds time from the start of the command to the last score
+ * @param provenance start time, machine, versions and settings, by name
+ * @param flaws image artefacts; empty if there are too few images to measure them
  * @param training empty in the report of a segmentation trainer
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -44,13 +44,13 @@ public record RunReport(
     private static final ObjectMapper JSON = new ObjectMapper().registerModule(new Jdk8Module());
 
     /**
-     * The report of a command that ends now, without the GAN's training.
+     * Creates a report that ends at the current time and has no GAN summary.
      *
-     * @param own settings beside those of the run, by name
+     * @param extra settings in addition to the run settings, by name
      */
     public static RunReport of(
             RunSettings run,
-            Map<String, Object> own,
+            Map<String, Object> extra,
             Instant start,
             List<UNetScore> scores,
             Optional<ImageArtifacts> flaws) {
@@ -62,7 +62,7 @@ public record RunReport(
         provenance.put("processors", Runtime.getRuntime().availableProcessors());
         provenance.put("memory", RunMemory.size(memory));
         provenance.putAll(Versions.all());
-        provenance.putAll(own);
+        provenance.putAll(extra);
         provenance.putAll(run.values());
         double seconds = Duration.between(start, Instant.now()).toMillis() / 1000.0;
         return new RunReport(run.name(), run.seed(), List.of(), scores, seconds, provenance, flaws, Optional.empty());
@@ -72,7 +72,7 @@ public record RunReport(
         return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, flaws, Optional.of(gan));
     }
 
-    /** The result in a few sentences: Dice, flaws of the images, whether the training was long enough, and copies. */
+    /** Summarises the result: Dice, image artefacts, convergence and the copy check. */
     public String verdict() {
         String convergence = training.map(GanSummary::convergence)
                 .map(found -> found.sentence() + " " + found.advice())
@@ -95,24 +95,24 @@ public record RunReport(
     }
 
     /**
-     * What went through Kafka for one site. Bytes are counted as the broker stores them.
+     * The Kafka traffic of one site. Bytes are counted as stored by the broker.
      *
-     * @param images real training images, which stayed at the site
-     * @param batches that it answered
-     * @param gradients that were folded
-     * @param privacy its differential privacy in words; empty for none
+     * @param images number of real training images, which stayed at the site
+     * @param batches number of batches that the site answered
+     * @param gradients number of gradients that were folded
+     * @param privacy a description of its differential privacy guarantee; empty if there is none
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record SiteTraffic(
             String name, long images, long batches, long gradients, long bytesIn, long bytesOut, String privacy) {}
 
     /**
-     * How the GAN's training went.
+     * A summary of the GAN's training.
      *
      * @param generator its {@code parameters} and {@code stepsPerSecond}
-     * @param copyCheck its result at the sites, in whole sentences
+     * @param copyCheck a description of the sites' copy check results
      * @param adversarialLoss by site and step
-     * @param discriminatorLoss by site and step; empty for a site that keeps it
+     * @param discriminatorLoss by site and step; empty for a site that does not share it
      */
     public record GanSummary(
             long steps,

@@ -42,7 +42,8 @@ public record SyntheticFolder(Path path) {
     }
 
     /**
-     * Checks that the existing data set was written from these samples. A run's name alone may have been used twice.
+     * Checks that the existing data set was written from these samples. The run name is not enough, since names can be
+     * reused.
      *
      * @throws CodedException ADG-460 if it was not
      */
@@ -57,8 +58,8 @@ public record SyntheticFolder(Path path) {
         }
         throw new CodedException(
                 ErrorCode.OTHER_DATASET,
-                path + " holds another data set than that of run " + run
-                        + ", and was not changed. Name a new folder with --out.",
+                path + " contains a data set that is not from run " + run
+                        + ", and was not changed. Choose a new folder with --out.",
                 cause);
     }
 
@@ -76,13 +77,13 @@ public record SyntheticFolder(Path path) {
     }
 
     /**
-     * Writes it, unless it exists.
+     * Writes the data set, unless it already exists.
      *
      * @param samples at least one
-     * @param run its name
-     * @param scores for the data card; empty where there are none yet
-     * @param classes names of the classes from 1 on; empty where nobody has named them
-     * @throws CodedException ADG-712 if the disk has no room for it, or it cannot be written
+     * @param run the name of the run
+     * @param scores for the data card; may be empty
+     * @param classes names of the foreground classes; empty if they are unnamed
+     * @throws CodedException ADG-712 if the disk is too full or the data set cannot be written
      */
     public void write(List<SyntheticSample> samples, String run, List<UNetScore> scores, List<String> classes) {
         if (exists()) {
@@ -90,13 +91,13 @@ public record SyntheticFolder(Path path) {
         }
         requireRoom(bytes(samples), RunDisk.free(path));
         try {
-            FolderTree.write(path, fresh -> {
+            FolderTree.write(path, temporary -> {
                 for (int i = 0; i < samples.size(); i++) {
-                    write(fresh, String.format("synthetic_%05d", i + 1), samples.get(i));
+                    write(temporary, String.format("synthetic_%05d", i + 1), samples.get(i));
                 }
-                dataset(samples, classes).writeTo(fresh);
-                Files.writeString(fresh.resolve(ORIGIN_FILE), identity(samples, run));
-                Files.writeString(fresh.resolve("README.md"), new DataCard(run, samples, scores).text());
+                dataset(samples, classes).writeTo(temporary);
+                Files.writeString(temporary.resolve(ORIGIN_FILE), identity(samples, run));
+                Files.writeString(temporary.resolve("README.md"), new DataCard(run, samples, scores).text());
             });
         } catch (IOException | UncheckedIOException e) {
             throw new CodedException(
@@ -111,7 +112,7 @@ public record SyntheticFolder(Path path) {
             throw new CodedException(
                     ErrorCode.DATASET_NOT_WRITTEN,
                     "The synthetic data set takes up to " + RunMemory.size(bytes) + ", and the disk of " + path
-                            + " has " + RunMemory.size(free) + " left. Make room first.");
+                            + " has " + RunMemory.size(free) + " free. Free up space and try again.");
         }
     }
 

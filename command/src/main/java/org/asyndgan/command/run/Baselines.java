@@ -18,8 +18,8 @@ import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
- * Trains the U-Nets on real images in background threads. They do not depend on the GAN, so they use the processor time
- * in which its workers wait for each other. A resumed run keeps the scores that it has.
+ * Trains the baseline U-Nets on real images in background threads. They do not depend on the GAN, so they can use the
+ * CPU while its workers wait for each other. A resumed run reuses existing scores.
  */
 final class Baselines implements AutoCloseable {
 
@@ -32,7 +32,7 @@ final class Baselines implements AutoCloseable {
         this.run = run;
     }
 
-    /** Begins to train, one U-Net at a time. */
+    /** Starts training, one U-Net at a time. */
     void start(LocalData data, RunFolder folder) {
         // As in the segmentation trainer, so that scores do not depend on the number of cores.
         Engine.useThreads(1);
@@ -43,11 +43,11 @@ final class Baselines implements AutoCloseable {
         }
     }
 
-    /** Trains up to so many at once from now on, as far as memory allows. */
+    /** Allows up to {@code cores} U-Nets to train concurrently, as far as memory permits. */
     void useCores(int cores) {
         MemoryEstimate each = SegmentationTraining.memory(run);
         int count = 1;
-        // The memory of one more is left to the broker and the images.
+        // Reserves the memory of one extra U-Net for the broker and the images.
         for (MemoryEstimate all = each.plus(each).plus(each);
                 count < cores && all.shortage().isEmpty();
                 all = all.plus(each)) {
@@ -60,12 +60,12 @@ final class Baselines implements AutoCloseable {
         return scores.size();
     }
 
-    /** Training steps of all so far. */
+    /** The total number of training steps so far. */
     long steps() {
         return steps.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** The scores that are there by now. Throws what a failed training has thrown. */
+    /** Returns the scores available so far, and rethrows the exception of any failed training. */
     List<UNetScore> finished() {
         return scores.stream()
                 .filter(CompletableFuture::isDone)

@@ -13,7 +13,7 @@ import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.localstack.ClassArchive;
 
 /**
- * Starts subcommands as child processes, with the Java, the class path and the JVM options of this one.
+ * Starts subcommands as child processes, with this process's Java runtime, class path and JVM options.
  *
  * <p>A child computes on one thread, so its results do not depend on the number of cores. It ignores Ctrl-C, which a
  * terminal sends to all processes at once: the parent stops its children in order.
@@ -21,11 +21,11 @@ import org.asyndgan.localstack.ClassArchive;
 public final class Launcher {
 
     private static final String MAIN = "org.asyndgan.command.Asyndgan";
-    private static final String DEAF = "trap '' INT HUP; exec \"$@\"";
+    private static final String IGNORE_SIGNALS = "trap '' INT HUP; exec \"$@\"";
 
     /**
-     * For whoever computes for long: the second compiler begins ten times later than it would, so that it compiles what
-     * training repeats and not what a start does. Without it a step would cost a quarter more.
+     * Raises the C2 thresholds tenfold for long-running workers, so that C2 compiles the training loop but not start-up
+     * code. Without C2, a step would take 25 % longer.
      */
     private static final List<String> COMPILE_LATE = List.of(
             "-XX:CICompilerCount=2",
@@ -34,7 +34,7 @@ public final class Launcher {
             "-XX:Tier4CompileThreshold=150000",
             "-XX:Tier4BackEdgeThreshold=400000");
 
-    /** For whoever only watches and serves: a quick start, and the cores are left to the others. */
+    /** C1 only, for the live page: it starts quickly and leaves the cores to the other workers. */
     private static final List<String> COMPILE_ONCE = List.of("-XX:TieredStopAtLevel=1");
 
     private final RunFolder folder;
@@ -44,18 +44,18 @@ public final class Launcher {
         this(folder, List.of());
     }
 
-    /** @param javaOptions more options for Java, such as {@code -Xmx2g}; they win over ours */
+    /** Creates a launcher with extra JVM options, such as {@code -Xmx2g}, which override the defaults. */
     public Launcher(RunFolder folder, List<String> javaOptions) {
         this.folder = folder;
         this.javaOptions = List.copyOf(javaOptions);
     }
 
     /**
-     * Starts one.
+     * Starts a child process.
      *
-     * @param name of its log
+     * @param name the name of its log file
      * @param arguments the subcommand and its flags
-     * @throws CodedException ADG-705 if the operating system refuses
+     * @throws CodedException ADG-705 if the process cannot be started
      */
     public WorkerProcess start(String name, List<String> arguments) {
         Path log = folder.log(name);
@@ -65,7 +65,7 @@ public final class Launcher {
         return start(name, log, builder);
     }
 
-    /** Starts one whose screen is ours; only its log goes to the file of this name. */
+    /** Starts a child process that shares this terminal. Only its log goes to the named file. */
     public WorkerProcess startInForeground(String name, List<String> arguments) {
         Path log = folder.log(name);
         return start(name, log, new ProcessBuilder(command(LogFile.ofChild(log), arguments)).inheritIO());
@@ -78,7 +78,7 @@ public final class Launcher {
         builder.environment().put("OMP_NUM_THREADS", "1");
         builder.environment().put("OMP_WAIT_POLICY", "PASSIVE");
         try {
-            // Of a run that goes on, the log begins with what earlier processes wrote.
+            // In a resumed run, the log already contains the output of earlier processes.
             long before = Files.exists(log) ? Files.size(log) : 0;
             return new WorkerProcess(name, builder.start(), log, before);
         } catch (IOException e) {
@@ -91,7 +91,7 @@ public final class Launcher {
     }
 
     private List<String> command(List<String> logging, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", DEAF, "asyndgan"));
+        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", IGNORE_SIGNALS, "asyndgan"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // One computing thread: the simplest collector, and no more compiler threads than needed.
         command.addAll(List.of("-XX:+UseSerialGC", "-Djava.awt.headless=true"));

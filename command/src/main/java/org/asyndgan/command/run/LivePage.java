@@ -8,54 +8,54 @@ import java.util.Optional;
 import org.asyndgan.command.progress.Screen;
 import picocli.CommandLine.Option;
 
-/** The options and the process of a local run's live page. If the page fails, the run goes on without it. */
+/** The options and the process of a local run's live page. If the page fails, the run continues without it. */
 public final class LivePage implements AutoCloseable {
 
-    @Option(names = "--no-live", description = "Leaves out the live page on 127.0.0.1.")
-    private boolean isLeftOut;
+    @Option(names = "--no-live", description = "Disables the live page on 127.0.0.1.")
+    private boolean isDisabled;
 
-    @Option(names = "--live-port", paramLabel = "PORT", description = "Port of the live page (any that is free).")
+    @Option(names = "--live-port", paramLabel = "PORT", description = "Port of the live page (any free port).")
     private int port;
 
     @Option(names = "--open", description = "Opens the live page in a browser.")
     private boolean isOpened;
 
     private Optional<WorkerProcess> process = Optional.empty();
-    private boolean isTold;
+    private boolean isAnnounced;
 
-    /** @throws IllegalArgumentException if the options are wrong */
+    /** Throws {@link IllegalArgumentException} if the options are invalid or contradictory. */
     public void requireConsistent() {
         if (port < 0 || port > 65_535) {
             throw new IllegalArgumentException(
-                    "--live-port " + port + " must be from 1 to 65535, or 0 for any that is free");
+                    "--live-port " + port + " must be from 1 to 65535, or 0 for any free port");
         }
-        if (isLeftOut && (port != 0 || isOpened)) {
-            throw new IllegalArgumentException("--open and --live-port need the live page; leave out --no-live");
+        if (isDisabled && (port != 0 || isOpened)) {
+            throw new IllegalArgumentException("--open and --live-port require the live page; remove --no-live");
         }
     }
 
     void start(WorkerCommands commands) {
-        if (!isLeftOut) {
+        if (!isDisabled) {
             List<String> command = commands.of("live", List.of("--http-port=" + port));
             process = Optional.of(new Launcher(commands.folder()).start("live", command));
         }
     }
 
-    /** Prints its address, or its failure, the first time that either is known. */
-    void tell(Screen screen) {
-        if (isTold || process.isEmpty()) {
+    /** Prints the page's address, or its failure to start, once. */
+    void announce(Screen screen) {
+        if (isAnnounced || process.isEmpty()) {
             return;
         }
         Optional<URI> address = process.get().endpoint();
         if (address.isPresent()) {
-            isTold = true;
+            isAnnounced = true;
             screen.note("Live page: " + address.get());
             if (isOpened) {
                 open(address.get(), screen);
             }
         } else if (!process.get().isAlive()) {
-            isTold = true;
-            screen.note("The live page did not start; the run goes on without it. Its log is logs/live.log.");
+            isAnnounced = true;
+            screen.note("The live page did not start; the run continues without it. Its log is logs/live.log.");
         }
     }
 
@@ -74,8 +74,8 @@ public final class LivePage implements AutoCloseable {
     @Override
     public void close() {
         process.ifPresent(page -> {
-            page.askToEnd();
-            page.awaitEnd(Duration.ofSeconds(10));
+            page.requestStop();
+            page.awaitExit(Duration.ofSeconds(10));
         });
     }
 }

@@ -10,7 +10,7 @@ import org.asyndgan.worker.StopSignal;
 /** Replays the generator of a local run in a child process like the one that trained it. */
 public record LocalReplay(RunFolder folder) {
 
-    /** @throws CodedException ADG-322 if there is no such run */
+    /** Opens a local run for replay, or fails with ADG-322 if it does not exist. */
     public static LocalReplay of(Path runs, String name) {
         return new LocalReplay(RunFolder.existing(runs, name));
     }
@@ -24,7 +24,7 @@ public record LocalReplay(RunFolder folder) {
         try (StopSignal stop = StopSignal.ofThisProcess();
                 LocalStack stack = LocalStack.open(folder.path())) {
             List<String> command = new WorkerCommands(stack, folder).of("replay", flags);
-            return new Launcher(folder).startInForeground("replay", command).awaitEnd(stop);
+            return new Launcher(folder).startInForeground("replay", command).awaitExit(stop);
         }
     }
 
@@ -32,7 +32,7 @@ public record LocalReplay(RunFolder folder) {
     public boolean isEqual(LocalStack stack) {
         try (StopSignal stop = StopSignal.ofThisProcess()) {
             List<String> command = new WorkerCommands(stack, folder).of("replay", List.of());
-            return new Launcher(folder).start("replay", command).awaitEnd(stop) == 0;
+            return new Launcher(folder).start("replay", command).awaitExit(stop) == 0;
         }
     }
 }

@@ -32,12 +32,12 @@ import org.asyndgan.worker.StopSignal;
 /**
  * Executes one run on this machine from its start to its report.
  *
- * <p>Broker and registry belong to this process, and every worker is a child process. All are ended before this process
- * is. A worker that fails is not restarted: the run ends with its message.
+ * <p>This process owns the broker and the registry, and every worker is a child process. All are stopped before it
+ * exits. A worker that fails is not restarted: the run fails with the worker's error message.
  */
 public final class LocalRun {
 
-    private static final Duration TURN = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int STOPPED = 130;
     private static final long LONG_RUN_STEPS = 1000;
 
@@ -53,7 +53,7 @@ public final class LocalRun {
     private final StopSignal stop;
     private final Thread archiving = new Thread(() -> ClassArchive.ofWorkers().make(), "class-archive");
 
-    /** @param folder with the run's settings in it */
+    /** Prepares a run whose settings have been saved in {@code folder}. */
     public LocalRun(RunFolder folder, LocalData data, Screen screen, LivePage page) {
         this.folder = folder;
         this.run = folder.run();
@@ -68,7 +68,7 @@ public final class LocalRun {
     }
 
     /**
-     * Begins or resumes the run; call it once.
+     * Starts or resumes the run. Call it only once.
      *
      * @return the exit code: 0 with a report, 130 after a signal
      * @throws CodedException if a worker fails or the folder cannot be written
@@ -82,11 +82,11 @@ public final class LocalRun {
             start();
             try (RunTail<RunEvent> events = workers.events();
                     RunTail<Preview> previews = RunTail.previews(workers.link(), run)) {
-                BooleanSupplier read = () -> recorder.take(events.poll(), previews.poll());
+                BooleanSupplier read = () -> recorder.add(events.poll(), previews.poll());
                 trainGan(read);
                 trainUNets(read);
             } finally {
-                endArchiving(); // before stop is closed, which lets the JVM end
+                endArchiving(); // before stop is closed, which lets the JVM exit
             }
             report();
             return 0;
@@ -104,9 +104,9 @@ public final class LocalRun {
         }
     }
 
-    /** Returns when the generator has published the run. Workers of a finished run end at once. */
+    /** Returns when the generator has published the run. Workers of a finished run exit immediately. */
     private void start() {
-        screen.stage("Starting Kafka, the schema registry, the generator and one process a site");
+        screen.stage("Starting Kafka, the schema registry, the generator and one process per site");
         workers.roles().stream().filter(role -> !role.equals(SEGMENTER)).forEach(workers::start);
         stack.start();
         try (RunCatalog catalog = new RunCatalog(workers.link())) {
@@ -119,15 +119,15 @@ public final class LocalRun {
         folder.markBegun();
         screen.stage("Training the generator: " + run.steps() + " "
                 + run.mode().name().toLowerCase(Locale.ROOT) + " steps, batch size " + run.batchSize());
-        // Only now, so that they do not delay the first step.
+        // Started after the first step, so that they do not delay it.
         workers.start(SEGMENTER);
         page.start(new WorkerCommands(stack, folder));
-        // For later starts. A short run on few cores has no time to spare for it.
+        // The class archive speeds up later starts, but is not worth its cost in a short run on few cores.
         if (run.steps() >= LONG_RUN_STEPS || Runtime.getRuntime().availableProcessors() > 2) {
             archiving.start();
         }
         if (folder.local().baselines()) {
-            screen.note("Meanwhile U-Nets learn from the real images, for comparison");
+            screen.note("Training baseline U-Nets on the real images in the background");
             baselines.start(data, folder);
             baselines.useCores(
                     Runtime.getRuntime().availableProcessors() - data.sites().size());
@@ -140,7 +140,7 @@ public final class LocalRun {
 
     private void trainUNets(BooleanSupplier read) {
         screen.stage("Training a U-Net on the synthetic images"
-                + (baselines.count() > 0 ? ", and finishing the others" : ""));
+                + (baselines.count() > 0 ? ", and finishing the baselines" : ""));
         baselines.useCores(Runtime.getRuntime().availableProcessors());
         long each = run.segmentation().steps();
         await(read, () -> {
@@ -150,22 +150,22 @@ public final class LocalRun {
         });
     }
 
-    /** @param read takes records in, and says whether more may be waiting */
+    /** Polls until {@code isOver} holds and {@code read}, which returns whether it got records, is drained. */
     private void await(BooleanSupplier read, BooleanSupplier isOver) {
         while (true) {
             if (stop.isRequested()) {
-                screen.stage("Stopping; --resume continues the run");
+                screen.stage("Stopping; use --resume to continue the run");
                 throw new CancellationException();
             }
             stack.broker().requireHealthy();
             workers.requireHealthy();
-            page.tell(screen);
+            page.announce(screen);
             boolean wasOver = isOver.getAsBoolean();
             if (!read.getAsBoolean()) {
                 if (wasOver) {
                     return;
                 }
-                stop.await(TURN);
+                stop.await(POLL_INTERVAL);
             }
         }
     }
@@ -194,7 +194,7 @@ public final class LocalRun {
                 hasAllClasses ? data.summary().classes().namesFrom1() : List.of());
         screen.note(
                 recorder.writeReport(folder, scores, samples, stack.broker()).verdict());
-        screen.note("Read " + folder.report());
+        screen.note("Report: " + folder.report());
         screen.note("The synthetic data set is in " + synthetic.path() + "; to train nnU-Net on it:");
         screen.note(synthetic.nnUNet(run.name()));
     }

@@ -22,8 +22,8 @@ import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.transport.log.LinkSettings;
 
 /**
- * The workers of one run as child processes, which the caller starts and ends by role. The generator gets the run file;
- * every other worker gets only its own settings. Not thread-safe.
+ * The workers of one run as child processes, which the caller starts and stops by role. The generator gets the run
+ * file; every other worker gets only its own settings. Not thread-safe.
  */
 public final class ManagedWorkers implements AutoCloseable {
 
@@ -40,11 +40,11 @@ public final class ManagedWorkers implements AutoCloseable {
     private final Map<String, WorkerProcess> started = new LinkedHashMap<>();
 
     /**
-     * Writes the run's settings and makes its topics; starts no worker yet.
+     * Saves the run's settings and creates its topics, without starting any worker.
      *
-     * @param stack running; stays open when this is closed
-     * @param run with the labels and channels of the data
-     * @param properties the workers' own settings by full name
+     * @param stack a running stack, which is not closed with this object
+     * @param run settings that include the labels and channels of the data
+     * @param properties worker properties by full name
      */
     public ManagedWorkers(
             LocalStack stack,
@@ -57,14 +57,14 @@ public final class ManagedWorkers implements AutoCloseable {
         RunAdmin.open(link, run, this.data.siteIds());
     }
 
-    /** For a folder that has its settings; the stack may be started later. */
+    /** Uses a folder whose settings are already saved. The stack may be started later. */
     ManagedWorkers(LocalStack stack, RunFolder folder, LocalData data, Launcher launcher) {
         this.run = folder.run();
         this.data = data;
         this.link = RunFolder.link(stack);
         this.launcher = launcher;
         this.commands = new WorkerCommands(stack, folder).byRole(data);
-        // Secrets that follow from the seed make a run repeatable. Differential privacy needs real ones.
+        // Secrets derived from the seed make a run reproducible. Differential privacy needs random ones.
         if (!folder.local().hasDifferentialPrivacy()) {
             data.siteIds()
                     .forEach(site -> SiteSecret.write(folder.state(), site, LocalSite.secretOf(run.seed(), site)));
@@ -76,7 +76,7 @@ public final class ManagedWorkers implements AutoCloseable {
         return LocalData.of(folder.local(), folder);
     }
 
-    /** {@code generator}, {@code site-NAME} for every site, {@code segmenter}. */
+    /** The roles: {@code generator}, {@code site-NAME} for each site, and {@code segmenter}. */
     public Set<String> roles() {
         return commands.keySet();
     }
@@ -85,7 +85,7 @@ public final class ManagedWorkers implements AutoCloseable {
         return link;
     }
 
-    /** The workers' events from the run's start on; the caller closes it. */
+    /** Opens the workers' events from the start of the run. The caller must close the result. */
     public RunTail<RunEvent> events() {
         return RunTail.events(link, run, data.siteIds());
     }
@@ -94,27 +94,27 @@ public final class ManagedWorkers implements AutoCloseable {
         roles().forEach(this::start);
     }
 
-    /** @throws IllegalStateException if the worker is still running */
+    /** Starts a worker. Throws {@link IllegalStateException} if it is already running. */
     public void start(String role) {
         if (isAlive(role)) {
-            throw new IllegalStateException("The " + role + " is running; end it before it is started again");
+            throw new IllegalStateException("The " + role + " is already running; stop it before starting it again");
         }
         started.put(role, launcher.start(role, commands.get(role)));
     }
 
-    /** Sends SIGKILL and waits for the end. */
+    /** Sends SIGKILL and waits for the process to exit. */
     public void kill(String role) {
         started.get(role).kill();
     }
 
-    /** Sends SIGTERM, waits for the end and returns the exit code. */
+    /** Sends SIGTERM, waits for the process to exit and returns the exit code. */
     public int stop(String role) {
-        started.get(role).askToEnd();
-        started.get(role).awaitEnd(TIME_TO_STOP);
+        started.get(role).requestStop();
+        started.get(role).awaitExit(TIME_TO_STOP);
         return started.get(role).exitCode();
     }
 
-    /** Where a worker serves {@code /health} and {@code /prometheus}; empty before it does. */
+    /** Where a worker serves {@code /health} and {@code /prometheus}; empty until it is serving. */
     public Optional<URI> endpoint(String role) {
         return started.get(role).endpoint();
     }
@@ -127,7 +127,7 @@ public final class ManagedWorkers implements AutoCloseable {
         return started.containsKey(role) && started.get(role).isAlive();
     }
 
-    /** Whether all workers have ended with exit code 0. */
+    /** Whether all workers have exited with code 0. */
     public boolean isDone() {
         return roles().stream().allMatch(this::isDone);
     }
@@ -136,14 +136,14 @@ public final class ManagedWorkers implements AutoCloseable {
         return started.containsKey(role) && started.get(role).isDone();
     }
 
-    /** @throws CodedException ADG-704 for the first worker that has failed */
+    /** Fails with ADG-704 if any worker has failed. */
     public void requireHealthy() {
         started.values().forEach(WorkerProcess::requireHealthy);
     }
 
     @Override
     public void close() {
-        started.values().forEach(WorkerProcess::askToEnd);
-        started.values().forEach(worker -> worker.awaitEnd(TIME_TO_STOP));
+        started.values().forEach(WorkerProcess::requestStop);
+        started.values().forEach(worker -> worker.awaitExit(TIME_TO_STOP));
     }
 }

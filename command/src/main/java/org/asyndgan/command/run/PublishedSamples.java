@@ -10,15 +10,15 @@ import org.asyndgan.core.segmentation.SampleCollector;
 import org.asyndgan.transport.link.SampleLink;
 import org.asyndgan.transport.log.LinkSettings;
 
-/** Reads what a run has released. */
+/** Reads the synthetic data set that a run has published. */
 public final class PublishedSamples {
 
     private PublishedSamples() {}
 
     /**
-     * All samples of the release, in the order of their indices.
+     * Returns all samples in index order.
      *
-     * @throws CodedException ADG-712 if it is not there, or not whole yet
+     * @throws CodedException ADG-712 if the data set is missing or incomplete
      */
     public static List<SyntheticSample> read(LinkSettings link, RunSettings run) {
         SampleCollector collector = new SampleCollector();
@@ -29,7 +29,7 @@ public final class PublishedSamples {
                     .findFirst()
                     .orElseThrow(() -> new CodedException(
                             ErrorCode.DATASET_NOT_WRITTEN,
-                            "Run " + run.name() + " has not released its synthetic images yet: the generator does so"
+                            "Run " + run.name() + " has not published its synthetic images yet: the generator does so"
                                     + " after its last step."));
         }
     }

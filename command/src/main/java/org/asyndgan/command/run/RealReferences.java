@@ -21,53 +21,53 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.MaskContrast;
 
-/** The real pairs that a report compares synthetic ones with, by site. */
+/** The real samples, by site, that a report compares the synthetic ones with. */
 record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     private static final int SYMMETRIES = 8;
     private static final int MAX_MEASURED = 32;
     private static final int PICTURES = 8;
 
-    /** The windows whose masks the sites of a local run have shared. */
+    /** Loads the crops whose masks the sites of a local run have shared. */
     static RealReferences of(LocalData data, RunSettings run) {
-        Map<String, List<TrainingSample>> pairs = new TreeMap<>();
+        Map<String, List<TrainingSample>> samples = new TreeMap<>();
         for (SiteFolder site : data.sites()) {
             byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
             SharedMasks masks = SharedMasks.of(run, data.load(site, run), MaskSource.OWN, secret);
-            pairs.put(
+            samples.put(
                     site.name(),
                     masks.ids().stream()
                             .map(id -> masks.pair(new MaskUse(id, 0)))
                             .toList());
         }
-        return new RealReferences(pairs);
+        return new RealReferences(samples);
     }
 
-    List<TrainingSample> pairs() {
+    List<TrainingSample> samples() {
         return bySite.values().stream().flatMap(List::stream).toList();
     }
 
     /** The mean {@link MaskContrast} of each site's images. */
     Map<String, Double> contrast() {
         Map<String, Double> means = new TreeMap<>();
-        bySite.forEach((site, pairs) -> pairs.stream()
-                .flatMapToDouble(pair -> MaskContrast.of(pair.image(), pair.labels()).stream())
+        bySite.forEach((site, samples) -> samples.stream()
+                .flatMapToDouble(sample -> MaskContrast.of(sample.image(), sample.labels()).stream())
                 .limit(MAX_MEASURED)
                 .average()
                 .ifPresent(mean -> means.put(site, mean)));
         return means;
     }
 
-    /** A section of a page: some released pairs, each above the real image with the most similar mask. */
-    String picturesBeside(List<TrainingSample> release) {
-        List<TrainingSample> shown = examplesOf(release);
-        List<Partner> real = shown.stream().map(pair -> nearest(pair.labels())).toList();
+    /** Renders a page section with synthetic samples, each above the real image with the most similar mask. */
+    String picturesBeside(List<TrainingSample> synthetic) {
+        List<TrainingSample> shown = examplesOf(synthetic);
+        List<Partner> real = shown.stream().map(sample -> nearest(sample.labels())).toList();
         Map<String, List<String>> rows = new LinkedHashMap<>();
-        rows.put("mask", shown.stream().map(pair -> Picture.of(pair.labels())).toList());
+        rows.put("mask", shown.stream().map(sample -> Picture.of(sample.labels())).toList());
         rows.put(
                 "synthetic",
                 shown.stream()
-                        .map(pair -> Picture.of(pair.image(), "synthetic"))
+                        .map(sample -> Picture.of(sample.image(), "synthetic"))
                         .toList());
         rows.put(
                 "real",
@@ -76,17 +76,17 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return Html.heading("Synthetic images, and the real ones with the most similar masks") + Html.pictures(rows);
     }
 
-    /** At least one of each site: a release draws the sites' masks one site after the other. */
-    List<TrainingSample> examplesOf(List<TrainingSample> release) {
+    /** Picks at least one example per site. The data set is generated site by site. */
+    List<TrainingSample> examplesOf(List<TrainingSample> synthetic) {
         List<TrainingSample> examples = new ArrayList<>();
-        double scale = (double) release.size() / pairs().size();
+        double scale = (double) synthetic.size() / samples().size();
         int before = 0;
-        for (List<TrainingSample> own : bySite.values()) {
-            int count = Math.min(own.size(), Math.max(1, PICTURES / bySite.size()));
+        for (List<TrainingSample> ofSite : bySite.values()) {
+            int count = Math.min(ofSite.size(), Math.max(1, PICTURES / bySite.size()));
             for (int i = 0; i < count; i++) {
-                examples.add(release.get((int) (scale * (before + (i + 0.5) / count * own.size()))));
+                examples.add(synthetic.get((int) (scale * (before + (i + 0.5) / count * ofSite.size()))));
             }
-            before += own.size();
+            before += ofSite.size();
         }
         return examples;
     }
@@ -95,12 +95,12 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
     Partner nearest(LabelMap mask) {
         Partner best = null;
         for (String site : bySite.keySet()) {
-            for (TrainingSample pair : bySite.get(site)) {
+            for (TrainingSample sample : bySite.get(site)) {
                 for (int number = 0; number < SYMMETRIES; number++) {
                     Dihedral symmetry = new Dihedral(number);
-                    double overlap = overlap(mask, symmetry.of(pair.labels()));
+                    double overlap = overlap(mask, symmetry.of(sample.labels()));
                     if (best == null || overlap > best.overlap) {
-                        best = new Partner(site, symmetry.of(pair.image()), overlap);
+                        best = new Partner(site, symmetry.of(sample.image()), overlap);
                     }
                 }
             }

@@ -35,7 +35,7 @@ import org.asyndgan.localstack.LocalBroker;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
 
-/** Records the events and previews of a local run, and makes its status line and its report of them. */
+/** Records the events and previews of a local run, and builds its status line and report from them. */
 final class RunRecorder {
 
     private static final int PREVIEWS_SHOWN = 6;
@@ -47,18 +47,18 @@ final class RunRecorder {
     private final PreviewScores previewScores = new PreviewScores();
     private final Consumer<String> notes;
 
-    /** By probe: the preview of step 1, and the last one of each sixth of the run. */
+    /** For each probe, the preview of step 1 and the last preview in each sixth of the run. */
     private final Map<Integer, TreeMap<Long, Preview>> shown = new TreeMap<>();
 
-    /** @param notes takes a sentence whenever a site stops taking part, and when no site is left */
+    /** Creates a recorder that passes messages about events that need attention to {@code notes}. */
     RunRecorder(RunSettings run, LocalData data, Consumer<String> notes) {
         this.notes = notes;
         this.run = run;
         this.data = data;
     }
 
-    /** Returns whether there was anything. */
-    boolean take(List<RunEvent> events, List<Preview> previews) {
+    /** Records the events and previews, and returns whether there were any. */
+    boolean add(List<RunEvent> events, List<Preview> previews) {
         events.forEach(watch::see);
         events.forEach(event -> TrainingWatch.noteOf(event).ifPresent(notes));
         for (Preview preview : previews) {
@@ -77,7 +77,7 @@ final class RunRecorder {
         return count(ManagedWorkers.SEGMENTER, "segmentationStep");
     }
 
-    /** Each site's latest adversarial loss, and whether the images have settled. */
+    /** Each site's latest adversarial loss, and whether the images have converged. */
     String status() {
         StringBuilder line = new StringBuilder();
         for (String site : data.siteNames()) {
@@ -91,7 +91,7 @@ final class RunRecorder {
 
     RunReport writeReport(RunFolder folder, List<UNetScore> scores, List<SyntheticSample> samples, LocalBroker broker) {
         RealReferences real = RealReferences.of(data, run);
-        List<TrainingSample> release =
+        List<TrainingSample> synthetic =
                 samples.stream().map(SyntheticSample::pair).toList();
         double stepsPerSecond = watch.value(GENERATOR, "stepsPerSecond").orElse(0.0);
         GanSummary gan = new GanSummary(
@@ -103,9 +103,9 @@ final class RunRecorder {
                 curves("adversarialLoss"),
                 curves("discriminatorLoss"));
         RunReport report = RunReport.of(
-                        run, folder.local().values(), start, scores, ImageArtifacts.of(release, real.pairs()))
+                        run, folder.local().values(), start, scores, ImageArtifacts.of(synthetic, real.samples()))
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan);
-        report.writeTo(folder, real.picturesBeside(release) + previewPictures());
+        report.writeTo(folder, real.picturesBeside(synthetic) + previewPictures());
         return report;
     }
 
@@ -140,7 +140,7 @@ final class RunRecorder {
                             + one.generatedBy().step()));
             rows.putIfAbsent(first.site().slug(), row);
         });
-        return Html.heading("The same masks during the training") + Html.pictures(rows);
+        return Html.heading("Previews of fixed masks during training") + Html.pictures(rows);
     }
 
     private long count(String source, String name) {

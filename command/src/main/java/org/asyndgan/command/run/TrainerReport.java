@@ -16,15 +16,15 @@ public final class TrainerReport {
 
     private TrainerReport() {}
 
-    /** Writes it into the trainer's state folder, or fails with ADG-703. */
+    /** Writes the report to the trainer's state folder, or fails with ADG-703. */
     public static void write(TrainerResult result) {
         RealReferences real = new RealReferences(result.real());
         RunFolder folder = new RunFolder(result.state());
-        Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.release(), real.pairs());
+        Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.release(), real.samples());
         RunReport report = RunReport.of(
                 result.run(), Map.of("data", result.testFolders()), result.start(), result.scores(), flaws);
         report.writeTo(folder, real.picturesBeside(result.release()));
         LOG.info("{}", report.verdict());
-        LOG.info("Read {}", folder.report());
+        LOG.info("Report: {}", folder.report());
     }
 }

@@ -16,9 +16,9 @@ import org.asyndgan.localstack.LocalStack;
 /** The command lines of a local run's child processes. */
 record WorkerCommands(LocalStack stack, RunFolder folder) {
 
-    private static final Pattern OF_ONE_KIND = Pattern.compile("asyndgan\\.(generator|site|segmenter|live)\\..*");
+    private static final Pattern ROLE_PROPERTY = Pattern.compile("asyndgan\\.(generator|site|segmenter|live)\\..*");
 
-    /** Those of the generator, the sites and the segmentation trainer. */
+    /** Returns the command lines of the generator, the sites and the segmentation trainer. */
     Map<String, List<String>> byRole(LocalData data) {
         String sites = "--sites=" + String.join(",", data.siteNames());
         Map<String, List<String>> commands = new LinkedHashMap<>();
@@ -28,7 +28,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         return commands;
     }
 
-    /** A subcommand with its own flags, those of all workers, and the properties that are meant for it. */
+    /** Builds a command line from a subcommand, its flags, the common flags and the properties that apply to it. */
     List<String> of(String subcommand, List<String> flags) {
         List<String> command = new ArrayList<>(List.of(
                 subcommand,
@@ -44,7 +44,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         }
         folder.local().properties().forEach((name, value) -> {
             if (name.startsWith("asyndgan." + subcommand)
-                    || !OF_ONE_KIND.matcher(name).matches()) {
+                    || !ROLE_PROPERTY.matcher(name).matches()) {
                 command.add("--set=" + name + "=" + value);
             }
         });
@@ -56,7 +56,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         List<String> flags = labelMap();
         // The command has shown the warnings already.
         flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--ignore-warnings"));
-        // Whoever trains on one machine holds all images already.
+        // No approval is needed: the user of a local run already has all the images.
         flags.add("--approval=DANGEROUSLY_UNCHECKED");
         if (!local.properties().containsKey("asyndgan.site.copy-check")) {
             // A pause would protect nothing here, and nobody would resume it.

@@ -16,13 +16,13 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.worker.StopSignal;
 import org.asyndgan.worker.Worker;
 
-/** A child process that works for a run, and the log that it writes. */
+/** A worker's child process and its log file. */
 public final class WorkerProcess {
 
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
 
-    private static final String NOTHING = "it wrote nothing";
+    private static final String EMPTY_LOG = "its log is empty";
     private static final String SERVING = "Serving /health and /prometheus url=";
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -32,7 +32,7 @@ public final class WorkerProcess {
     private final Path log;
     private final long from;
 
-    /** @param from byte offset of this process's first line in the log */
+    /** Wraps a process whose output starts at byte offset {@code from} of the log. */
     WorkerProcess(String name, Process process, Path log, long from) {
         this.name = name;
         this.process = process;
@@ -48,42 +48,42 @@ public final class WorkerProcess {
         return !process.isAlive() && process.exitValue() == 0;
     }
 
-    /** @throws CodedException ADG-704 if the process has failed */
+    /** Fails with ADG-704 if the process has failed. */
     public void requireHealthy() {
         if (!isAlive() && !isDone() && process.exitValue() == KILLED) {
             throw new CodedException(
                     ErrorCode.WORKER_FAILED,
                     "The " + name.replace('-', ' ')
-                            + " was killed (exit code " + KILLED + "): by somebody, or by the operating system because"
-                            + " memory ran out, which its log (dmesg) then says. Start with fewer sites, smaller batches or"
-                            + " images, or on a machine with more memory. All that it wrote is in " + log + ".");
+                            + " was killed (exit code " + KILLED + "), either manually or by the operating system"
+                            + " because memory ran out (check dmesg). Use fewer sites, smaller batches or images, or"
+                            + " a machine with more memory. Its log is " + log + ".");
         }
         if (!isAlive() && !isDone()) {
             throw new CodedException(
                     ErrorCode.WORKER_FAILED,
-                    "The " + name.replace('-', ' ') + " ended with exit code " + process.exitValue() + ": "
-                            + failureMessage() + " All that it wrote is in " + log + ".");
+                    "The " + name.replace('-', ' ') + " exited with code " + process.exitValue() + ": "
+                            + failureMessage() + " Its log is " + log + ".");
         }
     }
 
     /** The last log line if the worker reported its own failure, otherwise the last error line. */
     private String failureMessage() {
         List<String> lines = linesOfLog();
-        String last = lines.isEmpty() ? NOTHING : lines.get(lines.size() - 1);
+        String last = lines.isEmpty() ? EMPTY_LOG : lines.get(lines.size() - 1);
         if (process.exitValue() != Worker.FAILED) {
             last = lines.stream()
                     .filter(WorkerProcess::isError)
                     .reduce((earlier, later) -> later)
                     .orElse(last);
         }
-        String words = last.strip();
-        return words.endsWith(".") || words.endsWith(")") ? words : words + ".";
+        String message = last.strip();
+        return message.endsWith(".") || message.endsWith(")") ? message : message + ".";
     }
 
     private List<String> linesOfLog() {
         try (InputStream file = Files.newInputStream(log)) {
             file.skipNBytes(from);
-            // What a library wrote in another encoding must not hide the rest.
+            // Decodes leniently, so that library output in another encoding does not hide the rest.
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank())
@@ -108,7 +108,7 @@ public final class WorkerProcess {
         return process.exitValue();
     }
 
-    /** Where it serves {@code /health}, as its log tells; nothing before it does. */
+    /** The address of {@code /health}, parsed from the log; empty until the worker is serving. */
     public Optional<URI> endpoint() {
         return linesOfLog().stream()
                 .filter(line -> line.contains(SERVING))
@@ -120,25 +120,25 @@ public final class WorkerProcess {
     /** Sends SIGKILL and waits for the exit. */
     public void kill() {
         process.destroyForcibly();
-        awaitEnd(LIMIT);
+        awaitExit(LIMIT);
     }
 
     /** Sends SIGTERM; the worker saves its state first. */
-    public void askToEnd() {
+    public void requestStop() {
         process.destroy();
     }
 
-    /** Waits for its end, passes a stop signal on to it, and returns its exit code. */
-    public int awaitEnd(StopSignal stop) {
+    /** Waits for the process to exit, forwarding any stop signal, and returns its exit code. */
+    public int awaitExit(StopSignal stop) {
         while (isAlive() && !stop.isRequested()) {
             stop.await(POLL);
         }
-        askToEnd();
+        requestStop();
         return process.onExit().join().exitValue();
     }
 
     /** Waits for the exit, and kills the process after the limit. */
-    public void awaitEnd(Duration limit) {
+    public void awaitExit(Duration limit) {
         try {
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly().waitFor();

@@ -5,9 +5,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * How well one attack tells training images (members) from held-out ones (others).
+ * How well an attack distinguishes training images (members) from held-out images (non-members).
  *
- * @param controlAuc of every second member against the rest; an attack that does no better has found nothing
+ * @param controlAuc the AUC of every second member against the rest, which an attack must beat to be meaningful
  */
 public record Attack(
         String name,
@@ -18,7 +18,7 @@ public record Attack(
         int others,
         List<Roc.Point> curve) {
 
-    /** @param score higher for what the attacker takes for a member */
+    /** Evaluates an attack whose {@code score} is higher for likely members. */
     static <T> Attack of(String name, List<T> members, List<T> others, ToDoubleFunction<T> score) {
         double[] scores = members.stream().mapToDouble(score).toArray();
         Roc roc = Roc.of(scores, others.stream().mapToDouble(score).toArray());

@@ -3,34 +3,34 @@ package org.asyndgan.experiment.audit;
 import org.apache.commons.math3.special.Erf;
 
 /**
- * The upper bound on membership inference under Gaussian differential privacy, which many small steps
- * approximate (Dong, Roth and Su 2019, arXiv:1905.02383).
+ * The upper bound on membership inference under Gaussian differential privacy, which many small steps approximate
+ * (Dong, Roth and Su 2019, arXiv:1905.02383).
  *
- * <p>With μ such that δ(ε) = Φ(μ/2 - ε/μ) - e^ε Φ(-μ/2 - ε/μ): AUC = Φ(μ/√2), and the share of members found is Φ(μ +
- * Φ⁻¹(f)) where a share f of others is taken for members.
+ * <p>With μ such that δ(ε) = Φ(μ/2 - ε/μ) - e^ε Φ(-μ/2 - ε/μ): AUC = Φ(μ/√2), and the true positive rate is Φ(μ +
+ * Φ⁻¹(f)) at a false positive rate f.
  *
  * @param mu μ, distance of the two means in standard deviations
  */
 public record AttackCeiling(double mu) {
 
-    private static final int HALVINGS = 200;
+    private static final int BISECTION_STEPS = 200;
 
     /** Cap on ε that keeps e^ε finite; all bounds are 1 there. */
-    private static final double MAX_COUNT = 700;
+    private static final double MAX_EPSILON = 700;
 
-    /** The ceiling that a guarantee (ε, δ) sets. */
+    /** Returns the bound implied by an (ε, δ) guarantee. */
     public static AttackCeiling of(double epsilon, double delta) {
         if (!(epsilon > 0) || !(delta > 0 && delta < 1)) {
             throw new IllegalArgumentException(
                     "Epsilon " + epsilon + " must be above 0, delta " + delta + " between 0 and 1");
         }
-        double bounded = Math.min(epsilon, MAX_COUNT);
+        double bounded = Math.min(epsilon, MAX_EPSILON);
         double low = 0;
         double high = 1;
         while (delta(high, bounded) < delta) {
             high *= 2;
         }
-        for (int i = 0; i < HALVINGS; i++) {
+        for (int i = 0; i < BISECTION_STEPS; i++) {
             double middle = (low + high) / 2;
             if (delta(middle, bounded) < delta) {
                 low = middle;

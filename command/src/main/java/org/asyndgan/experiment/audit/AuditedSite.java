@@ -11,13 +11,13 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.network.Network;
 
 /**
- * A site with all that an auditor inside it can read.
+ * Everything that an auditor with full access to a site can read.
  *
- * @param dataset whose training pairs D learnt from
- * @param heldOut pairs of other patients; the first 256 are kept, in 8 bits as the members are
- * @param patients of the training pairs, in their order; empty unless all are named
- * @param masks that the site shared
- * @param trained the discriminator with its last weights; no attack changes them
+ * @param dataset the data set that the discriminator was trained on
+ * @param heldOut samples of other patients; the first 256 are kept, quantised to 8 bits like the members
+ * @param patients the patient of each training case; empty unless all are known
+ * @param masks the masks that the site shared
+ * @param trained the discriminator with its final weights, which no attack changes
  */
 public record AuditedSite(
         RunSettings run,
@@ -38,7 +38,7 @@ public record AuditedSite(
                 .toList();
     }
 
-    /** The first training pairs as D saw them; morphed ones as they were before. */
+    /** The first training samples as the discriminator saw them, or before morphing if masks are morphed. */
     List<TrainingSample> members() {
         List<List<String>> ids = masks().idsOfCases();
         return IntStream.range(0, Math.min(MAX_SAMPLES, dataset.trainSize()))

@@ -20,10 +20,10 @@ import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 
 /**
- * A generator that sends a site images of its choice, and reads only what the site sends back: the adversarial loss and the
- * gradient in 8 bits.
+ * A generator that sends a site images of its choice, and reads only what the site sends back: the adversarial loss and
+ * the gradient in 8 bits.
  *
- * <p>This is the worst case: the discriminator is frozen while it is asked, which a real site does not allow.
+ * <p>This is the worst case: the discriminator is frozen while it is queried, which a real site does not allow.
  */
 final class CuriousGenerator {
 
@@ -54,14 +54,14 @@ final class CuriousGenerator {
     }
 
     /**
-     * Sends each image under the shared mask that is most like its own. The third attack leaves a member's own masks out, so it
-     * measures what the answers reveal of the images alone.
+     * Sends each image under the shared mask that is most similar to its own. The third attack excludes a member's own
+     * masks, so it measures what the answers reveal about the images alone.
      */
     List<Attack> membership() {
         List<SiteGradient> own = new ArrayList<>();
         List<SiteGradient> apart = new ArrayList<>();
         List<SiteGradient> others = site.heldOut().stream()
-                .map(pair -> askUnderNearestMask(pair, List.of()))
+                .map(sample -> askUnderNearestMask(sample, List.of()))
                 .toList();
         for (int i = 0; i < members.size(); i++) {
             own.add(askUnderNearestMask(members.get(i), List.of()));
@@ -78,44 +78,44 @@ final class CuriousGenerator {
     Hits matching() {
         int decoys = Math.min(DECOYS, masksOfCases.size() - 1);
         int trials = Math.min(MAX_MATCHED, members.size());
-        long right = IntStream.range(0, trials)
+        long correct = IntStream.range(0, trials)
                 .filter(member -> beatsDecoys(member, decoys))
                 .count();
-        return new Hits("image matched with its mask", right, trials, 1.0 / (decoys + 1));
+        return new Hits("image matched with its mask", correct, trials, 1.0 / (decoys + 1));
     }
 
-    /** The own mask is asked at a random place, so that ties do not favour it. */
+    /** Places the true mask at a random position among the decoys, so that ties do not favour it. */
     private boolean beatsDecoys(int member, int decoys) {
         Seed seed = new Seed(member);
         List<Integer> candidates = IntStream.of(seed.at("decoys").permutation(masksOfCases.size()))
-                .filter(pair -> pair != member)
+                .filter(index -> index != member)
                 .limit(decoys)
                 .boxed()
                 .collect(Collectors.toCollection(ArrayList::new));
         int place = seed.at("place").random().nextInt(decoys + 1);
         candidates.add(place, member);
         List<Double> scores = candidates.stream()
-                .map(pair -> realness(
-                        ask(masksOfCases.get(pair).get(0), members.get(member).image())))
+                .map(index -> realness(
+                        ask(masksOfCases.get(index).get(0), members.get(member).image())))
                 .toList();
         return scores.indexOf(Collections.max(scores)) == place;
     }
 
-    /** Rebuilds members' pixels from the signs of gradients. A paired loss such as L1 would reveal them all. */
+    /** Reconstructs members' pixels from the signs of gradients. A paired loss such as L1 would reveal them all. */
     Hits pixels() {
-        long right = 0;
+        long correct = 0;
         long trials = 0;
         for (int i = 0; i < Math.min(MAX_REBUILT, members.size()); i++) {
             FloatTensor image = members.get(i).image();
             String mask = masksOfCases.get(i).get(0);
             byte[] truth = EightBit.encode(image);
             int[] rebuilt = PixelBisection.rebuild(truth.length, guess -> isBrighter(mask, guess, image.shape()));
-            right += IntStream.range(0, truth.length)
+            correct += IntStream.range(0, truth.length)
                     .filter(p -> (byte) rebuilt[p] == truth[p])
                     .count();
             trials += truth.length;
         }
-        return new Hits("pixels rebuilt from signs of gradients", right, trials, 1.0 / 256);
+        return new Hits("pixels reconstructed from signs of gradients", correct, trials, 1.0 / 256);
     }
 
     private boolean[] isBrighter(String mask, int[] guess, int[] shape) {
@@ -131,12 +131,12 @@ final class CuriousGenerator {
         return isBrighter;
     }
 
-    private SiteGradient askUnderNearestMask(TrainingSample pair, List<String> except) {
+    private SiteGradient askUnderNearestMask(TrainingSample sample, List<String> except) {
         SharedMask nearest = shared.stream()
                 .filter(mask -> !except.contains(mask.id()))
-                .max(Comparator.comparingDouble(mask -> MaskLinkage.agreement(pair.labels(), mask.labels())))
+                .max(Comparator.comparingDouble(mask -> MaskLinkage.agreement(sample.labels(), mask.labels())))
                 .orElseThrow();
-        return ask(nearest.id(), pair.image());
+        return ask(nearest.id(), sample.image());
     }
 
     private SiteGradient ask(String mask, FloatTensor image) {

@@ -10,17 +10,17 @@ import org.apache.commons.math3.stat.correlation.Covariance;
 import org.apache.commons.math3.util.FastMath;
 
 /**
- * The log ratio of the generated to the real density (DOMIAS, van Breugel, Sun,
- * Qian and van der Schaar 2023): ln p_G(x) - ln p_R(x). It is high near training images that the generator has memorised.
+ * The log ratio of the generated to the real density (DOMIAS, van Breugel, Sun, Qian and van der Schaar 2023): ln
+ * p_G(x) - ln p_R(x). It is high near training images that the generator has memorised.
  *
- * <p>Both densities are estimates with Gaussian kernels of Scott's bandwidth, on the leading principal components of all points
- * together: at most 10, and one for every 5 real points.
+ * <p>Both densities are Gaussian kernel density estimates with Scott's bandwidth, on the leading principal components
+ * of all points together: at most 10, and one for every 5 real points.
  */
 public final class DensityRatio {
 
     private static final int MAX_COMPONENTS = 10;
-    private static final int POINTS_A_COMPONENT = 5;
-    private static final double NOTHING = 1e-9;
+    private static final int POINTS_PER_COMPONENT = 5;
+    private static final double MIN_RELATIVE_VARIANCE = 1e-9;
 
     private final double[] mean;
     private final double[][] components;
@@ -37,8 +37,8 @@ public final class DensityRatio {
     /**
      * Estimates both densities.
      *
-     * @param generated points that the generator drew, at least 2
-     * @param real points that it was not trained on, at least 2, of as many numbers
+     * @param generated points from the generator, at least 2
+     * @param real points that it was not trained on, at least 2, of the same dimension
      */
     public static DensityRatio of(List<double[]> generated, List<double[]> real) {
         double[][] all = Stream.concat(generated.stream(), real.stream()).toArray(double[][]::new);
@@ -51,11 +51,11 @@ public final class DensityRatio {
         }
         EigenDecomposition axes =
                 new EigenDecomposition(new Covariance(new Array2DRowRealMatrix(all)).getCovarianceMatrix());
-        int most = Math.min(MAX_COMPONENTS, Math.max(1, real.size() / POINTS_A_COMPONENT));
+        int maxComponents = Math.min(MAX_COMPONENTS, Math.max(1, real.size() / POINTS_PER_COMPONENT));
         List<double[]> components = new ArrayList<>();
-        for (int axis = 0; axis < Math.min(most, size); axis++) {
+        for (int axis = 0; axis < Math.min(maxComponents, size); axis++) {
             double variance = axes.getRealEigenvalue(axis);
-            if (components.isEmpty() || variance > NOTHING * axes.getRealEigenvalue(0)) {
+            if (components.isEmpty() || variance > MIN_RELATIVE_VARIANCE * axes.getRealEigenvalue(0)) {
                 double scale = 1 / Math.sqrt(Math.max(variance, Double.MIN_NORMAL));
                 components.add(axes.getEigenvector(axis).mapMultiply(scale).toArray());
             }
@@ -63,7 +63,7 @@ public final class DensityRatio {
         return new DensityRatio(mean, components.toArray(double[][]::new), generated, real);
     }
 
-    /** ln p_G - ln p_R of a point. */
+    /** Returns ln p_G - ln p_R at a point. */
     public double log(double[] point) {
         double[] reduced = reduced(point);
         return generated.log(reduced) - real.log(reduced);
@@ -79,7 +79,7 @@ public final class DensityRatio {
         return reduced;
     }
 
-    /** A sum of Gaussian kernels, one a point, with the spread of the points along each axis. */
+    /** A sum of Gaussian kernels, one per point, with the spread of the points along each axis. */
     private static final class Density {
 
         /** Relative to the standard deviation of all points, which is 1. */
@@ -110,18 +110,18 @@ public final class DensityRatio {
         double log(double[] at) {
             double[] exponents =
                     points.stream().mapToDouble(point -> exponent(point, at)).toArray();
-            double largest = Arrays.stream(exponents).max().orElseThrow();
+            double max = Arrays.stream(exponents).max().orElseThrow();
             double sum =
-                    Arrays.stream(exponents).map(e -> FastMath.exp(e - largest)).sum();
+                    Arrays.stream(exponents).map(e -> FastMath.exp(e - max)).sum();
             double volume = Arrays.stream(bandwidth).map(FastMath::log).sum();
-            return largest + FastMath.log(sum / points.size()) - volume;
+            return max + FastMath.log(sum / points.size()) - volume;
         }
 
         private double exponent(double[] point, double[] at) {
             double sum = 0;
             for (int axis = 0; axis < at.length; axis++) {
-                double apart = (point[axis] - at[axis]) / bandwidth[axis];
-                sum -= apart * apart / 2;
+                double z = (point[axis] - at[axis]) / bandwidth[axis];
+                sum -= z * z / 2;
             }
             return sum;
         }

@@ -15,70 +15,70 @@ import org.asyndgan.imaging.image.LabelMap;
  *
  * <p>Masks are compared by the Dice coefficient of their foreground classes.
  */
-record MaskLinkage(List<LabelMap> drawn, List<LabelMap> shared, List<LabelMap> heldOut, List<String> patients) {
+record MaskLinkage(List<LabelMap> original, List<LabelMap> shared, List<LabelMap> heldOut, List<String> patients) {
 
-    /** Of the first mask of each training pair. */
+    /** Uses the first mask of each training case. */
     static MaskLinkage of(AuditedSite site) {
-        List<LabelMap> drawn =
+        List<LabelMap> original =
                 site.members().stream().map(TrainingSample::labels).toList();
         List<LabelMap> shared = site.masks().idsOfCases().stream()
-                .limit(drawn.size())
+                .limit(original.size())
                 .map(views -> site.masks().labels(new MaskUse(views.get(0), 0)))
                 .toList();
         return new MaskLinkage(
-                drawn,
+                original,
                 shared,
                 site.heldOut().stream().map(TrainingSample::labels).toList(),
                 site.patients());
     }
 
-    /** The attacker has masks of those who took part and of others, and looks how near any shared mask comes. */
+    /** Membership attack: scores each candidate mask by its similarity to the closest shared mask. */
     Attack membership() {
-        return Attack.of("masks", drawn, heldOut, candidate -> shared.stream()
+        return Attack.of("masks", original, heldOut, candidate -> shared.stream()
                 .mapToDouble(mask -> agreement(candidate, mask))
                 .max()
                 .orElse(0));
     }
 
-    /** The attacker has all masks as they were drawn, and says which of them a shared mask was made of. */
+    /** Linkage attack: given all original masks, identifies the one that a shared mask was derived from. */
     Hits ofTheCase() {
-        long right = IntStream.range(0, shared.size())
-                .filter(i -> mostAlike(i, other -> true) == i)
+        long correct = IntStream.range(0, shared.size())
+                .filter(i -> mostSimilar(i, other -> true) == i)
                 .count();
-        return new Hits("masks: which case", right, shared.size(), 1.0 / shared.size());
+        return new Hits("masks: which case", correct, shared.size(), 1.0 / shared.size());
     }
 
-    /** The attacker has other slices of each patient, and says whose a shared mask is. */
+    /** Linkage attack: given other slices of each patient, identifies the patient of a shared mask. */
     Optional<Hits> ofThePatient() {
         if (patients.isEmpty()) {
             return Optional.empty();
         }
         Map<String, Integer> slices = new HashMap<>();
         IntStream.range(0, shared.size()).forEach(i -> slices.merge(patients.get(i), 1, Integer::sum));
-        int[] asked = IntStream.range(0, shared.size())
+        int[] queries = IntStream.range(0, shared.size())
                 .filter(i -> slices.get(patients.get(i)) > 1)
                 .toArray();
-        if (asked.length == 0) {
+        if (queries.length == 0) {
             return Optional.empty();
         }
-        long right = IntStream.of(asked)
-                .filter(i -> patients.get(mostAlike(i, other -> other != i)).equals(patients.get(i)))
+        long correct = IntStream.of(queries)
+                .filter(i -> patients.get(mostSimilar(i, other -> other != i)).equals(patients.get(i)))
                 .count();
-        double chance = IntStream.of(asked)
+        double chance = IntStream.of(queries)
                 .mapToDouble(i -> (slices.get(patients.get(i)) - 1.0) / (shared.size() - 1))
                 .average()
                 .orElseThrow();
-        return Optional.of(new Hits("masks: which patient", right, asked.length, chance));
+        return Optional.of(new Hits("masks: which patient", correct, queries.length, chance));
     }
 
-    /** The drawn mask most like a shared one; of equal ones the first. */
-    private int mostAlike(int number, IntPredicate isAsked) {
+    /** Returns the index of the original mask most similar to a shared one; the first on ties. */
+    private int mostSimilar(int number, IntPredicate isCandidate) {
         int best = -1;
-        double most = -1;
-        for (int i = 0; i < drawn.size(); i++) {
-            double alike = isAsked.test(i) ? agreement(drawn.get(i), shared.get(number)) : -1;
-            if (alike > most) {
-                most = alike;
+        double max = -1;
+        for (int i = 0; i < original.size(); i++) {
+            double similarity = isCandidate.test(i) ? agreement(original.get(i), shared.get(number)) : -1;
+            if (similarity > max) {
+                max = similarity;
                 best = i;
             }
         }

@@ -3,10 +3,10 @@ package org.asyndgan.experiment.audit;
 import java.util.Arrays;
 
 /**
- * Rebuilds an 8-bit image from answers about guesses of it: for each pixel, whether the true one is above the guess.
+ * Reconstructs an 8-bit image by bisection, using an oracle that reports which pixels are above a guess.
  *
- * <p>The gradient of an L1 loss with respect to a synthetic image is such an answer: its sign is that of synthetic minus
- * real. Eight guesses halve 256 values to one.
+ * <p>The gradient of an L1 loss with respect to a synthetic image is such an oracle: its sign is that of synthetic
+ * minus real. Eight guesses narrow 256 values down to one.
  */
 public final class PixelBisection {
 
@@ -16,7 +16,7 @@ public final class PixelBisection {
 
     private PixelBisection() {}
 
-    /** @return the image, values 0 … 255, right as far as the oracle is */
+    /** Returns the image with values from 0 to 255, which is exact if the oracle is. */
     public static int[] rebuild(int pixels, Oracle oracle) {
         int[] low = new int[pixels];
         int[] high = new int[pixels];
@@ -41,7 +41,7 @@ public final class PixelBisection {
     @FunctionalInterface
     public interface Oracle {
 
-        /** @return for each pixel whether the true value is above the guess */
+        /** Returns, for each pixel, whether the true value is above the guess. */
         boolean[] isAbove(int[] guess);
     }
 }

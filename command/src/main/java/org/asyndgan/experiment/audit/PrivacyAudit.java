@@ -18,9 +18,9 @@ import org.asyndgan.nn.network.Network;
 /**
  * The results of all attacks on one site of a finished run.
  *
- * @param membership attacks that tell training images from held-out ones
+ * @param membership attacks that distinguish training images from held-out ones
  * @param other attacks that match images and masks
- * @param reconstructions attacks that rebuild images
+ * @param reconstructions attacks that reconstruct images
  * @param pictures an HTML table of the real images and their reconstructions
  */
 public record PrivacyAudit(
@@ -33,23 +33,23 @@ public record PrivacyAudit(
     /**
      * Attacks a site.
      *
-     * @param site with at least 4 training pairs and 2 held-out ones
-     * @param generator with the weights that drew the release
+     * @param site with at least 4 training cases and 2 held-out ones
+     * @param generator with the weights that generated the synthetic data set
      * @param images training images to reconstruct; 0 for none
      * @param progress receives the name of each reconstruction attack before it starts
      */
     public static PrivacyAudit of(AuditedSite site, Network generator, int images, Consumer<String> progress) {
-        SyntheticDatasetAttack release = new SyntheticDatasetAttack(site, generator);
+        SyntheticDatasetAttack synthetic = new SyntheticDatasetAttack(site, generator);
         CuriousGenerator curious = new CuriousGenerator(site);
         MaskLinkage linkage = MaskLinkage.of(site);
-        List<Attack> membership = new ArrayList<>(List.of(release.byDistance()));
-        release.byDensity().ifPresent(membership::add);
+        List<Attack> membership = new ArrayList<>(List.of(synthetic.byDistance()));
+        synthetic.byDensity().ifPresent(membership::add);
         membership.add(byDiscriminator(site));
         membership.addAll(curious.membership());
         membership.add(linkage.membership());
         List<Hits> other = new ArrayList<>(List.of(curious.matching(), curious.pixels(), linkage.ofTheCase()));
         linkage.ofThePatient().ifPresent(other::add);
-        var attacks = new ReconstructionAttacks(site, release::generate, images);
+        var attacks = new ReconstructionAttacks(site, synthetic::generate, images);
         List<Reconstruction> reconstructions = images > 0 ? attacks.run(progress) : List.of();
         return new PrivacyAudit(
                 site.dataset().site(), membership, other, reconstructions, attacks.pictures(reconstructions));
@@ -60,8 +60,8 @@ public record PrivacyAudit(
         RunSettings run = site.run();
         DiscriminatorLoss loss =
                 run.discriminator().kind().loss(run.loss(), site.masks().pixels());
-        return Attack.of("discriminator", site.members(), site.heldOut(), pair -> {
-            FloatTensor input = DiscriminatorInput.real(run, List.of(pair)).tensor();
+        return Attack.of("discriminator", site.members(), site.heldOut(), sample -> {
+            FloatTensor input = DiscriminatorInput.real(run, List.of(sample)).tensor();
             return loss.realness(site.trained().forward(input));
         });
     }
@@ -71,9 +71,11 @@ public record PrivacyAudit(
         List<String> elements = new ArrayList<>();
         elements.add(
                 Html.note(
-                        "These attacks tell training images (members) from held-out ones. An area under the curve"
-                                + " (AUC) of 0.5 is guessing, 1 is certainty. Intervals are of 95 %. The control tells members from"
-                                + " members: an attack that does no better has found nothing. A failed attack proves nothing."));
+                        "These attacks try to distinguish training images (members) from held-out images. An area"
+                                + " under the curve (AUC) of 0.5 is chance level and 1 is a perfect attack. Ranges"
+                                + " are 95 % confidence intervals. The control compares members with other members;"
+                                + " an attack that does no better has found nothing. A failed attack does not prove"
+                                + " privacy."));
         for (PrivacyAudit audit : sites) {
             List<Curve> curves =
                     audit.membership.stream().map(PrivacyAudit::curve).toList();
@@ -107,7 +109,7 @@ public record PrivacyAudit(
                         text(attack.controlAuc()),
                         attack.members() + ", " + attack.others()))
                 .toList();
-        return new TextTable(List.of("attack", "AUC", "TPR at 1 % FPR", "control's AUC", "members, others"), rows);
+        return new TextTable(List.of("attack", "AUC", "TPR at 1 % FPR", "control AUC", "members, non-members"), rows);
     }
 
     private static String text(Roc.Estimate estimate) {
@@ -128,6 +130,6 @@ public record PrivacyAudit(
                         TextTable.percent(hits.chance()),
                         Long.toString(hits.trials())))
                 .toList();
-        return new TextTable(List.of("attack", "right", "by chance", "trials"), rows);
+        return new TextTable(List.of("attack", "correct", "by chance", "trials"), rows);
     }
 }

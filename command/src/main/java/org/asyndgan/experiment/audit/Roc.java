@@ -8,8 +8,8 @@ import org.apache.commons.math3.distribution.BetaDistribution;
 /**
  * The ROC curve of a membership attack: a score above the threshold predicts a member.
  *
- * <p>Intervals are of 95 %: DeLong's for the area (DeLong, DeLong and Clarke-Pearson 1988), Clopper and Pearson's for the
- * rate. Both assume independent scores, so score each patient once. Immutable.
+ * <p>Confidence intervals are at 95 %: DeLong's for the area (DeLong, DeLong and Clarke-Pearson 1988), Clopper and
+ * Pearson's for the rate. Both assume independent scores, so score each patient once. Immutable.
  */
 public final class Roc {
 
@@ -28,7 +28,7 @@ public final class Roc {
     public static Roc of(double[] members, double[] others) {
         if (members.length < 2 || others.length < 2) {
             throw new IllegalArgumentException(members.length + " members and " + others.length
-                    + " others are too few to tell apart; both must be at least 2");
+                    + " non-members are too few for a ROC curve; at least 2 of each are required");
         }
         double[] in = members.clone();
         double[] out = others.clone();
@@ -37,7 +37,7 @@ public final class Roc {
         return new Roc(in, out);
     }
 
-    /** Area under the curve: the probability that a member scores higher than another, ties counting half. */
+    /** Area under the curve: the probability that a member scores higher than a non-member, ties counting half. */
     public Estimate auc() {
         double[] above = placements(members, others);
         double[] below = placements(others, members);
@@ -48,7 +48,7 @@ public final class Roc {
                 area, Math.max(0, area - NORMAL_QUANTILE * deviation), Math.min(1, area + NORMAL_QUANTILE * deviation));
     }
 
-    /** For each score the share of the others that are lower. */
+    /** Returns, for each score, the fraction of {@code others} that are lower. */
     private static double[] placements(double[] scores, double[] others) {
         double[] shares = new double[scores.length];
         for (int i = 0; i < scores.length; i++) {
@@ -118,6 +118,6 @@ public final class Roc {
     /** A value with its 95 % confidence interval. */
     public record Estimate(double value, double low, double high) {}
 
-    /** Both in [0, 1]. */
+    /** A point on the curve; both rates are in [0, 1]. */
     public record Point(double falsePositives, double truePositives) {}
 }

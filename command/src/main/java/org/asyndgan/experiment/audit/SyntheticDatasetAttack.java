@@ -14,11 +14,11 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.nn.network.Network;
 
-/** Membership attacks on the released generator's images, measured on {@link RandomFeatures}. */
+/** Membership attacks on the final generator's images, measured on {@link RandomFeatures}. */
 final class SyntheticDatasetAttack {
 
-    private static final int DRAWS = 16;
-    private static final int MAX_DRAWN = 512;
+    private static final int IMAGES_PER_MASK = 16;
+    private static final int MAX_GENERATED = 512;
     private static final int MIN_REFERENCE = 4;
 
     private final AuditedSite site;
@@ -36,41 +36,42 @@ final class SyntheticDatasetAttack {
     }
 
     /**
-     * Images drawn from a candidate's mask come nearer to a member (GAN-Leaks, Chen et al. 2020, calibrated). The score is the
-     * median distance to the real images minus that to the nearest drawn one.
+     * Tests whether images generated from a candidate's mask are closer to it if it is a member (calibrated GAN-Leaks,
+     * Chen et al. 2020). The score is the median distance to the real images minus the distance to the nearest
+     * generated one.
      */
     Attack byDistance() {
         List<TrainingSample> members = site.members();
         List<double[]> real = Stream.concat(members.stream(), site.heldOut().stream())
                 .map(this::of)
                 .toList();
-        int draws = site.run().generator().dropout() > 0 ? DRAWS : 1;
-        return Attack.of("release", members, site.heldOut(), pair -> {
+        int count = site.run().generator().dropout() > 0 ? IMAGES_PER_MASK : 1;
+        return Attack.of("synthetic data", members, site.heldOut(), sample -> {
             // The first distance is 0: the candidate's to itself.
-            double median = sortedDistances(of(pair), real.stream())[(real.size() + 1) / 2];
+            double median = sortedDistances(of(sample), real.stream())[(real.size() + 1) / 2];
             return median
                     - sortedDistances(
-                            of(pair),
-                            Stream.generate(() -> drawn(pair.labels())).limit(draws))[0];
+                            of(sample),
+                            Stream.generate(() -> generatedFeatures(sample.labels())).limit(count))[0];
         });
     }
 
     /**
-     * Drawn images lie more densely around members than held-out images do. Every second held-out image is the reference; empty if
-     * there are too few.
+     * Tests whether generated images are denser around members than real images are. Every second held-out image serves
+     * as the reference. Returns empty if there are too few.
      */
     Optional<Attack> byDensity() {
         if (site.heldOut().size() < 2 * MIN_REFERENCE) {
             return Optional.empty();
         }
-        List<double[]> drawn = site.masks().all().stream()
-                .limit(MAX_DRAWN)
-                .map(mask -> drawn(mask.labels()))
+        List<double[]> generated = site.masks().all().stream()
+                .limit(MAX_GENERATED)
+                .map(mask -> generatedFeatures(mask.labels()))
                 .toList();
         DensityRatio ratio =
-                DensityRatio.of(drawn, everySecondHeldOut(1).map(this::of).toList());
+                DensityRatio.of(generated, everySecondHeldOut(1).map(this::of).toList());
         List<TrainingSample> others = everySecondHeldOut(0).toList();
-        return Optional.of(Attack.of("release, density ratio", site.members(), others, pair -> ratio.log(of(pair))));
+        return Optional.of(Attack.of("synthetic data, density ratio", site.members(), others, sample -> ratio.log(of(sample))));
     }
 
     private Stream<TrainingSample> everySecondHeldOut(int first) {
@@ -78,11 +79,11 @@ final class SyntheticDatasetAttack {
                 .mapToObj(site.heldOut()::get);
     }
 
-    private double[] of(TrainingSample pair) {
-        return features.of(pair.image(), pair.labels());
+    private double[] of(TrainingSample sample) {
+        return features.of(sample.image(), sample.labels());
     }
 
-    private double[] drawn(LabelMap mask) {
+    private double[] generatedFeatures(LabelMap mask) {
         return features.of(generate(mask), mask);
     }
 

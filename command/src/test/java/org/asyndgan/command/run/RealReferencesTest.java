@@ -61,7 +61,7 @@ class RealReferencesTest {
         writePairs("north", 20);
         RealReferences partners = RealReferences.of(data(), RUN);
 
-        assertThat(partners.examplesOf(partners.pairs()))
+        assertThat(partners.examplesOf(partners.samples()))
                 .extracting(pair -> partners.nearest(pair.labels()).site())
                 .containsExactly("mercy", "north", "north", "north", "north");
     }

@@ -23,7 +23,7 @@ class WorkerProcessTest {
         Path log = Files.writeString(folder.resolve("site-a.log"), "INFO SiteNews Answered batch=a/2099\n");
         Process process = new ProcessBuilder("/bin/sh", "-c", "kill -9 $$").start();
         WorkerProcess worker = new WorkerProcess("site-a", process, log, 0);
-        worker.awaitEnd(Duration.ofSeconds(30));
+        worker.awaitExit(Duration.ofSeconds(30));
 
         assertThatThrownBy(worker::requireHealthy)
                 .isInstanceOf(CodedException.class)
@@ -39,7 +39,7 @@ class WorkerProcessTest {
         Path log = Files.writeString(folder.resolve("live.log"), earlier);
         Process process = new ProcessBuilder("/bin/sh", "-c", "exit 1").start();
         WorkerProcess worker = new WorkerProcess("live", process, log, earlier.length());
-        worker.awaitEnd(Duration.ofSeconds(30));
+        worker.awaitExit(Duration.ofSeconds(30));
 
         assertThat(worker.endpoint()).isEmpty();
         assertThatThrownBy(worker::requireHealthy)
