@@ -48,7 +48,7 @@ class DatasetCommandIT {
             new UNetScore(UNetScore.ASYNDGAN, 3, score(), Map.of()).writeTo(scores);
             String[] dataset = {"dataset", brokers, registry, "--out=" + out, "--scores=" + scores};
 
-            assertThat(told(dataset)).contains("has not released its synthetic images yet", "ADG-712");
+            assertThat(told(dataset)).contains("has not published", "ADG-712");
             assertThat(out).doesNotExist();
 
             try (var generator = new GeneratorLink(link, run, sites)) {

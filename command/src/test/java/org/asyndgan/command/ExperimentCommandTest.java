@@ -22,7 +22,7 @@ class ExperimentCommandTest {
         assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"SYNC\"");
         // 4,000 steps show each of the few images more than 40 times.
         assertThat(TinyTraining.refused(experiment()))
-                .contains("other settings: discriminator.augmented was false and is now true, segmentation.steps was 1"
+                .contains("different settings: discriminator.augmented was false and is now true, segmentation.steps was 1"
                         + " and is now 1200, steps was 2 and is now 4000.");
     }
 

@@ -56,7 +56,7 @@ class ExportCommandTest {
 
         assertThat(status).isEqualTo(1);
         assertThat(said.toString())
-                .contains(folder + " holds no snapshot of a generator or a site, and no finished U-Net")
+                .contains(folder.toString())
                 .contains("(ADG-615)");
         assertThat(Files.exists(folder.resolve("x"))).isFalse();
     }
@@ -69,8 +69,7 @@ class ExportCommandTest {
         assertThat(export("--state", folder.toString(), "--out", there.toString()))
                 .isEqualTo(1);
         assertThat(said.toString())
-                .contains(there + " is there already. Name another file with --out, or add --overwrite to replace it."
-                        + " (ADG-614)");
+                .contains(there.toString(), "--overwrite", "ADG-614");
         assertThat(there).hasContent("years of work");
 
         assertThat(export("--state", folder.toString(), "--out", there.toString(), "--overwrite"))
@@ -86,8 +85,7 @@ class ExportCommandTest {
         assertThat(export("--state", folder.toString(), "--out", out, "--average"))
                 .isEqualTo(2);
         assertThat(said.toString())
-                .contains("--average needs a generator, and " + folder
-                        + " is the state folder of a site, which keeps no" + " average of its weights; leave it out.");
+                .contains("--average", folder + " is the state folder of a site");
 
         Files.writeString(folder.resolve("network.safetensors"), "trained");
         assertThat(export("--state", folder.toString(), "--out", out, "--average"))

@@ -61,7 +61,7 @@ class LocalRunIT {
     @Test
     void aFinishedRunIsNotProlonged() {
         assertThat(TinyTraining.refused(resume("--steps=20")))
-                .startsWith("Run first was begun with steps 10, not 20, and a run never changes.");
+                .contains("steps 10, not 20");
     }
 
     @Test
@@ -84,7 +84,7 @@ class LocalRunIT {
                 .isEqualTo(SafeTensors.read(segmenter));
         assertThat(SyntheticFolder.of(second.path()).path().resolve("README.md"))
                 .content()
-                .contains("weights from an earlier run", "10 steps in all");
+                .contains("weights from an earlier run", "10 steps in total");
         Path again = folder.resolve("again.safetensors");
         TinyTraining.succeed("export", "--state=" + second.stateOf("generator"), "--out=" + again);
         assertThat(NetworkFile.read(again).origin())

@@ -36,7 +36,7 @@ class PrivacyAuditIT {
             // Masks leave as they are unless a site says otherwise, so each is known again.
             assertThat(number(numbers, site, "masks: which case")).isEqualTo(1);
             for (String attack :
-                    List.of("release", "discriminator", "curious generator, loss", "image matched with its mask")) {
+                    List.of("synthetic data", "discriminator", "curious generator, loss", "image matched with its mask")) {
                 assertThat(number(numbers, site, attack)).as(attack).isBetween(0.0, 1.0);
             }
             assertThat(numbers.path(site).path("reconstructions"))

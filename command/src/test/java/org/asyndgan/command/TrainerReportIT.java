@@ -44,7 +44,7 @@ class TrainerReportIT {
             assertThat(scores.get(1).get("pairs").asInt()).isEqualTo(5);
             assertThat(Files.readString(state.resolve("report.html")))
                     .contains("asyndgan+real-mercy", "Together with the real images of mercy they give", ">synthetic<")
-                    .doesNotContain("What went through Kafka", "{{");
+                    .doesNotContain("Kafka traffic", "{{");
             assertThat(state.resolve("asyndgan+real-mercy.safetensors")).exists();
             Files.delete(state.resolve("report.html"));
 

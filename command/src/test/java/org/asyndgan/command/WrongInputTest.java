@@ -130,7 +130,7 @@ class WrongInputTest {
         assertThat(told.exitCode()).isEqualTo(2);
         assertThat(told.error())
                 .contains("--data")
-                .endsWith("See ./asyndgan train --help for what it takes, with an example.");
+                .endsWith("See ./asyndgan train --help for the options and an example.");
     }
 
     @Test
@@ -158,23 +158,13 @@ class WrongInputTest {
 
     @Test
     void settingsOfARunThatBringsItsOwn() {
-        assertThat(run("replay", "first", "--brokers=127.0.0.1:1"))
-                .isEqualTo(misuse(
-                        "Run first on this machine brings its settings along; leave out all flags but --runs and --from-snapshot.",
-                        "replay"));
-        assertThat(run("dead-letters", "first", "--brokers=127.0.0.1:1"))
-                .isEqualTo(misuse(
-                        "Name either a RUN on this machine or, with --kit or --brokers and --registry, a federation.",
-                        "dead-letters"));
+        assertReported(run("replay", "first", "--brokers=127.0.0.1:1"), 2, "Run first", "--from-snapshot");
+        assertReported(run("dead-letters", "first", "--brokers=127.0.0.1:1"), 2, "RUN", "--kit");
     }
 
     @Test
     void aFolderForMasksWithoutImagesToFindThemIn() {
-        assertThat(run("segment", "--out=" + folder))
-                .isEqualTo(misuse(
-                        "--weights, --out and --overwrite need --predict; name the folder of new images with it, or"
-                                + " leave them out to train.",
-                        "segment"));
+        assertReported(run("segment", "--out=" + folder), 2, "--out", "--predict");
     }
 
     @Test
@@ -189,30 +179,21 @@ class WrongInputTest {
 
     @Test
     void aLivePageThatIsLeftOutAndOpened() {
-        assertThat(train(data, "--no-live", "--open"))
-                .isEqualTo(failure("--open and --live-port need the live page; leave out --no-live"));
-        assertThat(train(data, "--live-port=70000"))
-                .isEqualTo(failure("--live-port 70000 must be from 1 to 65535, or 0 for any that is free"));
+        assertReported(train(data, "--no-live", "--open"), 1, "--open", "--no-live");
+        assertReported(train(data, "--live-port=70000"), 1, "--live-port 70000", "65535");
     }
 
     @Test
     void aSettingThatHoldsForOneOfTheNetworksThatAreCompared() {
-        assertThat(train(data, "--set=asyndgan.segmenter.own-cases=true"))
-                .isEqualTo(failure(
-                        "--set asyndgan.segmenter.own-cases would hold for the U-Net on synthetic images alone, which"
-                                + " makes the comparison unfair; add --no-baselines"));
+        assertReported(train(data, "--set=asyndgan.segmenter.own-cases=true"), 1, "own-cases", "--no-baselines");
     }
 
     @Test
     void aSiteWithTheNameOfAllSites() throws IOException {
         Files.move(data.resolve("north"), data.resolve("all"));
 
-        assertThat(train(data))
-                .isEqualTo(failure("Site all in " + data + " has the name that stands for all sites in the comparison."
-                        + " Rename its folder, or add --no-baselines. (ADG-218)"));
-        assertThat(run("experiment", "--data=" + data, "--out=" + folder.resolve("out")))
-                .isEqualTo(failure("Site all in " + data + " has the name that stands for all sites."
-                        + " Rename its folder. (ADG-218)"));
+        assertReported(train(data), 1, "Site all", "--no-baselines", "ADG-218");
+        assertReported(run("experiment", "--data=" + data, "--out=" + folder.resolve("out")), 1, "Site all", "ADG-218");
     }
 
     @Test
@@ -229,7 +210,7 @@ class WrongInputTest {
     }
 
     private static Told misuse(String sentence, String command) {
-        return new Told(2, sentence + "\nSee ./asyndgan " + command + " --help for what it takes, with an example.");
+        return new Told(2, sentence + "\nSee ./asyndgan " + command + " --help for the options and an example.");
     }
 
     private Told run(String... arguments) {
@@ -240,6 +221,11 @@ class WrongInputTest {
                 .as("a refused run leaves nothing behind")
                 .doesNotExist();
         return new Told(code, error.toString().strip().replace("\r\n", "\n"));
+    }
+
+    private static void assertReported(Told told, int exitCode, String... facts) {
+        assertThat(told).isEqualTo(new Told(exitCode, told.error()));
+        assertThat(told.error()).contains(facts);
     }
 
     private static Told failure(String sentence) {

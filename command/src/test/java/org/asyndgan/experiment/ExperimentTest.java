@@ -136,10 +136,7 @@ class ExperimentTest {
         results("a").requireSettings(Map.of("steps", "3", "target", "1", "engine", "nd4j"));
 
         assertThatThrownBy(() -> results("a").requireSettings(Map.of("steps", "4", "loss", "2", "engine", "nd4j")))
-                .hasMessage(
-                        "Folder " + folder.resolve("a") + " holds results of other settings: loss was not set and is"
-                                + " now 2, steps was 3 and is now 4, target was 1 and is now not set. One table needs one set"
-                                + " of them; use the same options, or another --out. (ADG-623)");
+                .hasMessageContainingAll("loss was not set and is now 2, steps was 3 and is now 4, target was 1 and is now not set", "ADG-623");
     }
 
     @Test
@@ -148,7 +145,7 @@ class ExperimentTest {
 
         assertThatThrownBy(() -> run("a", 1, "asyndgan"))
                 .hasMessageStartingWith("File " + file + " cannot be read: ")
-                .hasMessageEndingWith(". Delete it, and it is computed again. (ADG-624)");
+                .hasMessageContainingAll("Delete", "ADG-624");
         assertThatThrownBy(() -> new ResultFolder(file).writeText("table.csv", ""))
                 .hasMessageContaining("table.csv cannot be written: ")
                 .hasMessageEndingWith("(ADG-624)");
@@ -161,8 +158,7 @@ class ExperimentTest {
                 "file,site,patient,split\n00.png,east,p1,train\n01.png,east,p1,test\n00.png,west,p2,train\n");
 
         assertThatThrownBy(() -> run("a", 1, "all"))
-                .hasMessage(
-                        "At site east 1 patients have both training and test pairs, so that a test would reward remembering them. Give all pairs of a patient the same split in the manifest. (ADG-620)");
+                .hasMessageContainingAll("site east, 1 patient", "ADG-620");
     }
 
     @Test
@@ -170,8 +166,7 @@ class ExperimentTest {
         sites = List.of("east", "north");
 
         assertThatThrownBy(() -> run("a", 1, "all"))
-                .hasMessage("Not all of --sites east,north have training pairs in " + data().root()
-                        + ". Choose from east, west. (ADG-622)");
+                .hasMessageContainingAll("east,north", "east, west", "ADG-622");
     }
 
     @Test

@@ -23,7 +23,7 @@ class LineChartTest {
     void saysThatThereIsNothingToDraw() {
         Curve empty = new Curve("D", List.of(), List.of());
 
-        assertThat(LineChart.figure("a < b", "step", List.of())).contains("a &lt; b: there is nothing to draw");
+        assertThat(LineChart.figure("a < b", "step", List.of())).contains("a &lt; b: no data");
         assertThat(LineChart.figure("Losses", "step", List.of(empty))).doesNotContain("<svg");
     }
 

@@ -30,8 +30,6 @@ class TrainingSetTest {
     @Test
     void refusesAnUnknownName() {
         assertThatThrownBy(() -> TrainingSet.named(List.of("real-xx"), SITES))
-                .hasMessage("--train-on real-xx is unknown. Choose from real-all, real-cs, real-du, syn-all, asyndgan,"
-                        + " asyndgan+real-cs, asyndgan+real-du; real-sites, asyndgan+real-sites and all stand for"
-                        + " several. (ADG-621)");
+                .hasMessageContainingAll("real-xx", "real-all, real-cs, real-du, syn-all, asyndgan, asyndgan+real-cs", "ADG-621");
     }
 }

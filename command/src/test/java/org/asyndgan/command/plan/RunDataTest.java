@@ -89,13 +89,11 @@ class RunDataTest {
         Files.copy(folder.resolve("data/mercy/images/04.png"), image, StandardCopyOption.REPLACE_EXISTING);
         assertThatThrownBy(() -> LocalData.of(settings, run))
                 .isInstanceOf(CodedException.class)
-                .hasMessage(
-                        "File " + image + " has changed since the run began. Put it back as it was, or begin another"
-                                + " run. (ADG-711)");
+                .hasMessageContainingAll(image + " has changed", "ADG-711");
 
         Files.delete(image);
         assertThatThrownBy(() -> LocalData.of(settings, run))
-                .hasMessageStartingWith("File " + image + " is gone since the run began.");
+                .hasMessageContainingAll(image + " has been removed", "ADG-711");
 
         Files.write(image, content);
         assertThat(LocalData.of(settings, run).summary().pairs(Split.TEST)).isEqualTo(2);

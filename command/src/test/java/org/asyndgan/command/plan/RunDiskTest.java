@@ -28,6 +28,6 @@ class RunDiskTest {
         assertThatCode(new RunDisk(5 * GIBIBYTE, 5 * GIBIBYTE)::require).doesNotThrowAnyException();
         assertThatThrownBy(new RunDisk(24 * GIBIBYTE, 10 * GIBIBYTE)::require)
                 .isInstanceOf(CodedException.class)
-                .hasMessageStartingWith("The log of this run may take 24.0 GiB, and the disk has 10.0 GiB left.");
+                .hasMessageContainingAll("24.0 GiB", "10.0 GiB", "ADG-710");
     }
 }

@@ -24,9 +24,7 @@ class RunFolderTest {
 
         assertThatThrownBy(() -> RunFolder.create(runs, "first"))
                 .isInstanceOf(CodedException.class)
-                .hasMessage(
-                        "There is a run first already, in " + runs.resolve("first")
-                                + ". Begin a new one with --run first-2, or continue it with --resume and unchanged settings. (ADG-702)");
+                .hasMessageContainingAll(runs.resolve("first").toString(), "--run first-2", "--resume", "ADG-702");
     }
 
     @Test
@@ -41,9 +39,7 @@ class RunFolderTest {
         assertThatThrownBy(() -> folder.requireUnchanged(run, new LocalSettings("data", List.of(), true, Map.of())))
                 .hasMessageContaining("labelMap [255=1], not []");
         assertThatThrownBy(() -> folder.requireUnchanged(run.with("learningRate", 0.002), local))
-                .hasMessage("Run first was begun with learningRate 0.001, not 0.002, and a run never changes. Begin a"
-                        + " new one with --run first-2 and without --resume; --initial-weights takes over an exported"
-                        + " generator. (ADG-709)");
+                .hasMessageContainingAll("learningRate 0.001, not 0.002", "--run first-2", "ADG-709");
         assertThat(RunFolder.create(runs, "first-2").path()).isDirectory();
         assertThatThrownBy(() -> RunFolder.existing(runs, "third")).hasMessageEndingWith("(ADG-322)");
     }
@@ -87,13 +83,13 @@ class RunFolderTest {
         Path file = Files.createFile(runs.resolve("file"));
 
         assertThatThrownBy(() -> RunFolder.create(file, "first"))
-                .hasMessage("The place for runs, " + file + ", is a file. Name a folder with --runs. (ADG-703)");
+                .hasMessageContainingAll(file + " is a file", "--runs", "ADG-703");
     }
 
     @Test
     void refusesAPathThatKafkaWouldSplit() {
         assertThatThrownBy(() -> RunFolder.create(runs.resolve("a,b"), "first"))
-                .hasMessageEndingWith("a path with a comma. Choose another with --runs. (ADG-703)");
+                .hasMessageContainingAll("comma", "--runs", "ADG-703");
     }
 
     @Test

@@ -16,8 +16,8 @@ class RunMemoryTest {
         RunMemory memory = new RunMemory(need(4), need(1), need(2), 3);
 
         assertThat(memory.describe())
-                .isEqualTo("Memory of the networks: generator 4.0 GiB, discriminators 1.0 GiB each, U-Net 2.0 GiB;"
-                        + " 9.0 GiB in all");
+                .isEqualTo("Estimated network memory: generator 4.0 GiB, discriminators 1.0 GiB each, U-Net 2.0 GiB;"
+                        + " 9.0 GiB in total");
     }
 
     @Test

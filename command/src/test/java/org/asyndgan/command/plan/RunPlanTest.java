@@ -84,7 +84,7 @@ class RunPlanTest {
         // The U-Nets take 3 turns x 1.2 x 0.02 x 1000 x 16 = 1152 s.
         assertThat(withUNets.stepsWithin(15 + 1152 + 10, ASYNC)).isEqualTo(111);
         assertThat(withUNets.describe(ASYNC))
-                .isEqualTo("Expected on 2 cores: 10000 steps at 64 x 64 pixels and 5 U-Nets in about 35 minutes");
+                .isEqualTo("Estimate for 2 cores: 10000 steps at 64 x 64 pixels and 5 U-Nets in about 35 minutes");
     }
 
     @Test

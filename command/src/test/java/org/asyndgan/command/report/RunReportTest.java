@@ -85,7 +85,7 @@ class RunReportTest {
                 Map.of());
 
         String html = Files.readString(write(Reports.of(uNet)));
-        assertThat(html).contains("Dice of class", "<td>0.613</td>", "<td>-</td>", "a class that no test image shows");
+        assertThat(html).contains("Dice of class", "<td>0.613</td>", "<td>-</td>", "no test image");
 
         html = Files.readString(write(Reports.of(OURS)));
         assertThat(html).doesNotContain("Dice of class");

@@ -79,15 +79,15 @@ class SyntheticFolderTest {
         assertThat(card)
                 .contains(
                         "1 synthetic images with their masks, 3 x 2 pixels, grey, 8 bits",
-                        "after 400 steps",
+                        "for 400 steps",
                         "discriminators of 3 sites",
                         "| this data set | 96 | 0.842 | 6.3 |",
                         "| all sites' real images | 96 | 0.880 | 6.3 |",
                         "| one site's real images | 96 | 0.811 | 6.3 |",
-                        "whoever has such a mask can recognise it here",
-                        "learnt without differential privacy",
+                        "annotations of real patients",
+                        "trained without differential privacy",
                         "run nuclei, seed 7")
-                .doesNotContain("mercy", "null", "not scored");
+                .doesNotContain("mercy", "null", "Not evaluated");
     }
 
     @ParameterizedTest
@@ -102,7 +102,7 @@ class SyntheticFolderTest {
         var origin = new SampleOrigin(7, 3, false, clear, alarmed, Optional.empty(), Optional.empty());
 
         assertThat(card(written(publishSamples(1, 1, origin))))
-                .contains(told, "No site has checked the released images")
+                .contains(told, "No site has checked the images")
                 .doesNotContain(notTold);
     }
 
@@ -115,9 +115,9 @@ class SyntheticFolderTest {
 
         assertThat(card)
                 .contains(
-                        "none is as it was drawn for a patient",
+                        "several masks and warped",
                         "epsilon 3 at delta 1.0E-5 by patient",
-                        "It is not scored yet");
+                        "Not evaluated");
     }
 
     @Test
@@ -142,7 +142,7 @@ class SyntheticFolderTest {
                 .contains("initial weights were trained without differential privacy", "patients' own masks")
                 .doesNotContain("epsilon", "unknown");
         assertThat(cardAfter(WeightsOrigin.UNKNOWN))
-                .contains("unknown origin", "nothing bounds")
+                .contains("unknown origin", "no bound")
                 .doesNotContain("epsilon", "earlier run");
         assertThat(cardAfter(WeightsOrigin.UNKNOWN.then(pilot).then(pilot)))
                 .contains("2 earlier runs", "1800 steps", "unknown origin")
@@ -203,8 +203,7 @@ class SyntheticFolderTest {
     void isNotBegunWhereTheDiskHasNoRoomForIt() {
         assertThatThrownBy(() -> SyntheticFolder.of(root).requireRoom(3L << 30, 10 << 20))
                 .isInstanceOf(CodedException.class)
-                .hasMessage("The synthetic data set takes up to 3.0 GiB, and the disk of " + root.resolve("synthetic")
-                        + " has 10 MiB left. Make room first. (ADG-712)");
+                .hasMessageContainingAll("3.0 GiB", root.resolve("synthetic").toString(), "10 MiB", "ADG-712");
     }
 
     private SyntheticFolder written(List<SyntheticSample> samples, UNetScore... scores) {

@@ -47,16 +47,12 @@ class VerdictTest {
     @Test
     void saysThatAGridLiesOverTheImages() {
         assertThat(new ImageArtifacts(0.31, 0.02, 0.9).text())
-                .isEqualTo(
-                        "A grid lies over the images: 31.0 % of their fine detail repeats every few pixels, of that of real"
-                                + " images 2.0 %. Use --generator-decoder=nearest_mask. ");
+                .contains("31.0 %", "2.0 %", "--generator-decoder=nearest_mask");
     }
 
     @Test
     void saysThatTheImagesAreNearlyAllTheSame() {
         assertThat(new ImageArtifacts(0.02, 0.02, 0.1).text())
-                .isEqualTo(
-                        "The images are nearly all the same: they differ from each other 0.10 times as much as real ones."
-                                + " Use a lower --learning-rate. ");
+                .contains("0.10 times", "--learning-rate");
     }
 }

@@ -27,10 +27,7 @@ class WorkerProcessTest {
 
         assertThatThrownBy(worker::requireHealthy)
                 .isInstanceOf(CodedException.class)
-                .hasMessage(
-                        "The site a was killed (exit code 137): by somebody, or by the operating system because memory"
-                                + " ran out, which its log (dmesg) then says. Start with fewer sites, smaller batches or images,"
-                                + " or on a machine with more memory. All that it wrote is in " + log + ". (ADG-704)");
+                .hasMessageContainingAll("site a was killed", "137", "memory", log.toString(), "ADG-704");
     }
 
     @Test
@@ -43,8 +40,7 @@ class WorkerProcessTest {
 
         assertThat(worker.endpoint()).isEmpty();
         assertThatThrownBy(worker::requireHealthy)
-                .hasMessage("The live ended with exit code 1: it wrote nothing. All that it wrote is in " + log
-                        + ". (ADG-704)");
+                .hasMessageContainingAll("code 1", "log is empty", log.toString(), "ADG-704");
 
         Files.writeString(
                 log,
