@@ -24,7 +24,7 @@ final class NetworkNamespace implements AutoCloseable {
     private final Process holder;
     private final Deque<Process> processes = new ArrayDeque<>();
 
-    /** @param folder working directory of its processes, with their logs */
+    /** Creates a namespace whose processes run, and write their logs, in {@code folder}. */
     NetworkNamespace(Path folder) throws Exception {
         this.folder = Files.createDirectories(folder);
         holder = new ProcessBuilder("unshare", "--net", "sh", "-c", "ip link set lo up && echo up && exec cat").start();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A site under differential privacy as a process that is killed. In sync mode it answers one batch a step. */
+/** A site under differential privacy as a process that is killed. In sync mode it answers one batch per step. */
 @Tag("long")
 @Timeout(900)
 class PrivateSiteIT {

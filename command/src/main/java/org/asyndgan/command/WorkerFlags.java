@@ -45,7 +45,7 @@ abstract class WorkerFlags implements IModelTransformer {
     /** Returns the flags for run settings, if any. By default they are requirements that a run must meet. */
     Optional<RunFlags> runFlags() {
         String[] paths = RunSettings.DEFAULT.values().keySet().toArray(String[]::new);
-        return Optional.of(new RunFlags(RunSettings.DEFAULT, "name").showing("if set, the run must match", paths));
+        return Optional.of(new RunFlags(RunSettings.DEFAULT, "name").showing("if set, runs must match", paths));
     }
 
     @Override

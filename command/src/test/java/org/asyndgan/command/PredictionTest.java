@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** {@code asyndgan segment --predict} from a file of weights to files of masks, by a network that learnt to find squares. */
+/** {@code asyndgan segment --predict} end to end, with a network trained to find squares. */
 class PredictionTest {
 
     private static final int SIDE = 16;

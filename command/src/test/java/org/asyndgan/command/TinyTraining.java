@@ -69,7 +69,7 @@ record TinyTraining(Path folder) {
         succeed(Stream.concat(Stream.of(arguments), Stream.of(more)).toArray(String[]::new));
     }
 
-    /** Runs a command that must do its work; where it does not, the failure tells what it said. */
+    /** Runs a command that must succeed; a failure includes its output. */
     static void succeed(String... arguments) {
         StringWriter said = new StringWriter();
         assertThat(execute(said, arguments))

@@ -46,8 +46,8 @@ public record RunDisk(long log, long free) {
                     ErrorCode.DISK_TOO_SMALL,
                     "The log of this run may take " + RunMemory.size(log) + ", and the disk has "
                             + RunMemory.size(free)
-                            + " free. Free up space, or use fewer steps (--steps), smaller images (--image-size) or"
-                            + " another disk (--runs).");
+                            + " available. Free up space, or use fewer steps (--steps), smaller images (--image-size)"
+                            + " or another disk (--runs).");
         }
     }
 }

@@ -24,8 +24,8 @@ import org.asyndgan.imaging.image.LabelMap;
 /**
  * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
  *
- * <p>{@code imagesTr/CASE_0000.png} holds an image in 8 bits, grey or RGB, {@code labelsTr/CASE.png} the class of each pixel. The
- * folder is written atomically and never changed.
+ * <p>{@code imagesTr/CASE_0000.png} contains an image in 8 bits, grey or RGB, {@code labelsTr/CASE.png} the class of
+ * each pixel. The folder is written atomically and never changed.
  */
 public record SyntheticFolder(Path path) {
 
@@ -112,7 +112,7 @@ public record SyntheticFolder(Path path) {
             throw new CodedException(
                     ErrorCode.DATASET_NOT_WRITTEN,
                     "The synthetic data set takes up to " + RunMemory.size(bytes) + ", and the disk of " + path
-                            + " has " + RunMemory.size(free) + " free. Free up space and try again.");
+                            + " has " + RunMemory.size(free) + " available. Free up space and try again.");
         }
     }
 

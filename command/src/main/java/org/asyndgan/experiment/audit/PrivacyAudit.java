@@ -55,7 +55,7 @@ public record PrivacyAudit(
                 site.dataset().site(), membership, other, reconstructions, attacks.pictures(reconstructions));
     }
 
-    /** The worst case: the attacker has D, which never leaves a site, and scores images by it (LOGAN, Hayes et al. 2019). */
+    /** Scores images with the discriminator itself, which never leaves a site (LOGAN, Hayes et al. 2019). */
     static Attack byDiscriminator(AuditedSite site) {
         RunSettings run = site.run();
         DiscriminatorLoss loss =

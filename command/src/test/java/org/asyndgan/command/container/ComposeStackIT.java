@@ -150,7 +150,7 @@ class ComposeStackIT {
     }
 
     private void awaitEnd(String... workers) {
-        // Nobody waits for anybody once the run is over: whoever has the processor ends first.
+        // Once the run is over, the workers exit in any order.
         for (String worker : workers) {
             await("end of " + worker, () -> state(worker).equals("exited 0"));
         }
@@ -216,7 +216,7 @@ class ComposeStackIT {
         return URLEncoder.encode(query, StandardCharsets.UTF_8);
     }
 
-    /** @param services and whatever they depend on */
+    /** Starts the services and their dependencies. */
     private void up(String... services) {
         List<String> words = new java.util.ArrayList<>(List.of("up", "--detach", "--no-build"));
         words.addAll(List.of(services));

@@ -16,7 +16,7 @@ class RunPlanTest {
 
     private static final double PIXELS = 64 * 64;
 
-    /** At 64 x 64 pixels the generator takes 0.06 s a step, a discriminator 0.02 s, a U-Net nothing. */
+    /** At 64 x 64 pixels the generator takes 0.06 s per step, a discriminator 0.02 s, a U-Net nothing. */
     private static final StepTimes TIMES = new StepTimes(0.02 / PIXELS, 0.04 / PIXELS, 0.02 / PIXELS, 0);
 
     private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 5, 2);

@@ -42,7 +42,7 @@ class PrivacyAuditTest {
     private static final RunSettings RUN = RunSettings.DEFAULT.with(
             Map.of("batchSize", 2, "image.size", SIDE, "discriminator.kind", "PATCH", "generator.width", 4));
 
-    /** Of one distribution, so that nothing but having been trained on tells members from others. */
+    /** Members and non-members share one distribution, so only training distinguishes them. */
     private static final List<TrainingSample> MEMBER_PAIRS = pairs(1, MEMBERS);
 
     private static final List<TrainingSample> OTHER_PAIRS = pairs(2, MEMBERS);
