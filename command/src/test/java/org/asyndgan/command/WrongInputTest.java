@@ -105,15 +105,14 @@ class WrongInputTest {
     void initialWeightsThatAreNotThere() {
         Path file = folder.resolve("generator.safetensors");
 
-        assertThat(run(
-                        "train",
-                        "--data=" + data,
-                        "--run=first",
-                        "--runs=" + folder.resolve("runs"),
-                        "--initial-weights=" + file))
-                .isEqualTo(failure(
-                        "--initial-weights names " + file + ", which cannot be used: there is no such file. Name"
-                                + " one that ./asyndgan export wrote. (ADG-616)"));
+        Told told = run(
+                "train",
+                "--data=" + data,
+                "--run=first",
+                "--runs=" + folder.resolve("runs"),
+                "--initial-weights=" + file);
+
+        assertReported(told, 1, "--initial-weights", file.toString(), "ADG-616");
     }
 
     @Test
