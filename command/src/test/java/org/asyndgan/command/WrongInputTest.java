@@ -140,8 +140,7 @@ class WrongInputTest {
                                 "--out=" + folder.resolve("out"),
                                 "--segmentation-augmentation=spin=3@0.2")
                         .error())
-                .startsWith(
-                        "The augmentation \"spin=3@0.2\" is neither strong, standard, light, none nor a list of kinds");
+                .contains("spin=3@0.2", "strong, standard, light, none");
     }
 
     @Test

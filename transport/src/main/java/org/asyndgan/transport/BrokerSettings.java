@@ -6,12 +6,12 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * How to reach the Kafka cluster.
+ * Connection settings for the Kafka cluster.
  *
- * @param bootstrapServers host:port, several separated by commas
- * @param timeout after which a broker that does not answer counts as unreachable
- * @param client further settings of every Kafka client, such as security.protocol and sasl.jaas.config; they may
- *     hold secrets, so they are never printed
+ * @param bootstrapServers comma-separated list of host:port
+ * @param timeout time after which an unresponsive broker counts as unreachable
+ * @param client additional properties forevery Kafka client, such as security.protocol and sasl.jaas.config; they may
+ *     hold secrets and are never printed
  */
 public record BrokerSettings(String bootstrapServers, Duration timeout, Map<String, String> client) {
 
@@ -20,21 +20,21 @@ public record BrokerSettings(String bootstrapServers, Duration timeout, Map<Stri
 
     public BrokerSettings {
         if (bootstrapServers.isBlank()) {
-            throw new IllegalArgumentException("The broker's address is empty; name it as host:port");
+            throw new IllegalArgumentException("The broker's address is empty; set it to host:port");
         }
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException(
-                    "A broker cannot answer within " + timeout.toMillis() + " ms; give it a positive time");
+                    "The broker timeout must be positive, but is " + timeout.toMillis() + " ms");
         }
         client = Map.copyOf(client);
     }
 
-    /** Without encryption and authentication. */
+    /** Settings without encryption or authentication. */
     public static BrokerSettings plain(String bootstrapServers) {
         return new BrokerSettings(bootstrapServers, DEFAULT_TIMEOUT, Map.of());
     }
 
-    /** The properties that all Kafka clients share, in a new map. The name shows in the broker's logs. */
+    /** A new map with the properties shared by all Kafka clients. {@code name} appears in the broker's logs. */
     public Map<String, Object> properties(String name) {
         Map<String, Object> properties = new HashMap<>(client);
         properties.put("bootstrap.servers", bootstrapServers);
@@ -42,7 +42,7 @@ public record BrokerSettings(String bootstrapServers, Duration timeout, Map<Stri
         properties.putIfAbsent("default.api.timeout.ms", Math.toIntExact(timeout.toMillis()));
         properties.putIfAbsent("request.timeout.ms", Math.toIntExact(timeout.toMillis()));
         properties.putIfAbsent("enable.metrics.push", false);
-        // The operating system sizes the buffers. Kafka's 64 KiB allow only 2 MB/s at a round trip of 30 ms.
+        // Let the OS size the buffers. Kafka's default of 64 KiB allows only 2 MB/s at a round trip of 30 ms.
         properties.putIfAbsent("receive.buffer.bytes", -1);
         properties.putIfAbsent("send.buffer.bytes", -1);
         return properties;
@@ -53,7 +53,7 @@ public record BrokerSettings(String bootstrapServers, Duration timeout, Map<Stri
         return Faults.call(() -> Admin.create(properties(name)), this, "connecting");
     }
 
-    /** The address and the names of the further settings, not their values. */
+    /** Returns the address and the names of the additional properties, but not their values. */
     @Override
     public String toString() {
         return "bootstrapServers=" + bootstrapServers + " timeout=" + timeout.toSeconds() + "s client="

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.asyndgan.base.ErrorCode;
 
-/** The certificate that a party shows to the servers. They reject an expired one without a reason, so its holder checks it. */
+/** A party's TLS client certificate. Servers give no reason when rejecting an expired one, so the client checks. */
 public record ClientCertificate(String file, Instant expiry) {
 
     private static final String REMEDY = "Ask the operator for a renewed kit (provision --renew), and restart with it.";
@@ -22,7 +22,7 @@ public record ClientCertificate(String file, Instant expiry) {
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
-    /** Empty unless the settings name a readable PKCS#12 or JKS store with a key. */
+    /** Loads the certificate; empty unless the settings name a readable PKCS#12 or JKS store with a key. */
     public static Optional<ClientCertificate> of(BrokerSettings broker) {
         String file = broker.client().getOrDefault("ssl.keystore.location", "");
         String password = broker.client().getOrDefault("ssl.keystore.password", "");
@@ -40,18 +40,18 @@ public record ClientCertificate(String file, Instant expiry) {
         return Optional.empty();
     }
 
-    /** Negative after the expiry. */
+    /** Days until expiry; negative once expired. */
     public double daysLeft(Instant now) {
         return (double) Duration.between(now, expiry).toSeconds()
                 / Duration.ofDays(1).toSeconds();
     }
 
-    /** Date and remedy in whole sentences, from 30 days before the expiry on. */
+    /** A warning with the expiry date and the remedy, starting 30 days before expiry. */
     public Optional<String> warning(Instant now) {
         return daysLeft(now) > WARNING_DAYS ? Optional.empty() : Optional.of(describe(now));
     }
 
-    /** @throws TransportException ADG-110 after the expiry */
+    /** Throws {@link TransportException} (ADG-110) if the certificate has expired. */
     public void requireValid(Instant now) {
         if (now.isAfter(expiry)) {
             throw new TransportException(ErrorCode.CERTIFICATE_EXPIRED, describe(now), null);

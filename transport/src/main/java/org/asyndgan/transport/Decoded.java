@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The content of a record from outside.
+ * The result of decoding an untrusted record.
  *
  * @param <T> the type of its topic's values
  */
 public sealed interface Decoded<T> {
 
-    /** Maps the value, or else the reason why there is none. */
+    /** Applies the first function to a valid value, or the second to the reason for rejection. */
     default <R> R match(Function<T, R> ofValue, Function<String, R> ofReason) {
         return this instanceof Valid<T> valid
                 ? ofValue.apply(valid.value())
@@ -21,13 +21,13 @@ public sealed interface Decoded<T> {
         return match(Optional::of, reason -> Optional.empty());
     }
 
-    /** A value that agrees with the run file. Checks that need the state of the run are still to be made. */
+    /** A value that is consistent with the run file. Checks that need the run's state are left to the caller. */
     record Valid<T>(T value) implements Decoded<T> {}
 
     /**
-     * A record that holds no such value, and never will.
+     * A permanently invalid record.
      *
-     * @param reason completes the sentence "the record …"; cut to one line of {@value #MAX_REASON} characters
+     * @param reason a phrase that is printed after "the record"; truncated to {@value #MAX_REASON} characters
      */
     record Refused<T>(String reason) implements Decoded<T> {
 

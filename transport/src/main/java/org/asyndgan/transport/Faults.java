@@ -30,7 +30,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.utils.Utils;
 import org.asyndgan.base.ErrorCode;
 
-/** Translates what Kafka's clients and TLS throw into a {@link TransportException} that names cause and remedy. */
+/** Translates Kafka client and TLS exceptions into a {@link TransportException} with cause and remedy. */
 public final class Faults {
 
     private static final int PROBE_MILLIS = 2_000;
@@ -58,9 +58,9 @@ public final class Faults {
     }
 
     /**
-     * Translates a failure, which becomes the cause. After a timeout in plain text it asks whether the broker speaks TLS.
+     * Translates a failure, keeping it as the cause. After a plaintext timeout, probes whether the broker uses TLS.
      *
-     * @param doing completes "… while", such as {@code creating topic x}
+     * @param doing the operation that failed, such as {@code creating topic x}
      */
     public static TransportException of(Throwable fault, BrokerSettings broker, String doing) {
         Diagnosis diagnosis = diagnose(fault, broker);
@@ -92,7 +92,7 @@ public final class Faults {
         }
         if (has(InvalidTimestampException.class, fault)) {
             return new Diagnosis(
-                    ErrorCode.BROKER_REFUSES, "Its clock and this machine's differ by over an hour. Set them.");
+                    ErrorCode.BROKER_REFUSES, "Its clock and this machine's differ by over an hour. Synchronise them.");
         }
         if (has(RecordTooLargeException.class, fault)) {
             return new Diagnosis(
@@ -102,23 +102,23 @@ public final class Faults {
         if (has(AuthenticationException.class, fault) || has(AuthorizationException.class, fault)) {
             return new Diagnosis(
                     ErrorCode.BROKER_REFUSES,
-                    "It denies access" + detail + "Check that the kit is this party's latest and is not revoked.");
+                    "Access was denied" + detail + "Check that the kit is this party's latest and is not revoked.");
         }
         if (has(ConfigException.class, fault) || has(InvalidConfigurationException.class, fault)) {
-            return new Diagnosis(ErrorCode.BROKER_REFUSES, "A setting is not accepted" + detail + "Correct it.");
+            return new Diagnosis(ErrorCode.BROKER_REFUSES, "A setting was rejected" + detail + "Correct it.");
         }
         if (!has(RetriableException.class, fault)) {
-            return new Diagnosis(ErrorCode.BROKER_FAILED, "The failure may pass" + detail + "Try again.");
+            return new Diagnosis(ErrorCode.BROKER_FAILED, "The failure may be temporary" + detail + "Try again.");
         }
         return wantsTls(broker)
                 ? new Diagnosis(
-                        ErrorCode.BROKER_REFUSES, "It speaks TLS, and this client plain text. Start with --kit.")
+                        ErrorCode.BROKER_REFUSES, "It requires TLS, but this client uses plaintext. Start with --kit.")
                 : new Diagnosis(
                         ErrorCode.BROKER_UNREACHABLE,
-                        "It did not answer in time. Check the address (brokers) and whether the broker is started.");
+                        "It did not answer in time. Check the address (brokers) and whether the broker is running.");
     }
 
-    /** Cause and remedy in whole sentences, if a connection to any server failed over its host name or a certificate. */
+    /** Describes cause and remedy if a connection failed because of a host name or a certificate. */
     public static Optional<String> ofConnection(Throwable fault) {
         String message = String.valueOf(root(fault).getMessage());
         String detail = " (" + message + "). ";
@@ -131,26 +131,26 @@ public final class Faults {
                     "Its certificate has expired" + detail + clock + "if that is right, the operator must renew it.");
         }
         if (has(CertificateNotYetValidException.class, fault)) {
-            return Optional.of("Its certificate is not valid yet" + detail + clock + "set it.");
+            return Optional.of("Its certificate is not valid yet" + detail + clock + "correct it if it is wrong.");
         }
         if (has(CertPathBuilderException.class, fault) || has(CertPathValidatorException.class, fault)) {
             return Optional.of("Its certificate is from an authority that this client does not trust."
                     + " Check that the kit and the address belong to the same federation.");
         }
-        // The JDK has no types of exception for the next three.
+        // The JDK has no specific exception types for the next three cases.
         if (message.startsWith("No subject alternative") || message.startsWith("No name matching")) {
             return Optional.of("Its certificate is for another host name" + detail
-                    + "Use the address in the kit, or let the operator add this one with provision --hosts.");
+                    + "Use the address in the kit, or ask the operator to add this one with provision --hosts.");
         }
         if (message.matches(".*Received fatal alert: \\w*(certificate|unknown_ca).*")) {
             return Optional.of("It rejects this client's certificate" + detail + "Ask the operator for a new kit.");
         }
         return message.matches("(?i).*unrecognized SSL message.*")
-                ? Optional.of("It speaks plain text, and this client TLS. Check the port.")
+                ? Optional.of("It uses plaintext, but this client uses TLS. Check the port.")
                 : Optional.empty();
     }
 
-    /** A plain-text client sees only a timeout at a TLS port. A handshake that gets as far as a certificate tells more. */
+    /** Probes for TLS with a handshake, because a plaintext client sees only a timeout on a TLS port. */
     private static boolean wantsTls(BrokerSettings broker) {
         if (broker.client().getOrDefault("security.protocol", "").endsWith("SSL")) {
             return false;

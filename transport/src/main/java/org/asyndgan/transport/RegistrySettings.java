@@ -5,40 +5,40 @@ import java.util.Map;
 import org.asyndgan.base.RedactedUrl;
 
 /**
- * How to reach the schema registry.
+ * Connection settings for the schema registry.
  *
- * @param url where Confluent's API is, several separated by commas; a user and password in it are never printed
- * @param timeout after which a registry that does not answer counts as unreachable
- * @param client further settings of Confluent's client, such as basic.auth.user.info; they may hold secrets, so they
+ * @param url comma-separated URLs of the Confluent API; credentials in them are never printed
+ * @param timeout time after which an unresponsive registry counts as unreachable
+ * @param client additional properties for Confluent's client, such as basic.auth.user.info; they may hold secrets and
  *     are never printed
  */
 public record RegistrySettings(String url, Duration timeout, Map<String, String> client) {
 
-    /** Longer than an answer of a registry takes that is only busy. */
+    /** Long enough for a busy registry to respond. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     public RegistrySettings {
         if (url.isBlank()) {
-            throw new IllegalArgumentException("The schema registry's URL is empty; name it as http://host:port");
+            throw new IllegalArgumentException("The schema registry's URL is empty; set it to http://host:port");
         }
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException(
-                    "A registry cannot answer within " + timeout.toMillis() + " ms; give it a positive time");
+                    "The registry timeout must be positive, but is " + timeout.toMillis() + " ms");
         }
         client = Map.copyOf(client);
     }
 
-    /** Without authentication. */
+    /** Settings without authentication. */
     public static RegistrySettings plain(String url) {
         return new RegistrySettings(url, DEFAULT_TIMEOUT, Map.of());
     }
 
-    /** The URL without a user and password, as it may be printed. */
+    /** The URL without credentials, safe for printing. */
     public String printedUrl() {
         return RedactedUrl.withoutUser(url, "");
     }
 
-    /** The URL without a user and password, and the names of the further settings, not their values. */
+    /** Returns the URL without credentials and the names of the additional properties, but not their values. */
     @Override
     public String toString() {
         return "url=" + printedUrl() + " timeout=" + timeout.toSeconds() + "s client="

@@ -4,16 +4,14 @@ import java.util.ArrayDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Closes resources in reverse order. A failure to close one is logged, and the others are still closed. Not thread-safe.
- */
+/** Closes resources in reverse order. Failures are logged and do not stop the others. Not thread-safe. */
 public final class Resources implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Resources.class);
 
     private final ArrayDeque<AutoCloseable> opened = new ArrayDeque<>();
 
-    /** Takes charge of a resource. @return the same */
+    /** Takes ownership of a resource and returns it. */
     public <T extends AutoCloseable> T add(T resource) {
         opened.push(resource);
         return resource;
@@ -27,7 +25,7 @@ public final class Resources implements AutoCloseable {
                 resource.close();
             } catch (Exception e) {
                 LOG.warn(
-                        "Not closed resource={} because=\"{}\"",
+                        "Failed to close resource={} because=\"{}\"",
                         resource.getClass().getSimpleName(),
                         e.toString());
             }

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
-/** The broker, the registry or their set-up does not allow to go on; the message says why and what to do. */
+/** Thrown when the broker, the registry or their configuration prevents progress. */
 public final class TransportException extends CodedException {
 
     @Serial
@@ -15,12 +15,12 @@ public final class TransportException extends CodedException {
     private static final Set<ErrorCode> RETRIABLE =
             EnumSet.of(ErrorCode.BROKER_UNREACHABLE, ErrorCode.REGISTRY_UNREACHABLE, ErrorCode.BROKER_FAILED);
 
-    /** @param message whole sentences; the code is added to them */
+    /** Creates an exception; the error code is appended to the message. */
     public TransportException(ErrorCode code, String message, Throwable cause) {
         super(code, message, cause);
     }
 
-    /** Whether the same may succeed later with nothing changed here. */
+    /** Whether retrying the same operation may succeed without any local change. */
     public boolean isRetriable() {
         return RETRIABLE.contains(code());
     }

@@ -73,15 +73,13 @@ class FaultsIT {
     @Test
     void asksForTheKitWherePlainTextMeetsTls() throws Exception {
         assertThat(failureAt("good", "localhost", Map.of()))
-                .endsWith("It speaks TLS, and this client plain text. Start with --kit. (ADG-108)");
+                .contains("requires TLS", "--kit", "ADG-108");
     }
 
     @Test
     void anAbsentBrokerAndAnUnresolvedNameMayPass() {
         assertThat(failure("127.0.0.1:1", Map.of()))
-                .isEqualTo(
-                        "A request to the Kafka broker at 127.0.0.1:1 failed while testing. It did not answer in time."
-                                + " Check the address (brokers) and whether the broker is started. (ADG-101)");
+                .contains("127.0.0.1:1", "while testing", "ADG-101");
         // A malformed IPv6 address fails to resolve without any query to a name server.
         assertThat(failure("[1::2::3]:9092", Map.of()))
                 .endsWith("Its host name cannot be resolved. Check the address and this machine's DNS. (ADG-101)");

@@ -20,8 +20,8 @@ import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.nn.network.StateDictionary;
 
 /**
- * A trained network as a safetensors file, with the tensor names and layouts of PyTorch. Its metadata holds the run file, so a
- * reader needs nothing else.
+ * A trained network as a safetensors file with PyTorch's tensor names and layouts. The metadata includes the run file,
+ * so the file is self-contained.
  */
 public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> metadata) {
 
@@ -34,10 +34,10 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
             .build();
 
     /**
-     * Writes the file whole or not at all.
+     * Writes the file atomically.
      *
      * @param network {@code generator}, {@code discriminator} or {@code segmentation}
-     * @param more further metadata
+     * @param more additional metadata
      */
     public static void write(
             Path file, String network, RunSettings run, Parameters parameters, Map<String, String> more)
@@ -52,7 +52,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         return new NetworkFile(StateDictionary.of(parameters), metadata);
     }
 
-    /** A copy that states the origin of its tensors. */
+    /** Returns a copy that records the provenance of its tensors. */
     public NetworkFile withOrigin(WeightsOrigin origin) {
         Map<String, String> more = new TreeMap<>(metadata);
         more.put(ORIGIN, JSON.valueToTree(origin).toString());
@@ -63,8 +63,8 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
     /**
      * The origin that the file states, or {@link WeightsOrigin#UNKNOWN}.
      *
-     * <p>It is also unknown if another program has changed the tensors and kept the metadata. The checksum detects such an
-     * accident, not a forgery.
+     * <p>It is also unknown if another program has changed the tensors and kept the metadata. The checksum detects such
+     * an accident, not a forgery.
      */
     public WeightsOrigin origin() {
         if (!metadata.containsKey(ORIGIN) || !checksum().equals(metadata.get(ORIGIN_CHECKSUM))) {
@@ -90,7 +90,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         return Long.toHexString(checksum.getValue());
     }
 
-    /** Reads any safetensors file, also one of another program. */
+    /** Reads any safetensors file, including those written by other programs. */
     public static NetworkFile read(Path file) throws IOException {
         return new NetworkFile(SafeTensors.read(file), SafeTensors.open(file).metadata());
     }
@@ -99,7 +99,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         AtomicFile.write(file, fresh -> SafeTensors.write(fresh, tensors, metadata));
     }
 
-    /** The run that trained it; nothing if the metadata has no valid run file. */
+    /** The settings of the run that trained the network; empty if the metadata has no valid run file. */
     public Optional<RunSettings> run() {
         try {
             return Optional.ofNullable(metadata.get(RUN)).map(RunSettings::fromJson);
@@ -108,7 +108,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         }
     }
 
-    /** The network's settings in the run file, such as {@code generator.width}, by path; empty without a run file. */
+    /** The network's settings by path, such as {@code generator.width}; empty without a run file. */
     public Map<String, Object> networkSettings() {
         Map<String, Object> settings =
                 new TreeMap<>(run().map(RunSettings::values).orElse(Map.of()));

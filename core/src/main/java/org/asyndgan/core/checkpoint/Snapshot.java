@@ -10,8 +10,8 @@ import org.asyndgan.nn.network.AdamState;
  * The state of a worker at one step.
  *
  * @param state a record that is stored as JSON: numbers, strings, enums, site ids, lists, maps and such records
- * @param tensors vectors by name, fetched one at a time. A store asks each supplier twice and needs the same values. The
- *     suppliers of a stored snapshot read its file, so take what you need before the next one is saved
+ * @param tensors lazily loaded vectors by name. A store calls each supplier twice and expects the same values. The
+ *     suppliers of a stored snapshot read its file, so call them before the next snapshot is saved
  */
 public record Snapshot<S>(S state, Map<String, Supplier<float[]>> tensors) {
 
@@ -40,12 +40,12 @@ public record Snapshot<S>(S state, Map<String, Supplier<float[]>> tensors) {
         return new Snapshot<>(state, more);
     }
 
-    /** A copy with Adam's two moments. The number of its steps belongs into the state. */
+    /** Returns a copy with Adam's two moments. Adam's step count belongs in the state. */
     public Snapshot<S> with(AdamState adam) {
         return with(FIRST_MOMENT, adam::firstMoment).with(SECOND_MOMENT, adam::secondMoment);
     }
 
-    /** Adam's two moments, together with the number of steps that it had taken. */
+    /** Returns Adam's state from the two stored moments and the given step count. */
     public AdamState adam(long steps) {
         return new AdamState(steps, tensor(FIRST_MOMENT), tensor(SECOND_MOMENT));
     }

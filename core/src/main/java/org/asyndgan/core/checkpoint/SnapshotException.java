@@ -4,7 +4,7 @@ import java.io.Serial;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
-/** A snapshot cannot be written, read or resumed; the code says which. */
+/** Thrown when a snapshot cannot be written, read or resumed. */
 public final class SnapshotException extends CodedException {
 
     @Serial

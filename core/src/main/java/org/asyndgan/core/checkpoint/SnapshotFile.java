@@ -15,7 +15,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.nn.network.SafeTensors;
 
 /**
- * One snapshot as a safetensors file whose checksum is right.
+ * A snapshot stored as a safetensors file with a verified checksum.
  *
  * <p>The header's metadata holds {@code step}, {@code run} (the run file), {@code state} (JSON), {@code identity.*} and
  * {@code crc32c}, which covers the other metadata and the names and values of all tensors.
@@ -31,7 +31,7 @@ public final class SnapshotFile {
     private final Path path;
     private final SafeTensors content;
 
-    /** @throws IOException if the file is damaged */
+    /** Opens and verifies the file; throws {@link IOException} if it is corrupt. */
     SnapshotFile(Path path) throws IOException {
         this.path = path;
         this.content = SafeTensors.open(path);
@@ -42,7 +42,7 @@ public final class SnapshotFile {
             checksum.add(name, content.values(name));
         }
         if (!checksum.hex().equals(expected)) {
-            throw new IOException("its checksum is wrong");
+            throw new IOException("checksum mismatch");
         }
     }
 
@@ -67,7 +67,7 @@ public final class SnapshotFile {
         return Long.parseLong(content.metadata().get(STEP));
     }
 
-    /** The training that wrote it. */
+    /** The identity of the training that wrote the snapshot. */
     public TrainingIdentity identity() {
         Map<String, String> entries = new TreeMap<>();
         content.metadata().forEach((name, value) -> {
@@ -79,9 +79,9 @@ public final class SnapshotFile {
     }
 
     /**
-     * Reads the state; tensors are read when they are asked for.
+     * Reads the state. Tensors are loaded on demand.
      *
-     * @param state {@code Object.class} accepts any
+     * @param state {@code Object.class} accepts any type
      * @throws SnapshotException ADG-305 if the state has another type
      */
     public <S> Snapshot<S> read(Class<S> state) {
@@ -104,7 +104,7 @@ public final class SnapshotFile {
     static SnapshotException otherVersion(String evidence, Exception cause) {
         return new SnapshotException(
                 ErrorCode.SNAPSHOT_VERSION,
-                "Another version wrote the snapshot: " + evidence + ". Start that version; nothing was changed.",
+                "The snapshot was written by another version: " + evidence + ". Resume with that version.",
                 cause);
     }
 

@@ -14,7 +14,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
-/** The three latest snapshots of one training, as files {@code snapshot-000000000123.safetensors}. Not thread-safe. */
+/** Keeps the three latest snapshots as files such as {@code snapshot-000000000123.safetensors}. Not thread-safe. */
 public final class SnapshotFolder implements SnapshotStore {
 
     private static final int KEPT = 3;
@@ -24,7 +24,7 @@ public final class SnapshotFolder implements SnapshotStore {
     private final TrainingIdentity identity;
     private final Consumer<String> warnings;
 
-    /** @param warnings takes a sentence for each damaged snapshot, and when old ones cannot be removed */
+    /** Creates a store that reports corrupt snapshots and failed deletions to {@code warnings}. */
     public SnapshotFolder(Path folder, TrainingIdentity identity, Consumer<String> warnings) {
         this.folder = folder;
         this.identity = identity;
@@ -37,9 +37,9 @@ public final class SnapshotFolder implements SnapshotStore {
     }
 
     /**
-     * The latest snapshot in a folder that is not damaged, of whatever training.
+     * Returns the latest intact snapshot in a folder, regardless of its identity.
      *
-     * @return nothing if there is no snapshot at all
+     * @return empty if there is no snapshot at all
      * @throws SnapshotException ADG-302 if all are damaged
      */
     public static Optional<SnapshotFile> latestIn(Path folder, Consumer<String> warnings) {
@@ -50,7 +50,7 @@ public final class SnapshotFolder implements SnapshotStore {
             throw new SnapshotException(
                     ErrorCode.SNAPSHOT_UNREADABLE,
                     "None of the " + files.size() + " snapshots in " + folder
-                            + " can be read. Restore the folder from a backup, or move it away to start the run anew.",
+                            + " can be read. Restore the folder from a backup, or move it away to restart the run from scratch.",
                     null);
         }
         return latest;
@@ -92,7 +92,7 @@ public final class SnapshotFolder implements SnapshotStore {
     }
 
     /**
-     * Checks that a worker may resume here, with the errors of {@link #latest}; writes nothing.
+     * Checks that a worker can resume from this folder. Throws like {@link #latest} and writes nothing.
      *
      * @return whether there is a snapshot
      */
@@ -100,7 +100,7 @@ public final class SnapshotFolder implements SnapshotStore {
         return latest(Object.class).isPresent();
     }
 
-    /** All snapshots that are not damaged, for a replay. Identities are not compared: a replay compares weights. */
+    /** All intact snapshots, for a replay. Identities are not checked, because a replay compares weights. */
     public <S> List<Snapshot<S>> oldestFirst(Class<S> state) {
         return latestFirst(folder).stream()
                 .flatMap(file -> open(file, warnings).stream())
@@ -114,9 +114,9 @@ public final class SnapshotFolder implements SnapshotStore {
         if (!differences.isEmpty()) {
             throw new SnapshotException(
                     ErrorCode.OTHER_TRAINING,
-                    "The snapshots in " + folder + " are of another training: " + String.join(", ", differences)
-                            + ". Start with the former values to go on, or with another state folder and another run to"
-                            + " begin anew; nothing was changed.",
+                    "The snapshots in " + folder + " belong to a different training: " + String.join(", ", differences)
+                            + ". Restore the previous values to resume, or start a new run with another state"
+                            + " folder. Nothing was changed.",
                     null);
         }
     }
@@ -125,7 +125,7 @@ public final class SnapshotFolder implements SnapshotStore {
         try {
             return Optional.of(new SnapshotFile(file));
         } catch (IOException e) {
-            warnings.accept(file.getFileName() + " is damaged and is not used: " + e.getMessage());
+            warnings.accept(file.getFileName() + " is damaged and was skipped: " + e.getMessage());
             return Optional.empty();
         }
     }

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Decides when a worker's state is saved: at once if there is no snapshot, then once a minute.
+ * Decides when a worker's state is saved: immediately if there is no snapshot, then once per minute.
  *
- * <p>A failure, such as a full disk, is reported and ends nothing, because the log holds all that the snapshot would.
- * Not thread-safe.
+ * <p>A failure, such as a full disk, is reported but not fatal, because the state can be rebuilt from the log. Not
+ * thread-safe.
  */
 public final class SnapshotSchedule {
 
-    /** From the end of one attempt to the next. */
+    /** Delay between the end of one attempt and the next attempt. */
     public static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final SnapshotStore store;
@@ -21,7 +21,7 @@ public final class SnapshotSchedule {
     private long savedStep = -1;
     private long dueNanos;
 
-    /** @param nanoTime a monotonic clock */
+    /** Creates a schedule driven by the monotonic clock {@code nanoTime}. */
     public SnapshotSchedule(SnapshotStore store, LongSupplier nanoTime, Observer observer) {
         this.store = store;
         this.nanoTime = nanoTime;
@@ -29,7 +29,7 @@ public final class SnapshotSchedule {
         this.dueNanos = nanoTime.getAsLong();
     }
 
-    /** A cadence that keeps nothing, for a training that is never resumed. */
+    /** A schedule that saves nothing, for training that is never resumed. */
     public static SnapshotSchedule none() {
         return new SnapshotSchedule(SnapshotStore.NONE, () -> 0, new Observer() {});
     }
@@ -53,7 +53,7 @@ public final class SnapshotSchedule {
         beginInterval();
     }
 
-    /** Saves the state, also if this step has been saved before. */
+    /** Saves the state even if this step has already been saved. */
     public void replace(long step, Snapshot<?> snapshot) {
         try {
             store.save(step, snapshot);
@@ -70,13 +70,13 @@ public final class SnapshotSchedule {
         dueNanos = nanoTime.getAsLong() + INTERVAL.toNanos();
     }
 
-    /** Is told the outcome of each attempt. */
+    /** Receives the outcome of each attempt. */
     public interface Observer {
 
         /** A snapshot of this step is on disk. */
         default void snapshotted(long step) {}
 
-        /** A snapshot of this step could not be written; the worker goes on. */
+        /** A snapshot of this step could not be written; the worker continues. */
         default void snapshotFailed(long step, String why) {}
     }
 }

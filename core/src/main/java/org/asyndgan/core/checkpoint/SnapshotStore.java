@@ -5,7 +5,7 @@ import java.util.Optional;
 /** Keeps the snapshots of one worker. */
 public interface SnapshotStore {
 
-    /** Keeps nothing. */
+    /** Discards all snapshots. */
     SnapshotStore NONE = new SnapshotStore() {
 
         @Override
@@ -18,9 +18,9 @@ public interface SnapshotStore {
     };
 
     /**
-     * Writes a snapshot, in place of one of the same step. Once this returns, the snapshot survives a power cut.
+     * Writes a snapshot, replacing any of the same step. The snapshot is durable when this method returns.
      *
-     * @param step by which snapshots are ordered, at least 0
+     * @param step the sort key of snapshots, at least 0
      * @throws SnapshotException ADG-301 if it cannot be written; earlier ones are untouched
      */
     void save(long step, Snapshot<?> snapshot);
@@ -28,9 +28,9 @@ public interface SnapshotStore {
     /**
      * Reads the latest snapshot that is not damaged.
      *
-     * @return nothing if there is no snapshot at all
-     * @throws SnapshotException ADG-302 if all are damaged, ADG-305 if another version wrote it, ADG-306 if it belongs to
-     *     another training
+     * @return empty if there is no snapshot at all
+     * @throws SnapshotException ADG-302 if all are damaged, ADG-305 if another version wrote it, ADG-306 if it belongs
+     *     to another training
      */
     <S> Optional<Snapshot<S>> latest(Class<S> state);
 }

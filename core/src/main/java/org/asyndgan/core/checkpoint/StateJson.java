@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
-/** Converts the state of a snapshot to JSON and back. A record is its components; each of them must be there. */
+/** Converts a snapshot's state to and from JSON. All components of a record are required. */
 public final class StateJson {
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -16,7 +16,7 @@ public final class StateJson {
 
     private StateJson() {}
 
-    /** @throws IllegalArgumentException if the state has a type that JSON cannot hold */
+    /** Serialises a state; throws {@link IllegalArgumentException} if JSON cannot represent its type. */
     public static String write(Object state) {
         try {
             return JSON.writeValueAsString(state);
@@ -25,12 +25,12 @@ public final class StateJson {
         }
     }
 
-    /** @throws SnapshotException ADG-305 if the text describes another type */
+    /** Parses a state; throws {@link SnapshotException} (ADG-305) if the JSON describes another type. */
     public static <S> S read(String json, Class<S> state) {
         try {
             return JSON.readValue(json, state);
         } catch (JsonProcessingException e) {
-            throw SnapshotFile.otherVersion("its state has other fields", e);
+            throw SnapshotFile.otherVersion("its state has different fields", e);
         }
     }
 }

@@ -9,9 +9,9 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.nn.backend.Engine;
 
 /**
- * All that the bits of a worker's state depend on. A worker resumes only a snapshot with its own identity.
+ * Everything that determines a worker's state. A worker resumes only from a snapshot with the same identity.
  *
- * @param entries the role, the engine, and what the party adds, such as a hash of its images
+ * @param entries the role, the engine and role-specific entries, such as a hash of the images
  */
 public record TrainingIdentity(RunSettings run, Map<String, String> entries) {
 

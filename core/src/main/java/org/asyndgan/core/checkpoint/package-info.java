@@ -1,8 +1,8 @@
 /**
- * Snapshots: the state of a worker in one safetensors file, from which it starts again.
+ * Snapshots: a worker's state in one safetensors file, from which the worker resumes.
  *
- * <p>A file is written under another name, forced to disk and renamed. Its checksum is compared before anything in it is
- * used. The last three are kept, so a damaged one costs a longer replay. A snapshot of another training is refused.
+ * <p>A file is written under a temporary name, synced and renamed. Its checksum is verified before use. The last three
+ * are kept, so a corrupt one only costs a longer replay. A snapshot of a different training is rejected.
  * {@code NetworkFile} is the format of exported and initial weights.
  */
 package org.asyndgan.core.checkpoint;

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 /**
  * Whether a run's images are still getting better, judged by the latest fifth of its previews.
  *
- * <p>The learning rate falls towards the end of a run, so images that hardly change need not be good. The contrast of the
- * masks' classes in the images is therefore tested first, and the change between previews last.
+ * <p>The learning rate decays towards the end of a run, so images that barely change are not necessarily good. The
+ * contrast between mask classes is therefore tested first, and the change between previews last.
  *
  * @param sentence the finding with its numbers
  * @param advice what to change; empty if nothing
@@ -27,7 +27,7 @@ public record Convergence(State state, String sentence, String advice, String br
     private static final double ENOUGH_SHARE_OF_REAL = 0.8;
     private static final double MIN_GROWTH = 0.1;
 
-    /** Share of the previews with more contrast than the one before; chance gives a half. */
+    /** Minimum fraction of previews with more contrast than their predecessor; chance level is 0.5. */
     private static final double MIN_RISING = 0.8;
 
     private static final double MAX_SETTLED_CHANGE = 0.02;
@@ -36,7 +36,7 @@ public record Convergence(State state, String sentence, String advice, String br
     /** The finding. */
     public enum State {
         UNKNOWN("too early to say"),
-        NOT_DRAWN("masks not drawn yet"),
+        NOT_DRAWN("masks not visible yet"),
         GETTING_BETTER("getting better"),
         CHANGING("still changing"),
         SETTLED("settled");
@@ -49,10 +49,12 @@ public record Convergence(State state, String sentence, String advice, String br
     }
 
     /**
+     * Assesses the convergence of a run.
+     *
      * @param scores by ascending step
      * @param real contrast of real images by site; empty if it is not known
-     * @param isFinished true if the training is over; only then is there advice
-     * @param steps of the run
+     * @param isFinished whether training has finished; advice is given only then
+     * @param steps total steps of the run
      */
     public static Convergence of(List<PreviewScore> scores, Map<String, Double> real, boolean isFinished, long steps) {
         Finding finding = find(scores, real);
@@ -133,7 +135,7 @@ public record Convergence(State state, String sentence, String advice, String br
         return change < MAX_SETTLED_CHANGE
                 ? new Finding(State.SETTLED, "The images have settled.")
                 : new Finding(
-                        State.CHANGING, "The images still change, from preview to preview by " + percent(change) + ".");
+                        State.CHANGING, "The images still change by " + percent(change) + " between previews.");
     }
 
     private static String percent(double share) {

@@ -21,7 +21,7 @@ public final class PreviewScores {
     private final Map<Integer, Measurement> latestByProbe = new HashMap<>();
 
     /**
-     * Measures a preview. One that is drawn again after a restart is ignored.
+     * Measures a preview. Previews that are regenerated after a restart are ignored.
      *
      * @return the score of its step, if all known probes have now arrived
      */

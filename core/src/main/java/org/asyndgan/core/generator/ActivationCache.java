@@ -17,13 +17,13 @@ final class ActivationCache {
     private final Map<List<BatchId>, SavedPass> earlier = new HashMap<>();
     private List<BatchId> last = List.of();
 
-    /** @param keepsEarlier whether passes are kept when the next one begins, as far as memory allows */
+    /** With {@code keepsEarlier}, earlier passes stay cached when a new one starts, as far as memory allows. */
     ActivationCache(Network network, boolean keepsEarlier) {
         this.network = network;
         this.keepsEarlier = keepsEarlier;
     }
 
-    /** To be called before each forward pass, with its batches, if it has any. */
+    /** Must be called before each forward pass, with the batches of that pass (possibly none). */
     void begin(List<BatchId> batches) {
         if (keepsEarlier && !last.isEmpty()) {
             network.keep().ifPresent(this::keepLast);
@@ -32,14 +32,14 @@ final class ActivationCache {
     }
 
     private void keepLast(SavedPass pass) {
-        // Batches that are drawn again have an older pass, and those that are closed need none.
+        // A regenerated batch replaces its older pass, and closed batches need no pass.
         SavedPass needless = last.isEmpty() ? pass : earlier.put(last, pass);
         if (needless != null) {
             needless.close();
         }
     }
 
-    /** Makes the pass of these batches the last one again; false if it has to be repeated. */
+    /** Restores the forward pass of these batches; returns false if it has to be recomputed. */
     boolean resume(List<BatchId> batches) {
         if (batches.equals(last)) {
             return true;
@@ -53,12 +53,12 @@ final class ActivationCache {
         return true;
     }
 
-    /** The batches of the last pass are closed. */
+    /** Marks the batches of the last pass as closed. */
     void endLast() {
         last = List.of();
     }
 
-    /** Frees every pass that has a batch other than these. */
+    /** Frees every pass that contains a batch outside this set. */
     void keep(Set<BatchId> foldable) {
         forget(batches -> !foldable.containsAll(batches));
     }

@@ -5,7 +5,7 @@ import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 
-/** What the generator reads about a site. Each offset is that of the record in its topic. */
+/** An input to the generator that concerns one site. Offsets are those of the records in their topics. */
 public sealed interface Arrival {
 
     SiteId site();
@@ -26,12 +26,12 @@ public sealed interface Arrival {
     /** A gradient or a refusal. */
     record Answered(SiteId site, SiteAnswer answer, long offset) implements Arrival {}
 
-    /** @param reason completes the sentence "the record …" */
+    /** An invalid record. {@code reason} is a phrase without a subject, such as "has no key". */
     record Unreadable(SiteId site, Source source, long offset, String reason) implements Arrival {}
 
-    /** @param next offset at which the site's answers go on; retention has deleted unread ones before it */
+    /** Retention has deleted unread answers of the site; reading resumes at offset {@code next}. */
     record Deleted(SiteId site, long next) implements Arrival {}
 
-    /** @param isRevoked false if the operator has admitted the site again */
+    /** The operator has revoked the site or, if {@code isRevoked} is false, readmitted it. */
     record Revoked(SiteId site, boolean isRevoked) implements Arrival {}
 }

@@ -41,12 +41,13 @@ import org.asyndgan.nn.network.Parameters;
 /**
  * The generator G as a deterministic state machine: a journal record goes in, the next weights come out.
  *
- * <p>G is a network that draws an image ŷ = G(x) for a segmentation mask x. Site j has a loss L_j that says how unlike its own
- * images ŷ looks, and sends ∂L_j/∂ŷ: how each pixel changes that loss. G minimises Σ_j π_j E[L_j(G(x))] (docs/paper-map.md).
- * Backpropagation turns the gradients of the pixels into one of the weights, and the optimizer takes a step against it.
+ * <p>G generates an image ŷ = G(x) from a segmentation mask x. Site j has a loss L_j that measures how much ŷ differs
+ * from its real images, and sends the per-pixel gradient ∂L_j/∂ŷ. G minimises Σ_j π_j E[L_j(G(x))] (docs/paper-map.md)
+ * by backpropagating these gradients to its weights and taking an optimiser step.
  *
- * <p>A gradient is valid only for the forward pass that drew its image. So G keeps the weights that open batches were drawn with,
- * backpropagates through those, and applies the sum to today's weights: delayed gradient descent. Not thread-safe.
+ * <p>A gradient is valid only for the forward pass that generated its image. G therefore keeps the weights of all open
+ * batches, backpropagates through those, and applies the sum to the current weights (delayed gradient descent). Not
+ * thread-safe.
  */
 public final class CentralGenerator {
 
@@ -60,7 +61,7 @@ public final class CentralGenerator {
     private StoredVector average;
     private RunState state = RunState.INITIAL;
 
-    /** @param network with its initial weights: x [B, K(1 + E), H, W] in, ŷ [B, C, H, W] out; E is the {@link SiteCode}'s length */
+    /** The network maps x [B, K(1 + E), H, W] to ŷ [B, C, H, W], where E is the length of the {@link SiteCode}. */
     public CentralGenerator(RunSettings run, Network network, Optimizer optimizer) {
         this(run, network, optimizer, Optional.empty());
     }
@@ -71,21 +72,21 @@ public final class CentralGenerator {
         this.network = network;
         this.optimizer = optimizer;
         this.masks = new MaskLibrary(run);
-        // In sync mode the next step folds what was drawn last, so no earlier pass is needed.
+        // In sync mode each step folds the most recently generated batches, so no earlier pass is needed.
         this.passes = new ActivationCache(network, run.mode() == FoldMode.ASYNC);
         versions.add(0, network.parameters().stored());
         this.average = versions.current().copy();
     }
 
-    /** A generator that learns by Adam. */
+    /** Creates a generator that is trained with Adam. */
     public static CentralGenerator of(RunSettings run, Network network) {
         return of(run, network, Optional.empty());
     }
 
     /**
-     * A generator that learns by Adam and may begin with trained weights.
+     * Creates a generator that is trained with Adam, possibly from pretrained weights.
      *
-     * @param initialOrigin of the network's weights; empty if they are random
+     * @param initialOrigin provenance of the network's weights; empty if they are random
      */
     public static CentralGenerator of(RunSettings run, Network network, Optional<WeightsOrigin> initialOrigin) {
         return new CentralGenerator(run, network, new Adam(network.parameters(), AdamSettings.GAN), initialOrigin);
@@ -99,9 +100,9 @@ public final class CentralGenerator {
     }
 
     /**
-     * Moves the state over one record, live and in every replay alike. It draws no images.
+     * Applies one journal record, during training or replay. Does not generate images.
      *
-     * @return the record with the checksum of the weights that it led to
+     * @return the record with the checksum of the resulting weights
      * @throws IllegalStateException if the record folds a batch that is not open
      * @throws NotFiniteException ADG-303 if a weight became NaN or infinite
      */
@@ -137,7 +138,7 @@ public final class CentralGenerator {
         average.updateAverage(versions.current(), run.generator().averaging());
     }
 
-    /** Uses the kept forward pass if there is one. Repeating it gives the same bits. */
+    /** Reuses the cached forward pass if there is one. Recomputing it gives bit-identical results. */
     private void backpropagate(List<Fold> pass, FoldStep step) {
         List<BatchId> batches = pass.stream().map(Fold::batch).toList();
         if (passes.resume(batches)) {
@@ -156,11 +157,11 @@ public final class CentralGenerator {
                     "A weight of the generator is not finite after step "
                             + record.made().step()
                             + network.parameters().originOfNonFinite()
-                            + ", so the step was not written. Begin a new run with a lower --learning-rate.");
+                            + ", so the step was not written. Start a new run with a lower --learning-rate.");
         }
     }
 
-    /** Draws ŷ = G(x) for batches that the last record has opened. */
+    /** Generates ŷ = G(x) for the batches that the last record opened. */
     public List<SyntheticBatch> generate(List<BatchId> batches) {
         List<SyntheticBatch> drawn = new ArrayList<>();
         int size = run.batchSize();
@@ -175,7 +176,7 @@ public final class CentralGenerator {
         return drawn;
     }
 
-    /** Masks and dropout follow from the seed and the batch's id, so a pass can be repeated at any time. */
+    /** Masks and dropout are derived from the seed and the batch id, so a pass can be recomputed at any time. */
     private FloatTensor forward(List<BatchId> batches) {
         List<FloatTensor> inputs = new ArrayList<>();
         LongStream.Builder dropout = LongStream.builder();
@@ -198,7 +199,7 @@ public final class CentralGenerator {
     }
 
     /**
-     * Draws images with the moving average of the weights, which gives better ones than the last step's. Training is not affected.
+     * Generates images with the moving average of the weights, which improves quality. Does not affect training.
      *
      * @param style the site whose images they should resemble
      * @param noise seed of each image's dropout
@@ -222,7 +223,7 @@ public final class CentralGenerator {
         return version().step() >= run.steps();
     }
 
-    /** Every site that has ever joined, in the order of names. */
+    /** Every site that has ever joined, sorted by name. */
     public Map<SiteId, Member> members() {
         return state.members();
     }
@@ -232,7 +233,7 @@ public final class CentralGenerator {
         return state.shares(run.weighting());
     }
 
-    /** A site's unanswered batches, the oldest first. */
+    /** A site's unanswered batches, oldest first. */
     public List<BatchId> openOf(SiteId site) {
         return state.openOf(site);
     }
@@ -245,7 +246,7 @@ public final class CentralGenerator {
         return network.parameters().count();
     }
 
-    /** Checksum of today's weights. */
+    /** Checksum of the current weights. */
     public long checksum() {
         return versions.current().checksum();
     }
@@ -254,7 +255,7 @@ public final class CentralGenerator {
         return initialOrigin;
     }
 
-    /** What the current weights have learnt from, in this run and before it; empty while they are random. */
+    /** Provenance of the current weights, including earlier runs; empty while they are random. */
     Optional<WeightsOrigin> origin() {
         return Stream.concat(initialOrigin.stream(), state.origin().stream()).reduce(WeightsOrigin::then);
     }
@@ -263,7 +264,7 @@ public final class CentralGenerator {
         return state;
     }
 
-    /** Valid until the next step. */
+    /** Returns a snapshot that is valid until the next step. */
     Snapshot<Saved> snapshot(long journalPosition) {
         Map<String, Supplier<float[]>> tensors = new TreeMap<>();
         tensors.put(WEIGHTS, versions.current()::asArray);
@@ -274,7 +275,7 @@ public final class CentralGenerator {
                 .with(optimizer.state());
     }
 
-    /** @return the position at which the journal goes on after the snapshot */
+    /** Restores a snapshot and returns the journal position from which to continue. */
     long restore(Snapshot<Saved> snapshot) {
         Parameters parameters = network.parameters();
         state = snapshot.state().run();
@@ -294,7 +295,7 @@ public final class CentralGenerator {
     /**
      * The JSON part of a snapshot.
      *
-     * @param earlierSteps those whose weights open batches still need
+     * @param earlierSteps the steps whose weights are still needed by open batches
      * @param originOrNull {@link #origin}, for an export of the snapshot
      */
     record Saved(long journalPosition, RunState run, List<Long> earlierSteps, WeightsOrigin originOrNull) {}

@@ -37,28 +37,28 @@ import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SiteRefusal;
 
 /**
- * Decides the next journal record: who takes part, which gradients count how much, and which batches are drawn.
+ * Plans the next journal record: which sites take part, how gradients are weighted, and which batches to generate.
  *
  * <ul>
- *   <li>A <b>site</b> joins when its manifest and all its masks have arrived. The first step also waits for a site that is
- *       silent or awaits approval, and for none in any other {@link ParticipationState}.
- *   <li>A <b>batch</b> gets one answer, which closes it and the site's earlier ones. A site has two open batches at most, in sync
- *       mode one. So an absent site is not flooded, and no heartbeat is needed.
- *   <li>A <b>step</b> folds all gradients that wait. Async mode takes it as soon as there is one. Sync mode waits for the quorum,
- *       by default all joined sites, or for the deadline if there is one. The first step waits for the quorum in both modes.
- *   <li>A gradient's <b>weight</b> is π_j / √(1 + staleness): the site's share of the data, discounted by the steps since the batch was
- *       drawn (Xie et al. 2019, arXiv:1903.03934). Beyond {@code maxStaleness} steps it is dropped. Weights are not renormalised, so an
- *       absent site does not make the others count more.
+ *   <li>A <b>site</b> joins when its manifest and all its masks have arrived. The first step waits for sites that are
+ *       silent or awaiting approval, but not for sites in any other {@link ParticipationState}.
+ *   <li>A <b>batch</b> gets one answer, which closes it and the site's earlier batches. A site has at most two open
+ *       batches (one in sync mode), so an absent site is not flooded and no heartbeat is needed.
+ *   <li>A <b>step</b> folds all pending gradients. Async mode steps as soon as there is one. Sync mode waits for the
+ *       quorum (by default all joined sites) or the optional deadline. The first step always waits for the quorum.
+ *   <li>A gradient's <b>weight</b> is π_j / √(1 + staleness): the site's share of the data, discounted by the age of
+ *       the batch in steps (Xie et al. 2019, arXiv:1903.03934). Gradients older than {@code maxStaleness} are dropped.
+ *       Weights are not renormalised when a site is absent.
  * </ul>
  *
- * <p>Nothing here is saved: after a crash, what the journal does not have is read again. Not thread-safe.
+ * <p>The planner has no durable state: after a crash, input that is not in the journal is reread. Not thread-safe.
  */
 final class FoldPlanner {
 
-    /** Bound of a gradient's Euclidean norm; real gradients stay far below it. */
+    /** Maximum Euclidean norm of a gradient; legitimate gradients stay far below it. */
     private static final int MAX_NORM = 100;
 
-    /** Image elements that one record draws: 64 MiB of float32. Further batches go into the next record. */
+    /** Maximum image elements per record (64 MiB of float32). Further batches go into the next record. */
     private static final long MAX_ELEMENTS = 1 << 24;
 
     private static final long NO_ANSWER = -1;
@@ -76,7 +76,7 @@ final class FoldPlanner {
     private final Map<BatchId, Drop> drops = new TreeMap<>();
     private final Map<SiteId, Long> readUpTo = new TreeMap<>();
 
-    /** @param invited sites that may take part; a member that is not among them leaves */
+    /** Only {@code invited} sites may take part; any other member is marked as having left. */
     FoldPlanner(CentralGenerator generator, Collection<SiteId> invited, TopicBudgets budgets) {
         this.run = generator.run();
         this.generator = generator;
@@ -119,14 +119,14 @@ final class FoldPlanner {
                 .filter(batch -> batch.compareTo(answer.batch()) <= 0)
                 .toList();
         if (answer instanceof SiteGradient gradient && closed.contains(answer.batch())) {
-            giveUp(closed.subList(0, closed.size() - 1), "never came: the site answered " + answer.batch());
+            giveUp(closed.subList(0, closed.size() - 1), "never arrived: the site answered " + answer.batch());
             takeGradient(gradient, offset);
         } else if (answer instanceof SiteRefusal refusal && !closed.isEmpty()) {
             Rejection why = new Rejection(Kind.REFUSED, "is a refusal: the batch " + refusal.reason());
             closed.forEach(batch -> drop(batch, offset, why));
             budgets.fault(site, Source.ANSWERS, offset, why);
         } else {
-            budgets.reject(site, Source.ANSWERS, offset, new Rejection(Kind.NOT_OPEN, "answers no open batch"));
+            budgets.reject(site, Source.ANSWERS, offset, new Rejection(Kind.NOT_OPEN, "does not answer an open batch"));
             budgets.count(site, Source.ANSWERS, offset);
         }
     }
@@ -154,13 +154,13 @@ final class FoldPlanner {
         RunState state = generator.state();
         var generatedBy = new GeneratorVersion(state.version().epoch(), state.generatedAt(gradient.batch()));
         if (!gradient.generatedBy().equals(generatedBy)) {
-            return Optional.of("names " + gradient.generatedBy() + ", but the batch was drawn by " + generatedBy);
+            return Optional.of("names " + gradient.generatedBy() + ", but the batch was generated by " + generatedBy);
         }
         int[] shape = gradient.gradient().shape();
         if (!Arrays.equals(shape, batchShape())) {
             return Optional.of("has shape " + Arrays.toString(shape) + ", not " + Arrays.toString(batchShape()));
         }
-        return norm <= MAX_NORM ? Optional.empty() : Optional.of("has norm " + norm + "; the bound is " + MAX_NORM);
+        return norm <= MAX_NORM ? Optional.empty() : Optional.of("has norm " + norm + "; the limit is " + MAX_NORM);
     }
 
     private int[] batchShape() {
@@ -192,7 +192,7 @@ final class FoldPlanner {
         drops.put(batch, new Drop(batch, offset, why));
     }
 
-    /** The next step, without its checksum, if there is anything to record. The caller must apply it before any other call. */
+    /** Plans the next step, if any, without its checksum. The caller must apply it before any other call. */
     Optional<FoldStep> next(boolean isDeadlineOver) {
         List<MemberChange> changes = memberChanges();
         if (generator.isFinished() || (generator.members().isEmpty() && changes.size() < quorum())) {
@@ -256,7 +256,7 @@ final class FoldPlanner {
                 : Optional.of(change);
     }
 
-    /** The status that a site has, or will have once its manifest and masks are there. */
+    /** The status that a site has, or will have once its manifest and masks have arrived. */
     private Status statusOf(SiteId site) {
         if (budgets.isBarred(site) || generator.state().has(site, Status.SUSPENDED)) {
             return Status.SUSPENDED;
@@ -264,7 +264,7 @@ final class FoldPlanner {
         return stateOf(site) == ParticipationState.JOINED && isInvited(site) ? Status.JOINED : Status.LEFT;
     }
 
-    /** A site that has said nothing yet is expected to join. */
+    /** A site that has not sent a manifest yet is expected to join. */
     private ParticipationState stateOf(SiteId site) {
         return participations.getOrDefault(site, Participation.JOINED).state();
     }
@@ -297,7 +297,7 @@ final class FoldPlanner {
                 && stateOf(site).mayTakePart();
     }
 
-    /** A quorum that was set holds while sites pause. It shrinks only if too few can ever come back. */
+    /** An explicit quorum is unaffected by paused sites. It shrinks only if too few sites can ever return. */
     private long quorum() {
         if (run.quorum() == 0) {
             return expected().size();
@@ -317,7 +317,7 @@ final class FoldPlanner {
         List<Fold> folds = new ArrayList<>();
         waiting.forEach((batch, answer) -> {
             long staleness = state.version().step() - state.generatedAt(batch);
-            // A sync step is that of the paper, which trusts all sites.
+            // Sync mode follows the paper, which trusts all sites and does not clip.
             double cap = run.mode() == FoldMode.ASYNC ? norms.factor(batch.site(), answer.norm(), shares.keySet()) : 1;
             double weight = shares.get(batch.site()) / Math.sqrt(1.0 + staleness) * cap;
             folds.add(new Fold(batch, state.generatedAt(batch), staleness, weight, answer.offset(), answer.norm()));
@@ -326,7 +326,7 @@ final class FoldPlanner {
         return folds;
     }
 
-    /** Fills the free slots of all joined sites; if they are too many, first of those that have had the fewest batches. */
+    /** Fills the free slots of all joined sites. Over the size limit, sites with the fewest batches go first. */
     private List<BatchId> newBatches(RunState state, Set<BatchId> folded) {
         List<BatchId> batches = new ArrayList<>();
         for (SiteId site : state.members().keySet()) {
@@ -344,7 +344,7 @@ final class FoldPlanner {
                 .toList();
     }
 
-    /** After a crash a site is read again from its oldest gradient that still waits. */
+    /** After a crash, reading resumes at each site's oldest pending gradient. */
     private Map<SiteId, Long> newPositions() {
         Map<SiteId, Long> positions = new TreeMap<>(readUpTo);
         waiting.forEach((batch, answer) -> positions.merge(batch.site(), answer.offset(), Math::min));
@@ -352,7 +352,7 @@ final class FoldPlanner {
         return positions;
     }
 
-    /** The record that begins a new epoch at today's weights, and gives up all open batches. */
+    /** Plans the record that starts a new generator epoch from the current weights and drops all open batches. */
     FoldStep nextEpoch(int epoch, Map<SiteId, Long> positions) {
         generator.members().keySet().forEach(site -> giveUp(unanswered(site), "was lost with the journal"));
         var made = new GeneratorVersion(epoch, generator.version().step());
@@ -369,12 +369,12 @@ final class FoldPlanner {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The latest state of each site that has stated one. */
+    /** The latest reported state of each site. */
     Map<SiteId, Participation> participations() {
         return Collections.unmodifiableMap(participations);
     }
 
-    /** Whether no step can be taken until a site comes back that the run does not wait for. */
+    /** Whether training is blocked until a site returns that the run is not waiting for. */
     boolean lacksSites() {
         boolean needsQuorum = generator.version().step() == 0 || (run.mode() == FoldMode.SYNC && run.deadline() == 0);
         long coming = invited.stream()

@@ -14,7 +14,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
 
 /**
- * A journal record with the gradients that it folds: all that moves the generator from one state to the next.
+ * A journal record with the gradients that it folds: the complete input of one generator state transition.
  *
  * @param gradients by batch, one for each fold of the record
  */
@@ -23,15 +23,15 @@ public record FoldStep(FoldRecord record, Map<BatchId, SiteGradient> gradients) 
     /**
      * Reads the gradients of a record that was committed earlier.
      *
-     * @param before version of the generator that will repeat the record
-     * @throws LogLostException if the record is of another epoch, or retention has deleted one of its gradients
+     * @param before version of the generator that will replay the record
+     * @throws LogLostException if the record is from another generator epoch, or one of its gradients was deleted
      */
     static FoldStep read(FoldRecord record, GeneratorVersion before, RunLog log) {
         if (record.made().epoch() != before.epoch()) {
             throw new LogLostException(
                     ErrorCode.RECORDS_LOST,
-                    "At step " + record.made().step() + " the journal goes on with epoch "
-                            + record.made().epoch() + ", but the state before it is of epoch "
+                    "At step " + record.made().step() + " the journal continues with generator epoch "
+                            + record.made().epoch() + ", but the preceding state is from epoch "
                             + before.epoch() + ".");
         }
         Map<BatchId, SiteGradient> gradients = new TreeMap<>();
@@ -41,7 +41,7 @@ public record FoldStep(FoldRecord record, Map<BatchId, SiteGradient> gradients) 
         return new FoldStep(record, gradients);
     }
 
-    /** π_j · s · ∂L_j/∂ŷ of some folds, concatenated along axis 0. */
+    /** Returns π_j · s · ∂L_j/∂ŷ for the given folds, concatenated along axis 0. */
     FloatTensor weighted(List<FoldRecord.Fold> folds) {
         return FloatTensor.concatRows(folds.stream()
                 .map(fold -> gradients.get(fold.batch()).gradient().times(fold.weight()))

@@ -20,11 +20,12 @@ import org.asyndgan.core.protocol.SiteId;
 /**
  * The generator's duty cycle on one thread: gradients in, one training step, new synthetic images out.
  *
- * <p>The generator and the sites talk through topics: append-only logs that keep their order and can be read again. One of them,
- * the journal, holds every decision of the run. A step's record and its new batches are written in one transaction, so after a
- * crash both exist or neither does. The same record says how far the answers were read, so none is lost and none is folded twice.
+ * <p>The generator and the sites communicate through topics: ordered, replayable, append-only logs. One of them, the
+ * journal, holds every decision of the run. A step's record and its new batches are written in one transaction, so
+ * after a crash both exist or neither does. The record also stores the read offsets, so each answer is processed
+ * exactly once.
  *
- * <p>{@link #recover} is the only way to start. After an exception the loop must be discarded: its state may be ahead of the log.
+ * <p>Call {@link #recover} first. Discard the loop after an exception, because its state may be ahead of the log.
  */
 public final class GeneratorLoop {
 
@@ -42,8 +43,8 @@ public final class GeneratorLoop {
     private long waitingSince;
 
     /**
-     * @param without sites that the run goes on without. Only those of their records are read that the journal names
-     * @param nanoTime monotonic clock; it decides nothing unless the run has a deadline
+     * Creates a loop that continues without the sites in {@code without}; their records are read only to replay the
+     * journal. The monotonic clock {@code nanoTime} affects training only if the run has a deadline.
      */
     public <L extends GeneratorInbox & GeneratorOutbox & RunLog> GeneratorLoop(
             CentralGenerator generator,
@@ -66,10 +67,10 @@ public final class GeneratorLoop {
         this.observer = observer;
     }
 
-    /** One turn. @return things done; 0 means idle, so the caller may back off */
+    /** Runs one iteration and returns the amount of work done; 0 means idle, so the caller may back off. */
     public int pollOnce() {
         int arrivals = inbox.poll(planner::take);
-        // The deadline leaves out no answer that has arrived and is merely unread.
+        // Check the deadline only when idle, so that it never excludes an answer that has arrived but is unread.
         Optional<FoldStep> step = planner.next(arrivals == 0 && isDeadlineOver());
         step.ifPresent(this::commit);
         return arrivals + (step.isPresent() ? 1 : 0);
@@ -103,10 +104,10 @@ public final class GeneratorLoop {
     }
 
     /**
-     * Restores the latest snapshot and repeats every journal record after it.
+     * Restores the latest snapshot and replays every journal record after it.
      *
-     * @throws LogLostException if retention has deleted what is needed, and there is no snapshot to go on from
-     * @throws CodedException ADG-304 if the journal leads to other weights than it recorded; nothing is written then
+     * @throws LogLostException if retention has deleted required records and there is no snapshot to resume from
+     * @throws CodedException ADG-304 if the replayed weights differ from the recorded checksum; nothing is written
      */
     public void recover() {
         without.forEach(this::muteIfExcluded);
@@ -154,7 +155,7 @@ public final class GeneratorLoop {
         observer.replayed(record);
     }
 
-    /** @throws CodedException ADG-304 if the record is of step 0 and the generator has other weights */
+    /** Throws {@link CodedException} (ADG-304) if a record of step 0 does not match the generator's weights. */
     public static void requireSameBeginning(CentralGenerator generator, FoldRecord record) {
         if (record.made().step() == 0 && generator.checksum() != record.checksum()) {
             throw new CodedException(
@@ -165,7 +166,7 @@ public final class GeneratorLoop {
         }
     }
 
-    /** Goes on from the last state that could be restored, under a new number, so that answers to lost steps match no batch. */
+    /** Resumes from the last restorable state in a new generator epoch, so answers to lost steps match no batch. */
     private void beginEpoch(String why) {
         TreeSet<Integer> used = new TreeSet<>(Set.of(generator.version().epoch()));
         Map<SiteId, Long> positions = new TreeMap<>(generator.state().positions());
@@ -178,12 +179,12 @@ public final class GeneratorLoop {
         snapshots.replace(generator.version().step(), generator.snapshot(journalPosition));
     }
 
-    /** Saves the state. If that fails, as on a full disk, the run goes on: the log holds all that the snapshot would. */
+    /** Saves the state. A failure, such as a full disk, is not fatal: the state can be rebuilt from the log. */
     public void snapshot() {
         snapshots.save(generator.version().step(), generator.snapshot(journalPosition));
     }
 
-    /** Publishes the synthetic data set. It may be repeated after a crash, and gives the same samples. */
+    /** Publishes the synthetic data set. Repeating the call after a crash gives the same samples. */
     public void publishSamples() {
         new SyntheticDataset(generator).samples(samples -> {
             outbox.publishSamples(samples);
@@ -196,12 +197,12 @@ public final class GeneratorLoop {
         return planner.awaited();
     }
 
-    /** The latest state of each site that has stated one, by name. The map is a read-only view. */
+    /** A read-only view of the latest reported state of each site, sorted by name. */
     public Map<SiteId, Participation> participations() {
         return planner.participations();
     }
 
-    /** Whether no step can be taken until a site comes back that has declined, paused, left or given up. */
+    /** Whether training is blocked until a site that has declined, paused, left or failed returns. */
     public boolean lacksSites() {
         return planner.lacksSites();
     }

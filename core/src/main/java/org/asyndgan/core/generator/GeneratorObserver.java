@@ -11,12 +11,12 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticSample;
 
-/** Receives what a generator does, for log lines, metrics and events. */
+/** Receives the generator's progress, for logs, metrics and events. */
 public interface GeneratorObserver extends SnapshotSchedule.Observer {
 
     GeneratorObserver NONE = new GeneratorObserver() {};
 
-    /** Recovery has repeated a journal record. An exception thrown here ends the recovery, which has written nothing yet. */
+    /** Recovery has replayed a journal record. Throwing here aborts the recovery before anything is written. */
     default void replayed(FoldRecord record) {}
 
     /** Recovery is complete, after {@code replayed} journal records. */
@@ -30,9 +30,9 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
     /** A site's record became a dead letter. */
     default void rejected(SiteId site, Rejection why) {}
 
-    /** The log no longer led from the snapshot to its end. The steps after {@code version} are lost. */
+    /** A new generator epoch started because the log could not be replayed. Steps after {@code version} are lost. */
     default void newEpoch(GeneratorVersion version, String why) {}
 
-    /** All samples up to this one are published. An exception thrown here ends the release, which can be repeated. */
+    /** All samples up to this one are published. Throwing here aborts publishing, which can be repeated. */
     default void samplesPublished(SyntheticSample latest) {}
 }

@@ -7,20 +7,21 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 
-/** What the generator writes. */
+/** The generator's output. */
 public interface GeneratorOutbox {
 
     /**
      * Writes a journal record and its batches in one transaction.
      *
      * @return position after the record, from which {@link RunLog#replay} continues
-     * @throws RuntimeException if the outcome is unknown; the caller must recover, because its state may be ahead of the log
+     * @throws RuntimeException if the outcome is unknown; the caller must recover, because its state may be ahead of
+     *     the log
      */
     long commit(FoldRecord record, List<SyntheticBatch> batches);
 
-    /** Writes a dead letter about a site's record, at least once. The inbox writes none by itself. */
+    /** Writes a dead letter about a site's record, at least once. The inbox never writes dead letters. */
     void deadLetter(SiteId site, Arrival.Source source, long offset, Rejection why);
 
-    /** Publishes samples, at least once. They are stored when it returns. */
+    /** Publishes samples with at-least-once delivery and returns when they are stored. */
     void publishSamples(List<SyntheticSample> samples);
 }

@@ -21,9 +21,9 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * The masks that the sites have shared, and which of them a batch is drawn from.
+ * Holds the masks that the sites have shared and selects the masks of each batch.
  *
- * <p>The choice is a function of seed, site and batch number: each mask of a site is used once an epoch, in a new order each time.
+ * <p>The selection depends only on seed, site and batch number. A site's masks are reshuffled after each full pass.
  */
 public final class MaskLibrary {
 
@@ -47,19 +47,19 @@ public final class MaskLibrary {
         this.code = new SiteCode(seed, run.generator().siteCode());
     }
 
-    /** How many masks a generator takes from one site: 1 GiB of pixels, and 200,000 at most. */
+    /** The maximum number of masks per site: 1 GiB of pixels or 200,000 masks, whichever is fewer. */
     public static int maxMasksOfASite(RunSettings run) {
         return (int) Math.min(
                 MAX_MASKS, MAX_PIXELS / run.image().size() / run.image().size());
     }
 
-    /** @param offset in the site's topic of masks */
+    /** Adds a mask that was read at this offset of its site's mask topic. */
     public void add(SharedMask mask, long offset) {
         received.computeIfAbsent(mask.site(), site -> new TreeMap<>()).put(offset, mask);
         receivedIds.computeIfAbsent(mask.site(), site -> new HashSet<>()).add(mask.id());
     }
 
-    /** Reads a site's masks before an offset, unless they are here. Later records are not touched. */
+    /** Loads a site's masks before an offset, unless they are already loaded. Later records are not read. */
     void readUpTo(SiteId site, long end, RunLog log) {
         if (end(site) < end) {
             log.masks(site, end, this::add);
@@ -77,7 +77,7 @@ public final class MaskLibrary {
     }
 
     /**
-     * Fixes a site's masks to those before an offset, whatever it shares later. The last mask of an id counts.
+     * Restricts a site to the masks before an offset, ignoring later ones. For duplicate ids the last mask wins.
      *
      * @throws CodedException ADG-304 if the topic no longer has them
      */
@@ -87,8 +87,8 @@ public final class MaskLibrary {
             throw new CodedException(
                     ErrorCode.CHECKSUM_MISMATCH,
                     "The masks that site " + site
-                            + " joined with cannot be found. Name the site in --sites, and restore"
-                            + " its topic of masks if that was deleted; nothing was changed.");
+                            + " joined with cannot be found. List the site in --sites, and restore"
+                            + " its mask topic if that was deleted; nothing was changed.");
         }
         TreeMap<String, LabelMap> byId = new TreeMap<>();
         all.headMap(end).values().forEach(mask -> byId.put(mask.id(), mask.labels()));
@@ -100,7 +100,7 @@ public final class MaskLibrary {
         return inUse.get(site).size();
     }
 
-    /** The masks of a member's batch of {@code size} images. */
+    /** Selects the masks for a member's batch of {@code size} images. */
     public List<MaskUse> choose(BatchId batch, int size) {
         List<String> ids = List.copyOf(inUse.get(batch.site()).keySet());
         Seed ofSite = seed.at("mask").at(batch.site().slug());
@@ -115,14 +115,14 @@ public final class MaskLibrary {
         return chosen;
     }
 
-    /** Chosen masks, mirrored and turned as they are used. */
+    /** Returns the selected masks with their flips and rotations applied. */
     public List<LabelMap> labels(SiteId site, List<MaskUse> uses) {
         return uses.stream()
                 .map(use -> new Dihedral(use.flip()).of(inUse.get(site).get(use.mask())))
                 .toList();
     }
 
-    /** The generator's input x: one-hot masks, and the same times each number of a site's code, [B, K(1 + E), H, W]. */
+    /** The generator's input x, [B, K(1 + E), H, W]: one-hot masks and their products with the site code. */
     FloatTensor inputs(List<LabelMap> labels, SiteId style) {
         return FloatTensor.concatRows(
                 labels.stream().map(mask -> code.join(mask.oneHot(), style)).toList());

@@ -12,9 +12,9 @@ import org.asyndgan.core.protocol.SiteId;
 /**
  * Clips each gradient to a multiple of the sites' median norm, which limits a hostile site's influence.
  *
- * <p>A site's level is the median of the norms of its last answers. With m the median of the levels of n sites, a gradient
- * of norm g is multiplied by min(1, c · m / g), c = min(2, (n - 1) / 2): one site that pushes the other way weighs at most
- * half of what the others do together. A minority of sites cannot move m. With fewer than three sites nothing is clipped.
+ * <p>A site's level is the median norm of its recent gradients. With m the median level of n sites, a gradient of norm
+ * g is multiplied by min(1, c · m / g), c = min(2, (n - 1) / 2), so one opposing site has at most half the combined
+ * weight of the others. A minority of sites cannot move m. With fewer than three sites nothing is clipped.
  *
  * <p>The norms are not saved, because the journal records the resulting weights. Not thread-safe.
  */
@@ -29,10 +29,10 @@ final class MedianNormClipper {
     private final Map<SiteId, List<Double>> norms = new TreeMap<>();
 
     /**
-     * Takes the norm of a gradient that is about to be folded.
+     * Records the norm of a gradient that is about to be folded and returns its clipping factor.
      *
-     * @param members whose levels count; what is kept of others is forgotten
-     * @return what the gradient is to be multiplied by, in [0, 1]; 0 only where most sites' gradients are 0
+     * @param members the sites whose levels count; the history of other sites is discarded
+     * @return a factor in [0, 1]; 0 only if most sites' gradients are 0
      */
     double factor(SiteId site, double norm, Set<SiteId> members) {
         List<Double> kept = norms.computeIfAbsent(site, first -> new ArrayList<>());
@@ -50,7 +50,7 @@ final class MedianNormClipper {
         return norm > most ? most / norm : 1;
     }
 
-    /** The lower one of two in the middle. */
+    /** Returns the lower median. */
     private static double median(Collection<Double> values) {
         List<Double> sorted = new ArrayList<>(values);
         Collections.sort(sorted);

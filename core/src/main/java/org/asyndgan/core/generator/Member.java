@@ -15,12 +15,12 @@ import org.asyndgan.core.protocol.PrivacyStatement;
  *
  * @param images n_j, real images at the site
  * @param morphed true if it has joined with morphed masks
- * @param copyCheck all that it has stated in this run, combined
- * @param privacyOrNull {@link #privacy}, as a snapshot's JSON can hold it
- * @param masksEnd offset after the last of its masks that count
+ * @param copyCheck the combination of all statuses that it has reported in this run
+ * @param privacyOrNull {@link #privacy} in nullable form, for JSON
+ * @param masksEnd offset after its last mask in use
  * @param since step at which it first joined
  * @param nextSequence number of its next batch
- * @param open its unanswered batches: the step that drew each, by the batch's number
+ * @param open its unanswered batches, as a map from sequence number to the step that generated the batch
  */
 public record Member(
         Status status,
@@ -37,7 +37,7 @@ public record Member(
         open = Collections.unmodifiableSortedMap(new TreeMap<>(open));
     }
 
-    /** @param before the site's state so far, if it has joined earlier */
+    /** Applies a change to the site's previous state, which is empty if the site is new. */
     static Member after(FoldRecord.MemberChange change, Optional<Member> before, long step) {
         return new Member(
                 change.status(),

@@ -12,15 +12,15 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 
 /**
- * What became of every answer of a run, counted from its log alone, as far as that reaches back.
+ * Accounts forevery answer of a run, using only the retained part of its log.
  *
- * @param answers that the generator has read
+ * @param answers answers that the generator has read
  * @param folds answers folded
  * @param refused answers dropped, each with its reason in the journal
- * @param duplicates further answers to a batch that had one
+ * @param duplicates additional answers to a batch that was already answered
  * @param foldedTwice batches folded more than once; must be 0
  * @param lost answers that were read and neither folded nor dropped; must be 0
- * @param checksum of the last weights, from the journal
+ * @param checksum checksum of the last weights, from the journal
  */
 public record RunAudit(
         long steps,

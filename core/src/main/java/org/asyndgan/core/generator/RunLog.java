@@ -9,14 +9,14 @@ import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 
-/** What a run has written. The generator reads it to recover; a replay and an audit read it too. */
+/** Read access to a run's log, for recovery, replays and audits. */
 public interface RunLog {
 
-    /** Hands over the masks that a site has shared before offset {@code end}, in order, with their offsets. */
+    /** Delivers the masks that a site has shared before offset {@code end}, in order, with their offsets. */
     void masks(SiteId site, long end, ObjLongConsumer<SharedMask> consumer);
 
     /**
-     * Hands over every committed journal record from a position on, in order. A record that cannot be read ends it with ADG-123.
+     * Delivers every committed journal record from a position on, in order. An unreadable record causes ADG-123.
      *
      * @return position after the last record
      * @throws LogLostException if retention has deleted a record at or after the position
@@ -24,7 +24,7 @@ public interface RunLog {
      */
     long replay(long position, Consumer<FoldRecord> records);
 
-    /** Hands over every committed record that the journal still holds, in order. */
+    /** Delivers every committed record that the journal still holds, in order. */
     void remaining(Consumer<FoldRecord> records);
 
     /**
@@ -34,6 +34,6 @@ public interface RunLog {
      */
     SiteGradient read(SiteId site, long offset);
 
-    /** Hands over a site's readable answers before offset {@code end}, as far as they are kept, with their offsets. */
+    /** Delivers a site's retained, readable answers before offset {@code end}, with their offsets. */
     void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> consumer);
 }

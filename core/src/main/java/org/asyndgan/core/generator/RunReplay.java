@@ -12,10 +12,10 @@ import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.LogLostException;
 
 /**
- * Computes a run again from its log and compares the weights of each step with the journal's checksum.
+ * Recomputes a run from its log and compares the weights of each step with the journal's checksum.
  *
- * <p>It begins at step 0. If the log no longer reaches back so far, or a new epoch began on the way, it begins at the oldest
- * snapshot from which the log leads to the end.
+ * <p>The replay starts at step 0. If the log no longer reaches back that far, or the generator epoch changed, it starts
+ * at the oldest snapshot from which the log is complete.
  */
 public final class RunReplay {
 
@@ -24,10 +24,7 @@ public final class RunReplay {
     private final LongConsumer progress;
     private Result result;
 
-    /**
-     * @param generator with the run's initial weights
-     * @param progress takes every step that has been repeated
-     */
+    /** Replays with a generator that has the run's initial weights, and reports each step to {@code progress}. */
     public RunReplay(CentralGenerator generator, RunLog log, LongConsumer progress) {
         this.generator = generator;
         this.log = log;
@@ -35,12 +32,14 @@ public final class RunReplay {
     }
 
     /**
-     * @param fromSnapshot begins at the oldest snapshot even if the log reaches further back
-     * @throws LogLostException if the log leads to the end neither from step 0 nor from a snapshot
+     * Replays the run to the end of its journal.
+     *
+     * @param fromSnapshot whether to start at the oldest snapshot even if the log reaches further back
+     * @throws LogLostException if the log is incomplete both from step 0 and from every snapshot
      */
     public Result replay(SnapshotFolder snapshots, boolean fromSnapshot) {
         LogLostException lost =
-                new LogLostException(ErrorCode.RECORDS_LOST, "There is no snapshot to begin the replay at.");
+                new LogLostException(ErrorCode.RECORDS_LOST, "There is no snapshot to start the replay from.");
         List<LongSupplier> starts = new ArrayList<>(fromSnapshot ? List.of() : List.of(() -> 0));
         snapshots.oldestFirst(CentralGenerator.Saved.class).forEach(snapshot -> starts.add(() -> restore(snapshot)));
         for (LongSupplier start : starts) {
@@ -73,9 +72,11 @@ public final class RunReplay {
     }
 
     /**
-     * @param from step at which the replay began
+     * The outcome of a replay.
+     *
+     * @param from step at which the replay started
      * @param to step of the last record
-     * @param records of the journal that were repeated
+     * @param records number of journal records replayed
      * @param recorded checksum of the last weights in the journal
      * @param replayed checksum of the last weights in the replay
      * @param parted first step whose weights differ

@@ -19,9 +19,9 @@ import org.asyndgan.core.protocol.SiteWeighting;
 import org.asyndgan.core.protocol.WeightsOrigin;
 
 /**
- * The generator's state without its weights: the sum of the journal's records.
+ * The generator's state apart from its weights, accumulated from the journal's records.
  *
- * @param members every site that has ever joined, in the order of names
+ * @param members every site that has ever joined, sorted by name
  * @param positions next offset to read in each site's gradient topic
  */
 record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteId, Long> positions) {
@@ -55,7 +55,7 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
         return new RunState(version, after, positions);
     }
 
-    /** What this run has added to the weights, with the privacy of its weakest site; empty until a site has joined. */
+    /** This run's contribution to the weights, with the privacy of its weakest site; empty until a site has joined. */
     Optional<WeightsOrigin> origin() {
         boolean morphed = members.values().stream().allMatch(Member::morphed);
         return members.values().stream()
@@ -76,18 +76,18 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
         return weighting.weigh(images);
     }
 
-    /** A site's unanswered batches, the oldest first. */
+    /** A site's unanswered batches, oldest first. */
     List<BatchId> openOf(SiteId site) {
         Set<Long> open = members.containsKey(site) ? members.get(site).open().keySet() : Set.of();
         return open.stream().map(sequence -> new BatchId(site, sequence)).toList();
     }
 
-    /** The step whose weights drew an open batch. */
+    /** The step whose weights generated an open batch. */
     long generatedAt(BatchId batch) {
         return members.get(batch.site()).open().get(batch.sequence());
     }
 
-    /** The open batches that are young enough to be folded. */
+    /** The open batches that are not too stale to be folded. */
     Set<BatchId> foldable(long maxStaleness) {
         return members.keySet().stream()
                 .flatMap(site -> openOf(site).stream())
@@ -95,7 +95,7 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
                 .collect(Collectors.toSet());
     }
 
-    /** The number of a site's next batch. Epoch n counts from (n - 1) · 2³², so no number comes twice. */
+    /** A site's next sequence number. Generator epoch n counts from (n - 1) · 2³², so numbers are never reused. */
     long nextSequence(SiteId site) {
         return Math.max(members.get(site).nextSequence(), (version.epoch() - 1L) << Integer.SIZE);
     }

@@ -6,23 +6,23 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.SiteId;
 
 /**
- * A fixed random embedding of each site, on which the generator is conditioned. The paper has none.
+ * A fixed random embedding of each site, on which the generator is conditioned. The paper does not use one.
  *
- * <p>Two sites have similar masks but different images. Without the code the generator can draw only one style. The code multiplies
- * the mask's channels, because instance normalisation would remove a constant channel.
+ * <p>Two sites may have similar masks but different images. Without the code the generator can produce only one style.
+ * The code multiplies the mask's channels, because instance normalisation would remove a constant channel.
  *
- * @param seed of the run
- * @param channels numbers a site, E; 0 for none
+ * @param seed the run's seed
+ * @param channels embedding length E; 0 disables the code
  */
 public record SiteCode(Seed seed, int channels) {
 
     public SiteCode {
         if (channels < 0) {
-            throw new IllegalArgumentException("A site's code has " + channels + " numbers; give 0 or more");
+            throw new IllegalArgumentException("The site code length " + channels + " must not be negative");
         }
     }
 
-    /** Channels of the generator's input for masks of K classes: the mask, and the mask times each number. */
+    /** The generator's input channels for K classes: the mask and its product with each code element. */
     public static int inputs(int classes, int channels) {
         return classes * (1 + channels);
     }
@@ -38,7 +38,7 @@ public record SiteCode(Seed seed, int channels) {
     }
 
     /**
-     * A mask as the generator is given it.
+     * Combines a mask with a site's code to form the generator's input.
      *
      * @param oneHot [K, H, W]
      * @return [1, K(1 + E), H, W]

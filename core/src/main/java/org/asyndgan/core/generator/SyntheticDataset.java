@@ -22,7 +22,7 @@ import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
-/** Draws what people get from a generator: the synthetic data set and previews. Both are a function of its state. */
+/** Generates the synthetic data set and the previews. Both depend only on the generator's state. */
 final class SyntheticDataset {
 
     private static final int PREVIEWS = 8;
@@ -41,9 +41,9 @@ final class SyntheticDataset {
     }
 
     /**
-     * Draws the data set, one forward pass at a time, from the masks of all sites that have ever joined.
+     * Generates the data set, one forward pass at a time, from the masks of all sites that have ever joined.
      *
-     * <p>Each mask is used once before any is used again: first in the style of its own site, then in those of the others in turn.
+     * <p>Each mask is used once before any is reused: first in its own site's style, then in the other sites' styles.
      */
     void samples(Consumer<List<SyntheticSample>> consumer) {
         SampleOrigin origin = origin();
@@ -94,13 +94,13 @@ final class SyntheticDataset {
                 .count();
     }
 
-    /** After the first step, and then up to a hundred times a run. */
+    /** Previews are due after the first step, and then up to 100 times per run. */
     static boolean isPreviewDue(FoldRecord record, RunSettings run) {
         long step = record.made().step();
         return !record.folds().isEmpty() && (step == 1 || step % Math.max(10, run.steps() / 100) == 0);
     }
 
-    /** Draws the same few masks with the same dropout each time. A site that joins late does not move the others' numbers. */
+    /** Generates previews from fixed masks and dropout seeds. Sites that join later do not renumber earlier probes. */
     List<Preview> previews() {
         Seed seed = new Seed(run.seed()).at("preview");
         List<SiteId> shown = sites.stream()

@@ -10,10 +10,10 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 
 /**
- * Limits what a broken or hostile site can cost the generator, whether it has joined or not.
+ * Limits the resources that a faulty or hostile site can consume at the generator, even before it has joined.
  *
- * <p>Each topic of a site may hold five faulty records in a row, and a fixed number of records that answer no open batch. Beyond
- * that the topic is no longer read and the site is barred. The counts begin anew with each process. Not thread-safe.
+ * <p>Each topic of a site may hold five consecutive faulty records and a fixed number of records that do not answer an
+ * open batch. Beyond that the topic is muted and the site is barred. Counts reset on restart. Not thread-safe.
  */
 final class TopicBudgets {
 
@@ -37,11 +37,11 @@ final class TopicBudgets {
         this.observer = observer;
     }
 
-    /** Counts a manifest, a mask, or an answer that is of no use. */
+    /** Counts a manifest, a mask or an unusable answer against the budget. */
     void count(SiteId site, Source source, long offset) {
         int max = source == Source.MASKS ? maxMasks : MAX_RECORDS;
         if (records.merge(new SiteTopic(site, source), 1, Integer::sum) > max) {
-            bar(site, source, offset, "is beyond the budget of " + max + " records");
+            bar(site, source, offset, "exceeds the budget of " + max + " records");
         }
     }
 
@@ -77,7 +77,7 @@ final class TopicBudgets {
                 site,
                 source,
                 offset,
-                new Rejection(Rejection.Kind.OVER_BUDGET, reason + "; the site is out of this run"));
+                new Rejection(Rejection.Kind.OVER_BUDGET, reason + "; the site is excluded from this run"));
     }
 
     private record SiteTopic(SiteId site, Source source) {}

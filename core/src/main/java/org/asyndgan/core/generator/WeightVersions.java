@@ -6,15 +6,15 @@ import java.util.TreeMap;
 import org.asyndgan.nn.backend.StoredVector;
 
 /**
- * The generator's weights by step: today's, and those of the versions that are still needed.
+ * The generator's weights by step: the current version and all earlier ones that are still needed.
  *
- * <p>Owns them: they are closed here and nowhere else. Not thread-safe.
+ * <p>This class owns the vectors and closes them. Not thread-safe.
  */
 final class WeightVersions {
 
     private final TreeMap<Long, StoredVector> byStep = new TreeMap<>();
 
-    /** Takes the weights of a step; the latest one is today. */
+    /** Stores the weights of a step. The latest entry is the current version. */
     void add(long step, StoredVector weights) {
         StoredVector before = byStep.put(step, weights);
         if (before != null) {
@@ -30,7 +30,7 @@ final class WeightVersions {
         return byStep.get(step);
     }
 
-    /** Forgets all others but today's. */
+    /** Frees all versions except these and the current one. */
     void keep(Set<Long> steps) {
         StoredVector current = current();
         byStep.entrySet().removeIf(version -> {

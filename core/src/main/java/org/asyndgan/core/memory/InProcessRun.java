@@ -17,7 +17,7 @@ import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.core.site.SiteObserver;
 
-/** A generator and its sites, taking turns on one thread. No clock takes part, so the run is a function of its settings. */
+/** Runs a generator and its sites in turn on one thread. No clock is involved, so the run is deterministic. */
 public final class InProcessRun {
 
     private final MemoryLog log = new MemoryLog(Runnable::run);
@@ -25,7 +25,7 @@ public final class InProcessRun {
     private final GeneratorLoop loop;
     private final Map<SiteId, SiteLoop> sites = new LinkedHashMap<>();
 
-    /** @param copyChecks of the sites that have one; nobody resumes a site that pauses */
+    /** Sets up the run. {@code copyChecks} has an entry for each site with a check; paused sites are never resumed. */
     public InProcessRun(
             CentralGenerator generator,
             List<SiteDiscriminator> discriminators,
@@ -56,9 +56,9 @@ public final class InProcessRun {
     }
 
     /**
-     * Trains up to a step, or to the run's end. The generator has a turn after each site, so an async step folds one site's answers.
+     * Trains up to a step or the run's end. The generator polls after each site, so an async step folds one site.
      *
-     * @throws IllegalStateException if no site answers any more
+     * @throws IllegalStateException if all sites have stopped answering
      */
     public void runTo(long step) {
         while (generator.version().step() < step && !loop.isFinished()) {
@@ -71,12 +71,12 @@ public final class InProcessRun {
                 topics.answers.deleteBefore(topics.answers.end());
             }
             if (work == 0) {
-                throw new IllegalStateException("No site answers any more: " + generator.members());
+                throw new IllegalStateException("All sites have stopped answering: " + generator.members());
             }
         }
     }
 
-    /** Draws the synthetic data set. */
+    /** Generates the synthetic data set. */
     public List<SyntheticSample> publishSamples() {
         log.samples().deleteBefore(log.samples().end());
         loop.publishSamples();

@@ -31,8 +31,8 @@ import org.asyndgan.core.site.SiteOutbox;
 import org.asyndgan.imaging.image.EightBit;
 
 /**
- * All topics of one run in memory, behind the ports that Kafka is behind. Images and gradients are rounded to 8 bits, as they are
- * on the wire. Not thread-safe.
+ * An in-memory replacement for the Kafka topics of one run. Images and gradients are quantised to 8 bits, as on the
+ * wire. Not thread-safe.
  */
 public final class MemoryLog {
 
@@ -41,7 +41,7 @@ public final class MemoryLog {
     private final MemoryTopic<SyntheticSample> samples = new MemoryTopic<>();
     private final Map<SiteId, SiteTopics> sites = new TreeMap<>();
 
-    /** @param writer runs each write of a step, an answer or samples; if it throws, before or after, the worker has crashed */
+    /** {@code writer} runs each write of a step, an answer or samples, and may throw to simulate a crash. */
     public MemoryLog(Executor writer) {
         this.writer = writer;
     }
@@ -58,12 +58,12 @@ public final class MemoryLog {
         return sites.computeIfAbsent(site, first -> new SiteTopics());
     }
 
-    /** @param limit how many answers of a site the next poll hands over at most */
+    /** Opens the generator's ports; {@code limit} gives the maximum number of answers per site in each poll. */
     public GeneratorEnd generatorEnd(IntSupplier limit) {
         return new GeneratorEnd(limit);
     }
 
-    /** @param limit how many batches the next poll hands over at most */
+    /** Opens a site's ports; {@code limit} gives the maximum number of batches in each poll. */
     public SiteEnd siteEnd(SiteId site, IntSupplier limit) {
         return new SiteEnd(of(site), limit);
     }

@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.LogLostException;
 
-/** A topic in memory: records in order, each at its offset. */
+/** An in-memory topic: an ordered list of records addressed by offset. */
 public final class MemoryTopic<T> {
 
     private final List<T> records = new ArrayList<>();
@@ -17,7 +17,7 @@ public final class MemoryTopic<T> {
         records.add(record);
     }
 
-    /** Offset of the first record that is kept. */
+    /** Offset of the first retained record. */
     public long start() {
         return start;
     }
@@ -27,18 +27,18 @@ public final class MemoryTopic<T> {
         return start + records.size();
     }
 
-    /** The records that are kept. */
+    /** The retained records. */
     public List<T> all() {
         return List.copyOf(records);
     }
 
-    /** As retention does. */
+    /** Deletes the records before an offset, as Kafka's retention does. */
     public void deleteBefore(long offset) {
         records.subList(0, Math.toIntExact(offset - start)).clear();
         start = offset;
     }
 
-    /** @throws LogLostException if the record was deleted */
+    /** Returns the record at an offset; throws {@link LogLostException} if it was deleted. */
     T at(long offset) {
         if (offset < start) {
             throw new LogLostException(

@@ -1,5 +1,5 @@
 /**
- * A whole run in one process: the topics in memory, generator and sites taking turns.
+ * Runs the generator and all sites in one process, with in-memory topics.
  *
  * <p>Experiments, benchmarks and simulations use it. The loops are the same as on Kafka.
  */

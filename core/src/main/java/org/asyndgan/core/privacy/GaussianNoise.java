@@ -3,11 +3,11 @@ package org.asyndgan.core.privacy;
 import java.util.random.RandomGenerator;
 
 /**
- * Numbers from the standard normal distribution, two from each pair of uniform ones (Box and Muller 1958): r = √(-2 ln u),
- * u in (0, 1] and the angle in 53 bits each.
+ * Standard normal samples by the Box-Muller transform (1958): r = √(-2 ln u), with 53 bits each for u in (0, 1] and for
+ * the angle.
  *
- * <p>Nothing smaller than 2⁻⁵³ is drawn for u, so none exceeds 8.6 standard deviations: a tail of 1e-17. Whoever adds these
- * to a sum rounds the result to a coarser grid, so that the last bits of neither tell anything (Mironov 2012).
+ * <p>Since u ≥ 2⁻⁵³, no sample exceeds 8.6 standard deviations (a tail of 1e-17). Callers must round a noisy sum to a
+ * coarser grid, so that its low-order bits leak nothing (Mironov 2012).
  */
 public final class GaussianNoise {
 

@@ -22,16 +22,16 @@ public final class KeyedRandom {
 
     private final SecretKeySpec secret;
 
-    /** @param secret at least 16 bytes that were drawn by a cryptographic generator */
+    /** Creates a generator from a secret of at least 16 cryptographically random bytes. */
     public KeyedRandom(byte[] secret) {
         if (secret.length < MIN_BYTES) {
             throw new IllegalArgumentException(
-                    "A secret of " + secret.length + " bytes can be guessed; give at least " + MIN_BYTES);
+                    "A secret of " + secret.length + " bytes is too short; use at least " + MIN_BYTES);
         }
         this.secret = new SecretKeySpec(secret, MAC);
     }
 
-    /** A stream from its beginning; not for several threads. */
+    /** Returns a new stream for a purpose and a step. The stream is not thread-safe. */
     public RandomGenerator at(String purpose, long step) {
         return at(purpose, ByteBuffer.allocate(Long.BYTES).putLong(step).array());
     }
@@ -39,7 +39,7 @@ public final class KeyedRandom {
     /**
      * A new stream for a purpose and a history. The stream is not thread-safe.
      *
-     * @param history what tells this use of the purpose from every other
+     * @param history distinguishes this use of the purpose from all others
      */
     public RandomGenerator at(String purpose, byte[] history) {
         try {
@@ -48,11 +48,11 @@ public final class KeyedRandom {
             cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(new byte[16]));
             return new Stream(cipher);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java runtime has AES and HMAC-SHA256", e);
+            throw new IllegalStateException("This Java runtime lacks AES or HMAC-SHA256", e);
         }
     }
 
-    /** HMAC-SHA256 of a purpose and a history: 32 bytes that tell nothing of either to whoever lacks the secret. */
+    /** HMAC-SHA256 of a purpose and a history: 32 bytes that reveal nothing about either without the secret. */
     public byte[] mark(String purpose, byte[] history) {
         try {
             Mac mac = Mac.getInstance(MAC);
@@ -61,11 +61,11 @@ public final class KeyedRandom {
             mac.update((byte) 0);
             return mac.doFinal(history);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java runtime has HMAC-SHA256", e);
+            throw new IllegalStateException("This Java runtime lacks HMAC-SHA256", e);
         }
     }
 
-    /** The key stream, eight bytes a number. */
+    /** The key stream, eight bytes per number. */
     private static final class Stream implements RandomGenerator {
 
         private static final int BUFFER_BYTES = 256;

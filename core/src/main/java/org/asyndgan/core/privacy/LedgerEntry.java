@@ -5,11 +5,11 @@ import java.util.List;
 /** A line of a ledger. */
 sealed interface LedgerEntry {
 
-    /** The fields of its line, the kind first; none holds a tab or a line break. */
+    /** The fields of the line, starting with the entry type. Fields contain no tabs or line breaks. */
     List<String> fields();
 
     /**
-     * How a ledger begins.
+     * The first entry of a ledger.
      *
      * @param unit what is protected, {@code image} or {@code patient}
      */
@@ -20,7 +20,7 @@ sealed interface LedgerEntry {
         }
     }
 
-    /** @param file inode number of the ledger; it changes when the file is copied */
+    /** Records the ledger's inode number, which changes when the file is copied. */
     record Placed(String file) implements LedgerEntry {
         @Override
         public List<String> fields() {
@@ -28,7 +28,7 @@ sealed interface LedgerEntry {
         }
     }
 
-    /** @param id of the secret that noise follows from, from here on */
+    /** Records the id of the secret from which subsequent noise is derived. */
     record Keyed(String id) implements LedgerEntry {
         @Override
         public List<String> fields() {
@@ -37,9 +37,9 @@ sealed interface LedgerEntry {
     }
 
     /**
-     * Steps that are paid for, before any of them is drawn.
+     * A block of steps that is charged before any of them is taken.
      *
-     * @param at the day, for people
+     * @param at timestamp, for information only
      */
     record Reserved(String run, SubsampledGaussian step, long steps, String at) implements LedgerEntry {
         @Override
@@ -54,7 +54,7 @@ sealed interface LedgerEntry {
         }
     }
 
-    /** @param mark of the history that a step was drawn for */
+    /** Records that noise was sampled for the history with this keyed hash. */
     record Drew(String mark) implements LedgerEntry {
         @Override
         public List<String> fields() {
@@ -62,7 +62,7 @@ sealed interface LedgerEntry {
         }
     }
 
-    /** @param unused steps of the last reservation that were certainly not drawn */
+    /** Refunds the steps of the last reservation that are known to be unused. */
     record Settled(long unused) implements LedgerEntry {
         @Override
         public List<String> fields() {
@@ -70,7 +70,7 @@ sealed interface LedgerEntry {
         }
     }
 
-    /** @throws IllegalArgumentException if the fields are no entry */
+    /** Parses an entry; throws {@link IllegalArgumentException} if the fields are invalid. */
     static LedgerEntry of(List<String> fields) {
         String kind = fields.get(0);
         int expected =
@@ -94,13 +94,13 @@ sealed interface LedgerEntry {
                         fields.get(5));
             case "drew" -> new Drew(fields.get(1));
             case "settled" -> new Settled(Long.parseLong(fields.get(1)));
-            default -> throw new IllegalArgumentException(kind + " is no kind of entry");
+            default -> throw new IllegalArgumentException(kind + " is not a valid entry type");
         };
     }
 
     private static LedgerEntry begun(List<String> fields) {
         if (!fields.get(1).equals("1")) {
-            throw new IllegalArgumentException("format " + fields.get(1) + " is of a later version");
+            throw new IllegalArgumentException("format " + fields.get(1) + " requires a later version");
         }
         return new Begun(fields.get(2));
     }

@@ -4,7 +4,7 @@ import java.io.Serial;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
-/** A ledger cannot be trusted or used; the message says why and what to do. */
+/** Thrown when a privacy ledger cannot be trusted or used. */
 public final class LedgerException extends CodedException {
 
     @Serial

@@ -19,11 +19,11 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
 /**
- * The file of a ledger: one entry a line, its fields separated by tabs, the last one a hash over the line and the
- * hash before it. Lines are added, never changed.
+ * The append-only file of a ledger. Each line is one entry with tab-separated fields; the last field is a hash of the
+ * line and the previous hash.
  *
- * <p>A last line without its end was being written when the machine stopped; it is cut off. Anything else that does not
- * fit its hash was changed by somebody.
+ * <p>An unterminated last line is left over from a crash and is truncated. Any other hash mismatch means that the file
+ * was modified.
  */
 final class LedgerFile implements AutoCloseable {
 
@@ -45,7 +45,7 @@ final class LedgerFile implements AutoCloseable {
         return Files.exists(folder.resolve(NAME));
     }
 
-    /** The entries of a ledger that another process may be writing, and this one has not opened: that would lose its lock. */
+    /** Reads a ledger without locking it. Must not be called if this process has it open, or the lock is lost. */
     static List<LedgerEntry> read(Path folder) {
         Path path = folder.resolve(NAME);
         try {
@@ -56,9 +56,9 @@ final class LedgerFile implements AutoCloseable {
     }
 
     /**
-     * Opens a folder's ledger, for this process alone, or begins one.
+     * Opens or creates a folder's ledger with an exclusive lock.
      *
-     * @param entries takes what it holds
+     * @param entries receives the existing entries
      */
     static LedgerFile open(Path folder, List<LedgerEntry> entries) {
         Path path = folder.resolve(NAME);
@@ -70,8 +70,8 @@ final class LedgerFile implements AutoCloseable {
             if (isLocked(channel)) {
                 throw new LedgerException(
                         ErrorCode.LEDGER_UNUSABLE,
-                        "Ledger " + path + " is in use by another process. A data set has one ledger, and one run at a"
-                                + " time writes to it; wait for the other run, or stop it.",
+                        "Ledger " + path + " is in use by another process. Only one run at a time can write to a"
+                                + " data set's ledger; wait for the other run, or stop it.",
                         null);
             }
             Content content = content(path, whole(channel));
@@ -97,7 +97,7 @@ final class LedgerFile implements AutoCloseable {
         }
     }
 
-    /** Syncs the folder, so that a new file's directory entry survives a power cut. */
+    /** Syncs the folder, so that a new file's directory entry survives a power failure. */
     private static void forceName(Path folder) {
         try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
             names.force(true);
@@ -158,7 +158,7 @@ final class LedgerFile implements AutoCloseable {
         return new LedgerException(
                 ErrorCode.LEDGER_UNUSABLE,
                 "Line " + line + " of ledger " + path + " " + why
-                        + ", so what has been spent is not known. Restore it from a backup that is not older than the"
+                        + ", so the spent privacy budget is unknown. Restore it from a backup that is not older than the"
                         + " last run.",
                 null);
     }
@@ -167,11 +167,11 @@ final class LedgerFile implements AutoCloseable {
         return new LedgerException(
                 ErrorCode.LEDGER_UNUSABLE,
                 "Ledger " + path + " cannot be read or written (" + FileErrors.reason(why)
-                        + "), and without it nothing may be drawn. Free space, or fix the folder's permissions.",
+                        + "), so private training cannot continue. Free space, or fix the folder's permissions.",
                 why);
     }
 
-    /** Adds an entry, whole or not at all; it survives this process, but not yet a power cut. */
+    /** Appends an entry atomically. It survives a process crash, but not a power failure until {@link #force}. */
     void add(LedgerEntry entry) {
         String text = String.join("\t", entry.fields());
         String next = hash(hash, text);
@@ -204,7 +204,7 @@ final class LedgerFile implements AutoCloseable {
         }
     }
 
-    /** Once it returns, all that was added survives a power cut. */
+    /** Syncs all appended entries to disk. */
     void force() {
         try {
             channel.force(true);
@@ -213,7 +213,7 @@ final class LedgerFile implements AutoCloseable {
         }
     }
 
-    /** The inode number, which a copy does not share; empty where the system has none. */
+    /** The inode number, which differs in a copy; empty if the file system has none. */
     String place() {
         try {
             return isUnix() ? String.valueOf(Files.getAttribute(path, "unix:ino")) : "";
@@ -236,7 +236,7 @@ final class LedgerFile implements AutoCloseable {
                     .digest((before + "\n" + text).getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java runtime has SHA-256", e);
+            throw new IllegalStateException("This Java runtime lacks SHA-256", e);
         }
     }
 
@@ -245,6 +245,6 @@ final class LedgerFile implements AutoCloseable {
         closeQuietly(channel);
     }
 
-    /** @param bytes of all whole lines */
+    /** The parsed file; {@code bytes} is the length of all complete lines. */
     private record Content(List<LedgerEntry> entries, String hash, long bytes) {}
 }

@@ -12,8 +12,8 @@ import java.util.Set;
 /**
  * The totals of a ledger's entries.
  *
- * <p>Charged is what was reserved and not given back. Steps that were reserved before the process died and that no entry
- * names are charged too: nobody knows whether they were drawn.
+ * <p>Every step that was reserved and not refunded is charged. This includes reserved steps without an entry after a
+ * crash, because they may have been taken.
  */
 public final class LedgerState {
 
@@ -44,7 +44,7 @@ public final class LedgerState {
         return book;
     }
 
-    /** Like {@link #read}, but a folder without a ledger has an empty book. */
+    /** Like {@link #read}, but returns an empty state if the folder has no ledger. */
     public static LedgerState readOrEmpty(Path folder) {
         return isIn(folder) ? read(folder) : new LedgerState();
     }
@@ -76,19 +76,19 @@ public final class LedgerState {
         return unit;
     }
 
-    /** What each run was charged, in the order of their beginning. */
+    /** The charges of each run, in the order in which the runs started. */
     public List<Charge> charges() {
         List<Charge> list = new ArrayList<>();
         charged.forEach((line, steps) -> list.add(new Charge(line.run(), line.step(), steps)));
         return list;
     }
 
-    /** Steps charged in all. */
+    /** Total number of steps charged. */
     public long steps() {
         return charged.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Steps that a run was charged. */
+    /** Number of steps charged to a run. */
     long stepsOf(String run) {
         return charges().stream()
                 .filter(charge -> charge.run().equals(run))
@@ -96,22 +96,22 @@ public final class LedgerState {
                 .sum();
     }
 
-    /** Steps that were reserved and that no entry names. */
+    /** Number of reserved steps that have no entry of their own. */
     public long unnamed() {
         return unnamed;
     }
 
-    /** ε of all that was charged, by Rényi accounting. */
+    /** The total ε spent, by Rényi accounting. */
     public double epsilon(double delta) {
         return budget().epsilon(delta).value();
     }
 
-    /** ε if as many further steps were charged. */
+    /** The total ε if {@code more} further steps were charged. */
     double epsilonAfter(SubsampledGaussian step, long more, double delta) {
         return budget().plus(step, more).epsilon(delta).value();
     }
 
-    /** All charges together. It is computed again only when they have changed. */
+    /** The composition of all charges, cached until they change. */
     public RenyiBudget budget() {
         composed = composed.or(() -> Optional.of(compose()));
         return composed.orElseThrow();
@@ -140,9 +140,9 @@ public final class LedgerState {
     }
 
     /**
-     * Steps of one kind that a run was charged.
+     * The steps with the same parameters that were charged to one run.
      *
-     * @param run its name
+     * @param run name of the run
      * @param steps at least 0
      */
     public record Charge(String run, SubsampledGaussian step, long steps) {}

@@ -9,15 +9,15 @@ import java.util.Optional;
 import org.asyndgan.base.ErrorCode;
 
 /**
- * Records the privacy budget that a site has spent: every step of a discriminator is charged before its noise is drawn.
+ * Records the privacy budget that a site has spent. Each discriminator step is charged before its noise is sampled.
  *
- * <p>A step is known by its history, a hash of all that it depends on. The same history has the same noise, so repeating
- * it tells nobody anything and is free; another history has fresh noise and a new charge, whatever its number. Steps are
- * reserved in blocks that are on the disk before the first of them is drawn; a block that a crash leaves half used stays
- * charged.
+ * <p>A step is identified by its history, a hash of all its inputs. The same history gives the same noise, so repeating
+ * a step reveals nothing and is free. A different history gets fresh noise and a new charge, even at the same step
+ * number. Steps are reserved in blocks that are synced to disk before use; a block that is partly used at a crash stays
+ * fully charged.
  *
- * <p>One for all runs on a data set, kept apart from the runs' states: a state that is copied or restored must not bring an
- * older ledger with it. Not thread-safe.
+ * <p>All runs on a data set share one ledger. It is stored outside their state folders, so that copying or restoring a
+ * state cannot bring back an older ledger. Not thread-safe.
  */
 public final class PrivacyLedger implements AutoCloseable {
 
@@ -39,11 +39,11 @@ public final class PrivacyLedger implements AutoCloseable {
     }
 
     /**
-     * Opens the ledger in a folder for this process alone, or begins one.
+     * Opens or creates the ledger in a folder with an exclusive lock.
      *
      * @param unit what is protected, {@code image} or {@code patient}
-     * @param secret that noise follows from
-     * @throws LedgerException ADG-422 if it cannot be used, was changed, is of another unit or is a copy
+     * @param secret the source of the noise
+     * @throws LedgerException ADG-422 if the ledger is unusable, was modified, has another unit or is a copy
      */
     public static PrivacyLedger open(Path folder, String unit, KeyedRandom secret, InstantSource clock) {
         List<LedgerEntry> entries = new ArrayList<>();
@@ -78,7 +78,7 @@ public final class PrivacyLedger implements AutoCloseable {
         } else if (!book.unit().equals(unit)) {
             throw new LedgerException(
                     ErrorCode.LEDGER_UNUSABLE,
-                    "Ledger " + file.path() + " counts by " + book.unit() + " and cannot go on by " + unit
+                    "Ledger " + file.path() + " counts by " + book.unit() + " and cannot switch to " + unit
                             + ": budgets of different units cannot be added. Set"
                             + " asyndgan.site.privacy-unit=" + book.unit() + ".",
                     null);
@@ -87,9 +87,9 @@ public final class PrivacyLedger implements AutoCloseable {
         if (book.place().filter(before -> !before.equals(place)).isPresent()) {
             throw new LedgerException(
                     ErrorCode.LEDGER_UNUSABLE,
-                    "Ledger " + file.path() + " is a copy, or was restored from a backup: what its original was charged"
-                            + " since is not in it. Go on with the original. If that is gone for good, and this is not"
-                            + " older than the last run, say so with ./asyndgan privacy ledger --adopt.",
+                    "Ledger " + file.path() + " is a copy, or was restored from a backup: it may lack later charges"
+                            + " of the original. Use the original. If it is permanently lost and this copy is not"
+                            + " older than the last run, run ./asyndgan privacy ledger --adopt.",
                     null);
         }
         if (!place.isEmpty() && !book.place().equals(Optional.of(place))) {
@@ -103,11 +103,11 @@ public final class PrivacyLedger implements AutoCloseable {
     }
 
     /**
-     * Charges a step, unless it was charged before; the noise of this history may be drawn once this returns.
+     * Charges a step unless it is already charged. On success the noise of this history may be sampled.
      *
-     * @param run its name, for people
-     * @param history hash of all that the step depends on
-     * @param budget ε that the charges of all runs together must not exceed
+     * @param run name of the run, for information only
+     * @param history hash of all inputs of the step
+     * @param budget maximum total ε over all runs
      * @param delta in (0, 1)
      * @return false if the budget does not allow the step
      */
@@ -143,8 +143,8 @@ public final class PrivacyLedger implements AutoCloseable {
     /**
      * Checks that all steps of a run up to a snapshot were charged.
      *
-     * @param history of the last of them
-     * @param steps that the run has taken up to there; a line that a power cut took may be missing, but no charge
+     * @param history history of the last of these steps
+     * @param steps steps taken up to the snapshot; a power failure may lose a step's entry, but never its charge
      * @throws LedgerException ADG-421 if one was not: the ledger is older than the snapshot
      */
     public void requireCharged(String run, byte[] history, long steps) {
@@ -157,8 +157,7 @@ public final class PrivacyLedger implements AutoCloseable {
     /**
      * Checks that an answered step was charged.
      *
-     * @throws LedgerException ADG-421 if it was not: the ledger is older than the answers, or the step is not the one that
-     *     was answered
+     * @throws LedgerException ADG-421 if not: the ledger is older than the answers, or the step has changed
      */
     public void requireCharged(byte[] history) {
         String mark = mark(history);
@@ -168,17 +167,17 @@ public final class PrivacyLedger implements AutoCloseable {
         if (book.unnamed() - left <= 0) {
             throw behind();
         }
-        // A power cut took the line; the step is among those that stay charged.
+        // The entry was lost in a power failure, but the step is covered by a charged reservation.
         add(new LedgerEntry.Drew(mark));
     }
 
     private LedgerException behind() {
         return new LedgerException(
                 ErrorCode.LEDGER_OUTDATED,
-                "Ledger " + file.path() + " does not hold a step that this site has answered: it is older than the"
-                        + " answers, or images, settings or the noise's secret are not what they were. Restore"
-                        + " ledger and secret as they were at the last answer. If that cannot be, take part in a new"
-                        + " run with an empty state folder, and count what this run has spent as unknown.",
+                "Ledger " + file.path() + " is missing a step that this site has answered: it is older than the"
+                        + " answers, or the images, settings or noise secret have changed. Restore the"
+                        + " ledger and secret as they were at the last answer. If that is not possible, join a new"
+                        + " run with an empty state folder, and treat this run's privacy loss as unknown.",
                 null);
     }
 
@@ -207,7 +206,7 @@ public final class PrivacyLedger implements AutoCloseable {
         }
     }
 
-    /** Gives back what was reserved and not drawn. */
+    /** Refunds unused reserved steps and closes the file. */
     @Override
     public void close() {
         try {

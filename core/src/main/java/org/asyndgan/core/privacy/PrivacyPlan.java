@@ -3,12 +3,12 @@ package org.asyndgan.core.privacy;
 import java.util.OptionalDouble;
 
 /**
- * How much noise, or how many steps, a budget asks for; by {@link RenyiBudget}, which is what will be enforced.
+ * Finds the noise or the number of steps that fits a budget, using the same {@link RenyiBudget} as the ledger.
  *
- * @param rate q, probability of a unit to be drawn in a step, in (0, 1]
+ * @param rate q, sampling probability per unit and step, in (0, 1]
  * @param epsilon above 0
  * @param delta in (0, 1)
- * @param before what other runs have spent of the budget
+ * @param before the part of the budget that other runs have spent
  */
 public record PrivacyPlan(double rate, double epsilon, double delta, RenyiBudget before) {
 
@@ -23,12 +23,12 @@ public record PrivacyPlan(double rate, double epsilon, double delta, RenyiBudget
         }
     }
 
-    /** Of a budget of which nothing is spent. */
+    /** Creates a plan for an unspent budget. */
     public PrivacyPlan(double rate, double epsilon, double delta) {
         this(rate, epsilon, delta, RenyiBudget.NONE);
     }
 
-    /** The ε after so many more steps with this noise. */
+    /** The total ε after {@code steps} further steps with this noise. */
     public double spent(double noise, long steps) {
         return before.plus(new SubsampledGaussian(rate, noise), steps)
                 .epsilon(delta)
@@ -36,9 +36,9 @@ public record PrivacyPlan(double rate, double epsilon, double delta, RenyiBudget
     }
 
     /**
-     * The least noise, rounded up to hundredths, with which so many steps stay within ε.
+     * The minimum noise, rounded up to two decimals, that keeps {@code steps} steps within ε.
      *
-     * @return nothing if not even σ = 10,000 is enough
+     * @return empty if even σ = 10,000 is not enough
      */
     public OptionalDouble noiseFor(long steps) {
         if (spent(MAX_NOISE, steps) > epsilon) {
@@ -57,7 +57,7 @@ public record PrivacyPlan(double rate, double epsilon, double delta, RenyiBudget
         return OptionalDouble.of(enough / 100.0);
     }
 
-    /** How many steps with this noise stay within ε; at most 2⁴⁰. */
+    /** The maximum number of steps with this noise that stay within ε, capped at 2⁴⁰. */
     public long stepsFor(double noise) {
         long within = 0;
         long beyond = MAX_STEPS;

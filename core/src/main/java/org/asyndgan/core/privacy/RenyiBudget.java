@@ -3,7 +3,7 @@ package org.asyndgan.core.privacy;
 import java.util.function.DoubleBinaryOperator;
 
 /**
- * What has been spent, as Rényi differential privacy at the integer orders 2 to 256.
+ * The spent privacy budget, as Rényi differential privacy at the integer orders 2 to 256.
  *
  * <p>For one step with rate q and noise σ, at order α (Mironov, Talwar and Zhang 2019, arXiv:1908.10530, section 3.3):
  *
@@ -11,8 +11,8 @@ import java.util.function.DoubleBinaryOperator;
  * ρ(α) = 1/(α-1) · log Σₖ C(α,k) (1-q)^(α-k) q^k exp(k(k-1) / 2σ²),   k = 0 … α
  * </pre>
  *
- * a finite sum without an approximation. It is computed in logarithms, as 1 plus a remainder, which keeps
- * small costs precise. Steps add up. Immutable.
+ * This finite sum is exact. It is computed in log space, as 1 plus a remainder, which keeps small costs precise. Steps
+ * compose by addition. Immutable.
  */
 public final class RenyiBudget {
 
@@ -39,10 +39,10 @@ public final class RenyiBudget {
         return logs;
     }
 
-    /** What is spent after as many further steps. */
+    /** Returns the budget spent after {@code steps} further steps. */
     public RenyiBudget plus(SubsampledGaussian step, long steps) {
         if (steps < 0) {
-            throw new IllegalArgumentException("Steps " + steps + " cannot be taken back");
+            throw new IllegalArgumentException("The number of steps must not be negative: " + steps);
         }
         double[] sum = divergences.clone();
         for (int order = LOWEST; steps > 0 && order <= HIGHEST; order++) {

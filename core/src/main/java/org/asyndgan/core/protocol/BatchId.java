@@ -5,7 +5,7 @@ import java.util.Comparator;
 /**
  * One batch of one site.
  *
- * @param sequence counts the batches drawn for this site: from (n - 1) · 2³² in epoch n, so that no number comes twice in a run
+ * @param sequence the site's batch number; generator epoch n counts from (n - 1) · 2³², so none is reused
  */
 public record BatchId(SiteId site, long sequence) implements Comparable<BatchId> {
 
@@ -15,7 +15,7 @@ public record BatchId(SiteId site, long sequence) implements Comparable<BatchId>
     public BatchId {
         if (sequence < 0) {
             throw new IllegalArgumentException(
-                    "Batch " + sequence + " of site " + site + " cannot be: sequences start at 0");
+                    "Batch " + sequence + " of site " + site + " is invalid: sequence numbers start at 0");
         }
     }
 

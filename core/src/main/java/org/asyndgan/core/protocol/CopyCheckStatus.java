@@ -1,6 +1,6 @@
 package org.asyndgan.core.protocol;
 
-/** What a site's copy check has found in a run. It is all that the centre learns of the check. */
+/** The result of a site's copy check in a run. The centre learns nothing else about the check. */
 public enum CopyCheckStatus {
 
     /** Every answered batch was checked, and none raised an alarm. */
@@ -12,7 +12,7 @@ public enum CopyCheckStatus {
     /** A batch has raised an alarm. */
     ALARM;
 
-    /** The status of a run that has had both: an alarm is never forgotten, and neither is a period without the check. */
+    /** Combines two statuses: {@code ALARM} takes precedence over {@code OFF}, and that over {@code NO_ALARM}. */
     public CopyCheckStatus and(CopyCheckStatus other) {
         return compareTo(other) >= 0 ? this : other;
     }

@@ -5,30 +5,30 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.nn.kernel.CounterRandom;
 
 /**
- * A gradient as one byte an element, with a factor for each map.
+ * A gradient quantised to one byte per element, with a scale factor per image and channel.
  *
- * <p>Each element becomes one of the two neighbours among 255 steps between the map's largest magnitude and its negative, at
- * random and the nearer one more often: what is lost is at most a step, and its mean is 0 (stochastic rounding, as in QSGD,
- * Alistarh et al. 2017). The random numbers are a function of the batch, so that the same gradient has the same bytes.
+ * <p>Each element is rounded stochastically to one of 255 levels between plus and minus the channel's maximum
+ * magnitude. The error is unbiased and at most one level (as in QSGD, Alistarh et al. 2017). The random numbers are
+ * derived from the batch id, so the same gradient always gives the same bytes.
  *
- * @param levels one an element, row-major: 128 is 0, 255 the map's largest magnitude, and 0 stands for what is not finite
- * @param factors size of a step, one a map, in units of the gradient
+ * @param levels one per element, row-major: 128 is 0, 255 is the maximum magnitude, and 0 marks a non-finite value
+ * @param factors the quantisation step of each image and channel, in units of the gradient
  */
-@SuppressWarnings("ArrayRecordComponent") // handed over whole, never compared
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record EightBitGradient(byte[] levels, double[] factors) {
 
-    /** Steps on either side of 0. */
+    /** Quantisation levels on each side of 0. */
     private static final int STEPS = 127;
 
-    /** Largest factor: the largest magnitude is then that of a float. */
+    /** The maximum factor for which all values still fit in a float. */
     public static final double MAX_FACTOR = (double) Float.MAX_VALUE / STEPS;
 
     private static final int ZERO = 128;
 
-    /** Below the least step. */
+    /** One below the lowest level. */
     private static final int NOT_FINITE = 0;
 
-    /** @param gradient [B, C, H, W] */
+    /** Quantises a gradient of shape [B, C, H, W]. */
     public static EightBitGradient of(FloatTensor gradient, BatchId batch) {
         int maps = gradient.dim(0) * gradient.dim(1);
         int plane = gradient.size() / maps;
@@ -59,9 +59,9 @@ public record EightBitGradient(byte[] levels, double[] factors) {
     }
 
     /**
-     * The gradient that the bytes stand for; what was not finite is NaN.
+     * Dequantises the gradient. Non-finite values become NaN.
      *
-     * @param shape [B, C, H, W], with B C factors and as many elements as there are bytes
+     * @param shape [B, C, H, W], with B · C factors and one element per byte
      */
     public FloatTensor toTensor(int... shape) {
         float[] values = new float[levels.length];
@@ -73,7 +73,7 @@ public record EightBitGradient(byte[] levels, double[] factors) {
         return FloatTensor.adopt(values, shape);
     }
 
-    /** An answer after its way through 8 bits, without the bytes. */
+    /** Returns the answer as it would be after quantisation and dequantisation. */
     public static SiteGradient rounded(SiteGradient answer) {
         FloatTensor gradient = answer.gradient();
         return new SiteGradient(

@@ -2,8 +2,8 @@ package org.asyndgan.core.protocol;
 
 /** When the generator takes a step. */
 public enum FoldMode {
-    /** As soon as any gradient has arrived; all that wait are folded together. */
+    /** As soon as any gradient has arrived; all pending gradients are folded together. */
     ASYNC,
-    /** Once a quorum of sites has answered, by default all; after the deadline, if one is set, any are enough. */
+    /** Once a quorum of sites (by default all) has answered, or any site after the optional deadline. */
     SYNC
 }

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One record of the journal: every decision of one step. With the gradients that it names, it takes the generator from one
- * state to the next, live and in every replay.
+ * A journal record with every decision of one step. Together with the gradients that it references, it determines the
+ * generator's next state, during training and replay.
  *
- * @param made version after the record; its step is one more than before if anything was folded
+ * @param made version after the record; the step is incremented if anything was folded
  * @param folds in the order of backpropagation
  * @param drops batches that are closed without a gradient
  * @param members sites whose status, copy check or privacy statement changes
- * @param batches drawn with the new weights, in order
+ * @param batches generated with the new weights, in order
  * @param positions next offset to read in the gradient topic of each site for which it has changed
  * @param checksum of the weights after the step, {@link org.asyndgan.nn.backend.StoredVector#checksum}
  */
@@ -40,11 +40,11 @@ public record FoldRecord(
     }
 
     /**
-     * One gradient that is folded in.
+     * A gradient that is applied in this step.
      *
-     * @param generatedAt step of the weights that drew the batch
+     * @param generatedAt step of the weights that generated the batch
      * @param staleness steps that the generator has taken since
-     * @param weight factor of the gradient: π_j / √(1 + staleness), less if the site cap shortens it
+     * @param weight factor of the gradient: π_j / √(1 + staleness), or less if its norm is clipped
      * @param offset of the gradient in its site's topic
      * @param norm Euclidean norm of the gradient before weighting
      */
@@ -53,7 +53,7 @@ public record FoldRecord(
     /**
      * One batch that is closed without a gradient.
      *
-     * @param offset of the answer in its site's topic; -1 if none came
+     * @param offset of the answer in its site's topic; -1 if none arrived
      */
     public record Drop(BatchId batch, long offset, Rejection why) {}
 
@@ -62,9 +62,9 @@ public record FoldRecord(
      *
      * @param images n_j, real images at the site
      * @param morphed true if it has joined with morphed masks
-     * @param copyCheck all that it has stated in this run, {@linkplain CopyCheckStatus#and combined}
+     * @param copyCheck all statuses that it has reported in this run, {@linkplain CopyCheckStatus#and combined}
      * @param privacy the weakest differential privacy that it has stated in this run; empty if it ever stated none
-     * @param masksEnd offset after the last mask that counts, in the site's topic of masks
+     * @param masksEnd offset after the last mask in use, in the site's mask topic
      */
     public record MemberChange(
             SiteId site,
@@ -77,11 +77,11 @@ public record FoldRecord(
 
     /** Status of a site. */
     public enum Status {
-        /** Gets batches and has a share π of the objective. */
+        /** Receives batches and has a share π of the objective. */
         JOINED,
-        /** Has paused or left, or the centre goes on without it. It may join again. */
+        /** Has paused or left, or was excluded by the centre. It may rejoin. */
         LEFT,
-        /** Sent too many faulty records. It is out for the rest of the run. */
+        /** Sent too many faulty records and is excluded for the rest of the run. */
         SUSPENDED
     }
 }

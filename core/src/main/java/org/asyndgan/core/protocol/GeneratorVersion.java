@@ -1,11 +1,11 @@
 package org.asyndgan.core.protocol;
 
 /**
- * Which weights the generator had: the step within one epoch.
+ * Identifies a version of the generator's weights by generator epoch and step.
  *
- * @param epoch counts restarts from a snapshot whose log was lost, so that step 105 before it
- *     and step 105 after it are never taken for each other; the first is 1
- * @param step optimiser steps since the run began; 0 is the initial weights
+ * @param epoch starts at 1 and is incremented by each restart that cannot replay the log, so that a repeated step
+ *     number is never confused with the lost one
+ * @param step optimiser steps since the run started; 0 is the initial weights
  */
 public record GeneratorVersion(int epoch, long step) {
 
@@ -14,7 +14,7 @@ public record GeneratorVersion(int epoch, long step) {
 
     public GeneratorVersion {
         if (epoch < 1 || step < 0) {
-            throw new IllegalArgumentException("There is no generator version with epoch " + epoch + " and step " + step
+            throw new IllegalArgumentException("Invalid generator version with epoch " + epoch + " and step " + step
                     + "; epochs start at 1 and steps at 0");
         }
     }

@@ -4,7 +4,7 @@ import java.io.Serial;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
-/** The log no longer reaches back to what the latest snapshot needs. */
+/** Thrown when the log no longer holds the records needed to continue from the latest snapshot. */
 public final class LogLostException extends CodedException {
 
     @Serial

@@ -4,7 +4,7 @@ import java.io.Serial;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
-/** Weights or losses became NaN or infinite; nothing of it was written anywhere. */
+/** Thrown when weights or losses become NaN or infinite. The affected values are neither saved nor sent. */
 public final class NotFiniteException extends CodedException {
 
     @Serial

@@ -5,8 +5,8 @@ import org.asyndgan.base.ErrorCode;
 /**
  * A site's state in a run, with the reason for it.
  *
- * @param reason leaves the site, so it holds only fixed text, error codes and settings of the run: never an exception's message,
- *     a file name or a count of patients. May be empty. It is cut to {@value #MAX_REASON} printable characters
+ * @param reason may be empty; truncated to {@value #MAX_REASON} printable characters. It is sent to the centre, so it
+ *     holds only fixed text, error codes and run settings, never exception messages, file names or patient counts
  */
 public record Participation(ParticipationState state, String reason) {
 
@@ -24,7 +24,7 @@ public record Participation(ParticipationState state, String reason) {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");
     }
 
-    /** @param code of the error, such as {@code ADG-306} */
+    /** The state of a site that has abandoned the run with this error. */
     public static Participation failed(ErrorCode code) {
         return new Participation(ParticipationState.FAILED, "gave up the run (" + code + ")");
     }
@@ -46,7 +46,7 @@ public record Participation(ParticipationState state, String reason) {
         return next;
     }
 
-    /** Such as {@code failed: gave up the run (ADG-306)}. */
+    /** Returns text such as {@code failed: gave up the run (ADG-306)}. */
     @Override
     public String toString() {
         return reason.isEmpty() ? state.label() : state.label() + ": " + reason;

@@ -7,12 +7,12 @@ import java.util.Set;
 /**
  * The state of one site in one run.
  *
- * <p>{@link #successors} lists all transitions. They hold within one process of the site's worker: after a restart, possibly
- * with other settings or files, the site evaluates each run again and may begin in any state.
+ * <p>{@link #successors} lists all transitions within one worker process. After a restart, possibly with different
+ * settings or files, the site re-evaluates each run and may start in any state.
  */
 public enum ParticipationState {
 
-    /** The run is within the site's policy, and nobody at the site has decided yet. The first step waits for the site. */
+    /** The run is within the site's policy but has not been approved yet. The first step waits for the site. */
     AWAITING_APPROVAL,
 
     /** The run is outside the site's policy, does not fit its data, or was declined by someone at the site. */
@@ -27,7 +27,7 @@ public enum ParticipationState {
     /** The site's privacy budget allows no further answer in this run. */
     BUDGET_SPENT,
 
-    /** The site has given up the run after an error that would recur. */
+    /** The site has abandoned the run after an error that would recur. */
     FAILED,
 
     /** The site works on another run, or was shut down on its page. */
@@ -45,7 +45,7 @@ public enum ParticipationState {
         };
     }
 
-    /** Whether only a restart of the site's worker leads out of this state. */
+    /** Whether the site stays in this state until its worker restarts. */
     public boolean isTerminal() {
         return successors().isEmpty();
     }
@@ -55,7 +55,7 @@ public enum ParticipationState {
         return this != DECLINED && !isTerminal();
     }
 
-    /** The name for people, such as {@code awaiting approval}. */
+    /** The display name, such as {@code awaiting approval}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

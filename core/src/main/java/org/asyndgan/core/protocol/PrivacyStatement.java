@@ -5,17 +5,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The differential privacy that a site states for its discriminator. It depends on settings and the number of steps, not on images.
+ * A site's declared differential privacy guarantee. It depends on settings and step counts, not on the images.
  *
- * <p>Adjacency is zero-out: the contribution of one unit becomes nothing, while masks and the number of units are public.
+ * <p>Adjacency is zero-out: one unit's contribution is replaced by zero. Masks and the number of units are public.
  *
  * @param unit what is protected, {@code image} or {@code patient}
- * @param units how many of them the site has, at least 1
- * @param epsilon ε that the site does not go beyond, over all runs on its images; infinite where it set no bound
+ * @param units number of units at the site, at least 1
+ * @param epsilon the site's limit on ε over all runs on its images; infinite if it has set none
  * @param delta δ, in (0, 1)
- * @param noise σ, standard deviation of the noise over the clipping norm
- * @param rate q, probability of a unit to be drawn in a step, in (0, 1]
- * @param spent ε of all that was charged so far, by Rényi accounting
+ * @param noise σ, the noise multiplier (standard deviation divided by the clipping norm)
+ * @param rate q, sampling probability per unit and step, in (0, 1]
+ * @param spent total ε charged so far, by Rényi accounting
  */
 public record PrivacyStatement(
         String unit, int units, double epsilon, double delta, double noise, double rate, double spent) {
@@ -24,15 +24,15 @@ public record PrivacyStatement(
 
     public PrivacyStatement {
         if (units < 1 || !(epsilon > 0) || !(delta > 0 && delta < 1) || !(noise > 0) || !(spent >= 0)) {
-            throw new IllegalArgumentException("Epsilon " + epsilon + ", delta " + delta + ", noise " + noise
-                    + " and epsilon spent " + spent + " for " + units + " units cannot be");
+            throw new IllegalArgumentException("Invalid privacy statement: epsilon " + epsilon + ", delta " + delta + ", noise " + noise
+                    + " and epsilon spent " + spent + " for " + units + " units");
         }
         if (!(rate > 0 && rate <= 1)) {
             throw new IllegalArgumentException("Sampling rate " + rate + " must be above 0 and at most 1");
         }
     }
 
-    /** The bound that holds under both statements; empty if one is. A bound for patients also holds for single images. */
+    /** The bound that holds under both statements; empty if either is. A per-patient bound also holds per image. */
     public static Optional<PrivacyStatement> weaker(Optional<PrivacyStatement> one, Optional<PrivacyStatement> other) {
         return one.flatMap(a -> other.map(b -> a.epsilon > b.epsilon ? a.covering(b) : b.covering(a)));
     }
@@ -68,12 +68,12 @@ public record PrivacyStatement(
                 common, units, epsilon, Math.max(delta, other.delta), noise, rate, Math.max(spent, other.spent));
     }
 
-    /** One line for people, such as {@code epsilon 3 at delta 1.0E-5 by patient (zero-out), 0.52 spent}. */
+    /** A summary such as {@code epsilon 3 at delta 1.0E-5 by patient (zero-out), 0.52 spent}. */
     public String words() {
         return bound() + String.format(Locale.ROOT, ", %.2f spent", spent);
     }
 
-    /** {@link #words} without what is spent. */
+    /** Like {@link #words}, without the spent ε. */
     public String bound() {
         String bound = Double.isInfinite(epsilon) ? "no bound on epsilon" : "epsilon " + trimmed(epsilon);
         return bound + " at delta " + delta + " by " + unit + " (" + ADJACENCY + ")";

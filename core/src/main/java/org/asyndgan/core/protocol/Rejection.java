@@ -5,18 +5,18 @@ import java.util.Locale;
 /**
  * Why a record was not used.
  *
- * @param kind for programs
- * @param reason for people: completes the sentence "the record …"
+ * @param kind the machine-readable category
+ * @param reason a human-readable phrase that is printed after "the record"
  */
 public record Rejection(Kind kind, String reason) {
 
-    /** Kinds of rejections: few enough to label a metric. */
+    /** Categories of rejection, few enough to serve as a metric label. */
     public enum Kind {
-        /** A kind that only a later version knows. */
+        /** A category from a later version. */
         UNKNOWN,
         /** The gradient is more than {@code max-staleness} steps late. */
         STALE,
-        /** The answer is to a batch that is closed. */
+        /** The answer refers to a closed batch. */
         NOT_OPEN,
         /** The batch will get no answer: a later one was answered, or retention has deleted the answer. */
         GIVEN_UP,
@@ -26,12 +26,12 @@ public record Rejection(Kind kind, String reason) {
         MEMBERSHIP,
         /** The content contradicts the run: shape, version, mask id, norm, a value that is not finite. */
         FAULTY,
-        /** The record cannot be decoded, or is no message of this run. */
+        /** The record cannot be decoded or is not a valid message for this run. */
         INVALID,
         /** The site has written more to a topic than the generator reads. */
         OVER_BUDGET;
 
-        /** As metrics, events and messages write it, such as {@code not_open}. */
+        /** The name used in metrics, events and messages, such as {@code not_open}. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Something worth seeing on a dashboard; no decision of a run depends on it.
+ * A monitoring event for dashboards. It does not affect training.
  *
  * @param source {@code generator}, {@code segmenter} or {@code site/NAME}
  * @param at wall clock of the source
  * @param type such as {@code stepped}; the telemetry class of each worker lists its own
- * @param step of the generator that it belongs to
+ * @param step the generator step that the event belongs to
  * @param values numbers by name, such as {@code adversarialLoss.mercy}
- * @param texts words by name
+ * @param texts strings by name
  */
 public record RunEvent(
         String source, Instant at, String type, long step, Map<String, Double> values, Map<String, String> texts) {

@@ -42,7 +42,7 @@ final class RunJson {
                     "The run file is not valid JSON (" + printable(e.getOriginalMessage()) + "); correct it");
         }
         throw new IllegalArgumentException("The run file is not a JSON object of at most " + MAX_CHARACTERS
-                + " characters; begin with the run.json of an earlier run");
+                + " characters; start from the run.json of an earlier run");
     }
 
     static String write(RunSettings run) {
@@ -59,7 +59,7 @@ final class RunJson {
         changes.forEach((path, value) -> {
             if (!known.containsKey(path)) {
                 throw new IllegalArgumentException(
-                        "A run has no setting '" + printable(path) + "'; `asyndgan generator --help` lists all");
+                        "A run has no setting '" + printable(path) + "'; `asyndgan generator --help` lists all settings");
             }
             int dot = path.indexOf('.');
             ObjectNode group = dot < 0 ? tree : (ObjectNode) tree.get(path.substring(0, dot));
@@ -73,11 +73,11 @@ final class RunJson {
             }
             String path = e instanceof JsonMappingException mapping ? pathOf(mapping) : "A setting";
             throw new IllegalArgumentException(path + " cannot be '" + printable(changes.get(path))
-                    + "'; give a value such as " + known.get(path));
+                    + "'; use a value such as " + known.get(path));
         }
     }
 
-    /** Foreign text made safe for a log line. */
+    /** Makes untrusted text safe for a log line. */
     static String printable(Object value) {
         String text = String.valueOf(value);
         return text.substring(0, Math.min(text.length(), MAX_PRINTED)).replaceAll("\\p{C}", "?");

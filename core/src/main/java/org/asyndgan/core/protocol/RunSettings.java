@@ -21,24 +21,24 @@ import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.network.LearningRate;
 
 /**
- * The run file: all settings that the parties of a run share. The centre writes it once, and everybody else reads it.
+ * The run file: all settings shared by the parties of a run. The centre writes it once and all others read it.
  *
- * <p>It names no site and has no say in what leaves one. A setting is named by its path, such as {@code image.size}.
- * Sites get it over the network, so each constructor bounds its values and throws {@link IllegalArgumentException}.
- * Call {@link #requireNetworksFit} before opening its networks.
+ * <p>It names no site and does not control what a site discloses. Settings are addressed by path, such as
+ * {@code image.size}. Sites receive it over the network, so each constructor checks its ranges and throws
+ * {@link IllegalArgumentException}. Call {@link #requireNetworksFit} before creating the networks.
  */
 public record RunSettings(
         @Help("Name of the run") String name,
-        @Help("Seed of all random numbers but the sites' secret ones") long seed,
-        @Help("ASYNC folds gradients as they come, SYNC waits for the quorum") FoldMode mode,
-        @Help("Optimiser steps of the generator") long steps,
-        @Help("Images a site and step") int batchSize,
+        @Help("Random seed; does not affect the sites' secret random numbers") long seed,
+        @Help("ASYNC applies gradients as they arrive; SYNC waits for a quorum of sites") FoldMode mode,
+        @Help("Number of generator training steps") long steps,
+        @Help("Number of images per site in each step") int batchSize,
         @Help("Learning rate of the generator") double learningRate,
-        @Help("Adversarial loss") AdversarialLoss loss,
-        @Help("Weight of a site: its share of the images, or equal") SiteWeighting weighting,
-        @Help("Sites that the first step and each sync step wait for; 0 for all") int quorum,
-        @Help("Seconds after which a sync step takes the answers that it has; 0 for never") double deadline,
-        @Help("Age in steps up to which async mode folds a gradient") int maxStaleness,
+        @Help("Adversarial loss function") AdversarialLoss loss,
+        @Help("How sites are weighted: by number of images (IMAGES) or equally (EQUAL)") SiteWeighting weighting,
+        @Help("Number of sites required for the first step and each sync step; 0 means all") int quorum,
+        @Help("Seconds after which a sync step proceeds without a quorum; 0 means no limit") double deadline,
+        @Help("Maximum age of a gradient in async mode, in steps") int maxStaleness,
         ImageSettings image,
         GeneratorSettings generator,
         DiscriminatorSettings discriminator,
@@ -63,7 +63,7 @@ public record RunSettings(
             new DiscriminatorSettings(DiscriminatorKind.CLASSWISE_PATCH, 24, 2, 0.001, false),
             new SegmentationSettings(1000, 16, 16, 3, 0.002, "strong"));
 
-    /** Share of a run after which the GAN's learning rates fall to 0, as in pix2pix. */
+    /** Fraction of the run after which the GAN's learning rates start to decay to 0, as in pix2pix. */
     private static final double DECAY_FROM = 0.5;
 
     private static final int MAX_STEPS = 1_000_000_000;
@@ -74,7 +74,7 @@ public record RunSettings(
     public RunSettings {
         require(
                 name.matches("[a-z0-9][a-z0-9-]{0,59}"),
-                "'" + RunJson.printable(name) + "' cannot name a run, because it is part of topic names; use up to 60"
+                "'" + RunJson.printable(name) + "' is not a valid run name; use up to 60"
                         + " lower-case letters, digits and hyphens");
         requireRange("steps", steps, 1, MAX_STEPS);
         requireRange("batchSize", batchSize, 1, 4096);
@@ -85,19 +85,20 @@ public record RunSettings(
         require(
                 (long) batchSize * image.channels() * image.size() * image.size() <= MAX_ELEMENTS_PER_BATCH,
                 "A batch of " + batchSize + " images of size " + image.size()
-                        + " is larger than the 64 MiB of one record; lower batchSize or image.size");
+                        + " is larger than the record limit of 64 MiB; lower batchSize or image.size");
     }
 
     /**
-     * Reads a run file; settings that it does not name have their defaults.
+     * Parses a run file. Missing settings take their default values.
      *
-     * @throws IllegalArgumentException if it is not a JSON object of at most 16,384 characters, or as {@link #with(Map)}
+     * @throws IllegalArgumentException if it is not a JSON object of at most 16,384 characters, or as
+     *     {@link #with(Map)}
      */
     public static RunSettings fromJson(String json) {
         return DEFAULT.with(valuesIn(json));
     }
 
-    /** The settings that a JSON object names, by path, still unchecked. */
+    /** Returns the unvalidated settings in a JSON object, by path. */
     public static Map<String, Object> valuesIn(String json) {
         return RunJson.parse(json);
     }
@@ -107,7 +108,7 @@ public record RunSettings(
         return RunJson.write(this);
     }
 
-    /** All settings by path, in the order of the file; an enum is its name. */
+    /** All settings by path, in file order. Enum values are given by name. */
     public Map<String, Object> values() {
         return RunJson.values(this);
     }
@@ -120,14 +121,14 @@ public record RunSettings(
     /**
      * A copy with several settings changed at once.
      *
-     * @param changes by path; a value has the type of its setting, or is its text
+     * @param changes new values by path, either of the setting's type or as strings
      * @throws IllegalArgumentException if a path is unknown or a value is of the wrong type or out of range
      */
     public RunSettings with(Map<String, ?> changes) {
         return RunJson.change(this, changes);
     }
 
-    /** K, the background included. */
+    /** The number of classes K, including the background. */
     public int classes() {
         return image.labels().size();
     }
@@ -137,7 +138,7 @@ public record RunSettings(
         return new LearningRate(learningRate, DECAY_FROM);
     }
 
-    /** The discriminators' learning rate, by a site's own count of answers. */
+    /** The discriminators' learning rate, as a function of each site's own answer count. */
     public LearningRate discriminatorRate() {
         return new LearningRate(discriminator.learningRate(), DECAY_FROM);
     }
@@ -147,22 +148,22 @@ public record RunSettings(
         return new LearningRate(segmentation.learningRate(), 0, 0.9);
     }
 
-    /** Images that the generator evaluates at once: 32 of 64 × 64, as many pixels of larger ones, at least a batch. */
+    /** Images per generator forward pass: up to 32 and up to 32 × 64 × 64 pixels, but at least one batch. */
     public int rowsPerPass() {
         return Math.max(batchSize, Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (image.size() * image.size())));
     }
 
-    /** Unanswered batches that a site may have. */
+    /** Maximum number of unanswered batches per site. */
     public int inFlight() {
         return mode == FoldMode.SYNC ? 1 : 2;
     }
 
-    /** Age in steps up to which a gradient is folded. */
+    /** Maximum age in steps at which a gradient is still folded. */
     public int allowedStaleness() {
         return mode == FoldMode.SYNC ? 0 : maxStaleness;
     }
 
-    /** G: its input is the one-hot mask, and the mask times each number of the site code. */
+    /** The generator's architecture. Its input is the one-hot mask and its product with each site code element. */
     public ResnetSettings generatorNetwork() {
         int inputs = classes() * (1 + generator.siteCode());
         return new ResnetSettings(
@@ -182,7 +183,7 @@ public record RunSettings(
         return new UNetSettings(image.channels(), classes(), segmentation.width(), segmentation.depth());
     }
 
-    /** How files become pairs; without symmetries, which training adds. */
+    /** The settings for loading images and masks. Flips and rotations are added later, during training. */
     public DatasetSettings dataset() {
         return new DatasetSettings(
                 image.size(), image.fit(), image.loadSize(), image.channels(), image.scaling(), Augmentation.NONE);
@@ -199,12 +200,12 @@ public record RunSettings(
         int divisor = Math.max(segments ? 8 : 4, 1 << segmentation.depth());
         require(
                 size >= 16 && size % divisor == 0,
-                "image.size " + size + " does not fit the networks, which halve it; choose a multiple of " + divisor
+                "image.size " + size + " does not fit the networks' downsampling; choose a multiple of " + divisor
                         + ", at least 16");
         require(
                 segments || size >> discriminator.layers() >= 4,
                 "image.size " + size + " is too small for " + discriminator.layers() + " discriminator.layers, each of"
-                        + " which halves it; take fewer, or a size of " + (4 << discriminator.layers()) + " or more");
+                        + " which halves it; use fewer layers, or a size of " + (4 << discriminator.layers()) + " or more");
     }
 
     private static void requireRange(String path, Number value, long least, long most) {
@@ -229,14 +230,14 @@ public record RunSettings(
 
     /** The images and masks that the networks see. */
     public record ImageSettings(
-            @Help("Side of the square images, pixels") int size,
-            @Help("1 for grey, 3 for colour") int channels,
-            @Help("Values of the label files, one a class, background first") List<Integer> labels,
-            @Help("RESIZE scales whole images, CROP cuts windows out") Fit fit,
-            @Help("Pixels of the shorter side before CROP cuts; 0 keeps the file's") int loadSize,
-            @Help("How intensities become [-1, 1]") IntensityScaling scaling,
-            @Help("Flips and turns in which pairs are shown") Augmentation symmetry,
-            @Help("Windows that CROP cuts of each image") int views) {
+            @Help("Width and height of the training images, in pixels") int size,
+            @Help("Number of image channels: 1 for greyscale, 3 for RGB") int channels,
+            @Help("Pixel values in the label files, one per class, background first") List<Integer> labels,
+            @Help("RESIZE scales whole images, CROP extracts patches") Fit fit,
+            @Help("Length of the shorter side before cropping, in pixels; 0 keeps the original size") int loadSize,
+            @Help("How intensities are normalised to [-1, 1]") IntensityScaling scaling,
+            @Help("Flips and rotations applied to the training samples") Augmentation symmetry,
+            @Help("Number of patches that CROP extracts per image") int views) {
 
         public ImageSettings {
             labels = List.copyOf(labels);
@@ -244,21 +245,21 @@ public record RunSettings(
             requireRange("image.channels", channels, 1, 3);
             requireRange("The number of image.labels", labels.size(), 2, LabelMap.MAX_CLASSES);
             labels.forEach(label -> requireRange("image.labels", label, 0, 0xFFFFFF));
-            require(Set.copyOf(labels).size() == labels.size(), "image.labels repeats a value; name each once");
+            require(Set.copyOf(labels).size() == labels.size(), "image.labels repeats a value; list each value once");
             requireRange("image.loadSize", loadSize, 0, 8192);
             requireRange("image.views", views, 1, 1024);
         }
     }
 
-    /** The central generator and its release. */
+    /** Settings of the central generator and the synthetic data set. */
     public record GeneratorSettings(
-            @Help("Feature maps of the generator's first convolution") int width,
-            @Help("Residual blocks of the generator") int blocks,
-            @Help("Dropout rate inside the blocks") double dropout,
-            @Help("How the generator upsamples") Decoder decoder,
-            @Help("Numbers that tell the generator whose mask it draws; 0 as in the paper") int siteCode,
-            @Help("Decay of the weights' moving average, which draws the release; 0 for none") double averaging,
-            @Help("Synthetic pairs released at the end; 0 for one a mask") int samples) {
+            @Help("Number of feature maps in the generator's first convolution") int width,
+            @Help("Number of residual blocks in the generator") int blocks,
+            @Help("Dropout rate in the residual blocks") double dropout,
+            @Help("Upsampling method of the generator") Decoder decoder,
+            @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
+            @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
+            @Help("Number of samples in the synthetic data set; 0 means one per mask") int samples) {
 
         public GeneratorSettings {
             requireRange("generator.width", width, 1, 256);
@@ -270,13 +271,13 @@ public record RunSettings(
         }
     }
 
-    /** Every site's discriminator. */
+    /** Settings shared by all sites' discriminators. */
     public record DiscriminatorSettings(
-            @Help("What a discriminator predicts") DiscriminatorKind kind,
-            @Help("Feature maps of a discriminator's first convolution") int width,
-            @Help("Strided convolutions of a PATCH discriminator") int layers,
+            @Help("Discriminator architecture and output type") DiscriminatorKind kind,
+            @Help("Number of feature maps in the discriminator's first convolution") int width,
+            @Help("Number of strided convolutions in a PATCH discriminator") int layers,
             @Help("Learning rate of the discriminators; sites use at least 0.0001") double learningRate,
-            @Help("Augments all images that discriminators see, against overfitting") boolean augmented) {
+            @Help("Augment all discriminator inputs to reduce overfitting") boolean augmented) {
 
         public DiscriminatorSettings {
             requireRange("discriminator.width", width, 1, 256);
@@ -285,14 +286,14 @@ public record RunSettings(
         }
     }
 
-    /** The U-Net that learns from the release, and those that it is compared with. */
+    /** Settings of the U-Net trained on the synthetic data set, and of the baseline U-Nets. */
     public record SegmentationSettings(
-            @Help("Optimiser steps of a U-Net") long steps,
-            @Help("Pairs a step of a U-Net") int batchSize,
-            @Help("Feature maps of a U-Net's top level") int width,
-            @Help("Times that a U-Net halves the image") int depth,
-            @Help("Learning rate of a U-Net") double learningRate,
-            @Help("Augmentation: strong, standard, light, none, or as in rotate=15@0.2,gamma=0.25@0.5")
+            @Help("Number of U-Net training steps") long steps,
+            @Help("Number of samples per U-Net training step") int batchSize,
+            @Help("Number of feature maps in the U-Net's top level") int width,
+            @Help("Number of downsampling stages in the U-Net") int depth,
+            @Help("Learning rate of the U-Net") double learningRate,
+            @Help("U-Net augmentation: strong, standard, light, none, or a list like rotate=15@0.2,gamma=0.25@0.5")
                     String augmentation) {
 
         public SegmentationSettings {
@@ -307,7 +308,7 @@ public record RunSettings(
         }
     }
 
-    /** What a setting means; the help text of its flag. */
+    /** The help text of a setting's command-line flag. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Help {

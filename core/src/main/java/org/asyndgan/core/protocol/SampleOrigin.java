@@ -4,15 +4,15 @@ import java.util.Optional;
 import org.asyndgan.base.ErrorCode;
 
 /**
- * The provenance of a release, for its data card.
+ * The provenance of a synthetic data set, for its data card.
  *
- * @param seed of the run
- * @param sites whose discriminators the generator learnt from, at least 1
+ * @param seed the run's seed
+ * @param sites number of sites that the generator was trained with, at least 1
  * @param morphed true if all sites shared morphed masks
  * @param sitesWithoutAlarm whose copy check was on throughout the run and raised no alarm
  * @param sitesWithAlarm whose copy check raised an alarm; at the remaining sites it was off for all or part of the run
- * @param privacy the bound for all that the generator has learnt, its initial weights included; empty if there is none
- * @param initialWeights their origin; empty if the run began with random weights
+ * @param privacy the bound for all of the generator's training, including its initial weights; empty if none
+ * @param initialWeights provenance of the initial weights; empty if they were random
  */
 public record SampleOrigin(
         long seed,
@@ -28,7 +28,7 @@ public record SampleOrigin(
             throw new IllegalArgumentException("Samples come from " + sites + " sites; there must be at least 1");
         }
         if (sitesWithoutAlarm < 0 || sitesWithAlarm < 0 || sitesWithAlarm > sites - sitesWithoutAlarm) {
-            throw new IllegalArgumentException("Samples come from " + sites + " sites, but state the copy checks of "
+            throw new IllegalArgumentException("Samples come from " + sites + " sites, but the copy check counts are "
                     + sitesWithoutAlarm + " and " + sitesWithAlarm);
         }
         if (privacy.isPresent()
@@ -37,7 +37,7 @@ public record SampleOrigin(
         }
     }
 
-    /** The result of the sites' copy checks in whole sentences, for data cards and reports. */
+    /** Describes the result of the sites' copy checks, for data cards and reports. */
     public String copyCheck() {
         int off = sites - sitesWithoutAlarm - sitesWithAlarm;
         if (off == sites) {
@@ -48,7 +48,7 @@ public record SampleOrigin(
                 ? "The copy check ran at " + sitesWithoutAlarm + ofSites + " and raised no alarm."
                 : "The copy check raised an ALARM (" + ErrorCode.COPY_ALARM + ") at " + sitesWithAlarm + ofSites
                         + " and none at " + sitesWithoutAlarm
-                        + ": the released images may contain copies of real ones.";
+                        + ": the synthetic images may contain copies of real ones.";
         return result + (off == 0 ? "" : " At " + off + " it was off for all or part of the run.");
     }
 }

@@ -6,8 +6,8 @@ import org.asyndgan.base.FloatTensor;
  * A site's answer to one {@link SyntheticBatch}.
  *
  * @param batch the batch answered
- * @param generatedBy the weights that had drawn it
- * @param gradient ∂L_j/∂ŷ, the loss being a mean over B and the patches; shape [B, C, H, W]
+ * @param generatedBy the weights that generated it
+ * @param gradient ∂L_j/∂ŷ, with the loss averaged over B and the patches; shape [B, C, H, W]
  * @param report the site's losses and scores
  */
 public record SiteGradient(BatchId batch, GeneratorVersion generatedBy, FloatTensor gradient, SiteReport report)
@@ -17,7 +17,7 @@ public record SiteGradient(BatchId batch, GeneratorVersion generatedBy, FloatTen
         return new SiteGradient(batch, generatedBy, gradient, report.withComputeMillis(millis));
     }
 
-    /** The same with {@link SiteReport#withoutRealImages}. */
+    /** Returns a copy whose report is {@link SiteReport#withoutRealImages}. */
     public SiteGradient withoutRealImages() {
         return new SiteGradient(batch, generatedBy, gradient, report.withoutRealImages());
     }

@@ -15,7 +15,7 @@ public record SiteId(String slug) implements Comparable<SiteId> {
         }
     }
 
-    /** Whether a text can name a site. */
+    /** Whether a string is a valid site name. */
     public static boolean isSlug(String text) {
         return SiteName.isAllowed(text);
     }

@@ -3,7 +3,7 @@ package org.asyndgan.core.protocol;
 /**
  * The answer to a batch that gets no gradient.
  *
- * @param reason completes the sentence "the batch …"; cut to {@value #MAX_REASON} characters
+ * @param reason a phrase that is printed after "the batch"; truncated to {@value #MAX_REASON} characters
  */
 public record SiteRefusal(BatchId batch, String reason) implements SiteAnswer {
 
@@ -13,7 +13,7 @@ public record SiteRefusal(BatchId batch, String reason) implements SiteAnswer {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON));
     }
 
-    /** Refuses all open batches of a site that cannot know their ids: they were deleted, or cannot be read. */
+    /** Refuses all open batches of a site, for when their ids are unknown because they were deleted or unreadable. */
     public static SiteRefusal ofAll(SiteId site, String reason) {
         return new SiteRefusal(new BatchId(site, Long.MAX_VALUE), reason);
     }

@@ -8,12 +8,12 @@ import java.util.OptionalLong;
  *
  * <p>The optional values depend on real images. They leave the site only with {@code send-real-scores}.
  *
- * @param discriminatorLoss L_D before its step, mean of the real and the fake half; of real images
+ * @param discriminatorLoss L_D before its step, mean of the real and fake terms; depends on real images
  * @param adversarialLoss L_G at this site, mean over the patches, through the updated discriminator
- * @param realScore mean of sigmoid(logit) over the real patches, in [0, 1]; of real images
+ * @param realScore mean of sigmoid(logit) over the real patches, in [0, 1]; depends on real images
  * @param fakeScore mean of sigmoid(logit) over the fake patches, in [0, 1]
  * @param discriminatorSteps the number of gradients that the site has computed, including this one
- * @param computeMillis wall time of this answer's computation, which tells how many real images took part
+ * @param computeMillis wall time of this answer's computation, which reveals how many real images took part
  */
 public record SiteReport(
         OptionalDouble discriminatorLoss,

@@ -3,7 +3,7 @@ package org.asyndgan.core.protocol;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How much each site counts: the mixture weights π of the paper's objective. */
+/** The weighting of sites: the mixture weights π in the paper's objective. */
 public enum SiteWeighting {
     /** π_j = n_j / N, the share of real images: the paper's mixture. */
     IMAGES,

@@ -4,10 +4,10 @@ import java.util.List;
 import org.asyndgan.base.FloatTensor;
 
 /**
- * One batch of generated images for one site, with the ids of the masks they were drawn from.
+ * One batch of generated images for one site, with the ids of the masks they were generated from.
  *
- * @param generatedBy the weights that drew the images
- * @param masks x, by id: the site published them and knows them
+ * @param generatedBy the weights that generated the images
+ * @param masks x, referenced by the ids under which the site published them
  * @param images ŷ = G(x), in [-1, 1], shape [B, C, H, W], B at least 1
  */
 public record SyntheticBatch(BatchId id, GeneratorVersion generatedBy, List<MaskUse> masks, FloatTensor images) {
@@ -19,7 +19,7 @@ public record SyntheticBatch(BatchId id, GeneratorVersion generatedBy, List<Mask
         }
         if (masks.isEmpty() || images.dim(0) != masks.size()) {
             throw new IllegalArgumentException("Batch " + id + " has images " + images + " but " + masks.size()
-                    + " masks; there must be one mask an image, and at least one image");
+                    + " masks; there must be one mask per image, and at least one image");
         }
     }
 

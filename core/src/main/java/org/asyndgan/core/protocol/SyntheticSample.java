@@ -5,15 +5,15 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * One released pair (mask, synthetic image) for the segmentation trainer.
+ * One sample (mask and synthetic image) of the synthetic data set.
  *
- * @param generatedBy the weights that drew it
- * @param id random, means nothing outside the run
- * @param index within the release, from 0
- * @param count samples in the release
+ * @param generatedBy the weights that generated it
+ * @param id a random id with no meaning outside the run
+ * @param index position in the data set, from 0
+ * @param count number of samples in the data set
  * @param labels the mask
  * @param image in [-1, 1], shape [C, H, W]
- * @param origin the same in all samples of a release
+ * @param origin provenance, identical for all samples of a data set
  */
 public record SyntheticSample(
         GeneratorVersion generatedBy,
@@ -26,11 +26,11 @@ public record SyntheticSample(
 
     public SyntheticSample {
         if (index < 0 || index >= count) {
-            throw new IllegalArgumentException("Sample " + index + " is not among the " + count + " of its release");
+            throw new IllegalArgumentException("Sample " + index + " is out of range for a data set of " + count + " samples");
         }
     }
 
-    /** What a network learns from. */
+    /** The image and mask as a training sample. */
     public TrainingSample pair() {
         return new TrainingSample(image, labels);
     }

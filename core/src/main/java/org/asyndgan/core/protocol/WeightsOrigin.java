@@ -3,20 +3,20 @@ package org.asyndgan.core.protocol;
 import java.util.Optional;
 
 /**
- * What a generator's weights have learnt from, summed over a chain of runs in which each began with the weights of the
- * one before.
+ * The provenance of a generator's weights, accumulated over a chain of runs in which each started from the weights of
+ * the previous one.
  *
- * @param complete true if the chain began with random weights, false if with weights of unknown origin
+ * @param complete true if the chain started from random weights, false if from weights of unknown origin
  * @param runs number of known runs in the chain
  * @param sites largest number of sites in one of these runs
- * @param steps of these runs together
+ * @param steps total steps of these runs
  * @param morphed true if the chain is complete and all its sites shared morphed masks
- * @param privacyOrNull {@link #privacy}, as JSON can hold it
+ * @param privacyOrNull {@link #privacy} in nullable form, for JSON
  */
 public record WeightsOrigin(
         boolean complete, int runs, int sites, long steps, boolean morphed, PrivacyStatement privacyOrNull) {
 
-    /** Weights that may have learnt from any images, without any protection. */
+    /** Weights that may have been trained on any images, without any protection. */
     public static final WeightsOrigin UNKNOWN = new WeightsOrigin(false, 0, 0, 0, false, null);
 
     public WeightsOrigin {
@@ -30,7 +30,7 @@ public record WeightsOrigin(
         }
     }
 
-    /** The origin of the weights of one run that began with random weights. */
+    /** The origin of the weights of one run that started from random weights. */
     public static WeightsOrigin ofRun(int sites, long steps, boolean morphed, Optional<PrivacyStatement> privacy) {
         return new WeightsOrigin(true, 1, sites, steps, morphed, privacy.orElse(null));
     }

@@ -16,7 +16,7 @@ public final class AveragedPrediction {
     private final Network network;
     private final List<Dihedral> flips;
 
-    /** @param flips without transposition; at least one */
+    /** Averages over the given flips: at least one, and none with a transposition. */
     public AveragedPrediction(Network network, List<Dihedral> flips) {
         this.network = network;
         this.flips = List.copyOf(flips);

@@ -2,7 +2,7 @@ package org.asyndgan.core.segmentation;
 
 import java.util.SplittableRandom;
 
-/** Changes of the intensities of images [C, H, W] in [−1, 1], in place. */
+/** In-place intensity transforms for images [C, H, W] in [−1, 1]. */
 final class Intensities {
 
     private Intensities() {}
@@ -15,14 +15,14 @@ final class Intensities {
         }
     }
 
-    /** Gaussian noise; it may lead out of [−1, 1]. */
+    /** Adds Gaussian noise; the result may exceed [−1, 1]. */
     static void addNoise(float[] values, double deviation, SplittableRandom random) {
         for (int i = 0; i < values.length; i++) {
             values[i] += (float) (deviation * random.nextGaussian());
         }
     }
 
-    /** Distances from the mean of each channel times a factor, within the channel's least and largest intensity. */
+    /** Scales each channel's deviations from its mean, clamped to the channel's original range. */
     static void changeContrast(float[] values, int plane, double factor) {
         for (int from = 0; from < values.length; from += plane) {
             double sum = 0;

@@ -12,19 +12,20 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Warp;
 
 /**
- * Random geometric and intensity augmentation of a pair. Each kind has a magnitude and a probability.
+ * Random geometric and intensity augmentation of a sample. Each kind has a magnitude and a probability.
  *
- * <p>Kinds, shares and order follow nnU-Net (Isensee et al. 2021), with a shift added, because whole images are not cut at random
- * places as its patches are. Changes of shape are one {@link Warp} of image and labels; the others leave the labels alone.
+ * <p>The kinds, probabilities and order follow nnU-Net (Isensee et al. 2021). A shift is added, because whole images
+ * are not randomly cropped like its patches. Geometric transforms form one {@link Warp} of image and labels; the others
+ * leave the labels unchanged.
  *
- * @param changes by kind; a kind that is not there is never used
+ * @param changes the transforms by kind; absent kinds are never applied
  */
 public record SampleAugmentation(Map<Kind, Change> changes) {
 
-    /** Pairs as they are. */
+    /** No augmentation. */
     public static final SampleAugmentation NONE = new SampleAugmentation(Map.of());
 
-    /** All kinds; the shares are nnU-Net's but for the shift's and the elastic one's. */
+    /** All kinds, with nnU-Net's probabilities except for shift and elastic deformation. */
     public static final SampleAugmentation STANDARD = new SampleAugmentation(Map.of(
             Kind.ROTATE, new Change(15, 0.2),
             Kind.SCALE, new Change(0.25, 0.2),
@@ -36,11 +37,11 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
             Kind.BLUR, new Change(1, 0.2),
             Kind.LOW_RESOLUTION, new Change(2, 0.15)));
 
-    /** A shift and a gamma: on real images better than {@link #STANDARD} in trainings of 14,400 pairs (docs/experiments.md). */
+    /** Shift and gamma only. Beat {@link #STANDARD} on real images at 14,400 samples (docs/experiments.md). */
     public static final SampleAugmentation LIGHT =
             new SampleAugmentation(Map.of(Kind.SHIFT, new Change(0.08, 0.5), Kind.GAMMA, new Change(0.25, 1)));
 
-    /** Larger and more frequent than {@link #STANDARD}, so that a U-Net relies less on artefacts of synthetic images. */
+    /** Stronger and more frequent than {@link #STANDARD}, so that a U-Net relies less on synthetic artefacts. */
     public static final SampleAugmentation STRONG = new SampleAugmentation(Map.of(
             Kind.ROTATE, new Change(30, 0.3),
             Kind.SCALE, new Change(0.35, 0.3),
@@ -71,25 +72,25 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         }
     }
 
-    /** What can be changed. */
+    /** The available transforms. Each is described in terms of its magnitude m. */
     public enum Kind {
-        /** By an angle uniform from minus to plus this, degrees. */
+        /** Rotation by an angle uniform in [−m, m] degrees. */
         ROTATE(180),
-        /** Larger or smaller by a factor whose logarithm is uniform from minus to plus this. */
+        /** Scaling by exp(u), with u uniform in [−m, m]. */
         SCALE(2),
-        /** Down and right, each uniform from minus to plus this share of the side. */
+        /** Translation along each axis, uniform in [−m, m] as a fraction of the side length. */
         SHIFT(1),
-        /** By a smooth displacement of this standard deviation, as a share of the side. */
+        /** Smooth displacement with standard deviation m, as a fraction of the side length. */
         ELASTIC(0.5),
-        /** Intensities from 0 to 1 to the power of exp(n), n normal with this deviation. */
+        /** Gamma correction with exponent exp(n), where n is normal with standard deviation m. */
         GAMMA(2),
-        /** Distances from the mean intensity by a factor exp(u), u uniform from minus to plus this. */
+        /** Contrast scaling by exp(u), with u uniform in [−m, m]. */
         CONTRAST(2),
-        /** Gaussian noise of a deviation uniform up to this, images being in [−1, 1]. */
+        /** Gaussian noise with a standard deviation uniform in [0, m], for images in [−1, 1]. */
         NOISE(2),
-        /** Gaussian blur of a deviation uniform up to this, pixels. */
+        /** Gaussian blur with a standard deviation uniform in [0, m] pixels. */
         BLUR(32),
-        /** As if scanned in pixels this many times as long at most, uniform from 1. */
+        /** Simulated low resolution, with a downsampling factor uniform in [1, m]. */
         LOW_RESOLUTION(16);
 
         private final double limit;
@@ -106,12 +107,12 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
     /**
      * The strength of one kind.
      *
-     * @param most the largest magnitude, in the kind's unit
+     * @param most the maximum magnitude, in the kind's unit
      * @param share the probability, in (0, 1]
      */
     public record Change(double most, double share) {
 
-        /** Such as {@code 15@0.2}. */
+        /** Returns text such as {@code 15@0.2}. */
         @Override
         public String toString() {
             return most + "@" + share;
@@ -119,10 +120,10 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
     }
 
     /**
-     * Reads {@code strong}, {@code standard}, {@code light}, {@code none} or a list such as {@code rotate=15@0.2,shift=0.08@0.5}, whose
-     * entries are kind=magnitude@probability.
+     * Reads {@code strong}, {@code standard}, {@code light}, {@code none} or a list such as
+     * {@code rotate=15@0.2,shift=0.08@0.5}, whose entries are kind=magnitude@probability.
      *
-     * @throws IllegalArgumentException if it is none of them
+     * @throws IllegalArgumentException if the text is not valid
      */
     public static SampleAugmentation parse(String text) {
         SampleAugmentation named = BY_NAME.get(text.trim());
@@ -150,12 +151,12 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
 
     private static IllegalArgumentException unreadable(String text, Exception why) {
         return new IllegalArgumentException(
-                "The augmentation \"" + text + "\" is neither strong, standard, light, none nor a list of kinds"
+                "The augmentation \"" + text + "\" is not valid. Use strong, standard, light, none or a list of kinds"
                         + " with magnitude and probability, such as " + STANDARD,
                 why);
     }
 
-    /** What {@link #parse} reads. */
+    /** Returns the format that {@link #parse} accepts. */
     @Override
     public String toString() {
         return changes.isEmpty()
@@ -166,11 +167,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
                                 .collect(Collectors.joining(","));
     }
 
-    /**
-     * The changed pair.
-     *
-     * @param pair of an image in [−1, 1]; noise may lead out of that
-     */
+    /** Augments a sample whose image is in [−1, 1]. Noise may push values outside that range. */
     public TrainingSample of(TrainingSample pair, SplittableRandom random) {
         if (changes.isEmpty()) {
             return pair;

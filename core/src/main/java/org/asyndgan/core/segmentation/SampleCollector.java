@@ -6,16 +6,16 @@ import java.util.TreeMap;
 import org.asyndgan.core.protocol.SyntheticSample;
 
 /**
- * Gathers the samples of a run's release and hands it over once, the moment it is whole.
+ * Collects the samples of a synthetic data set and returns them once, as soon as the set is complete.
  *
- * <p>Samples may come in any order, and twice: a release is published again after a crash. Not thread-safe.
+ * <p>Samples may arrive in any order and more than once, because they are republished after a crash. Not thread-safe.
  */
 public final class SampleCollector {
 
     private final TreeMap<Integer, SyntheticSample> samples = new TreeMap<>();
     private int expected;
 
-    /** Takes one sample. @return all samples in the order of their indices, if it was the last that was missing */
+    /** Adds a sample. Returns all samples, ordered by index, if this one completes the data set. */
     public Optional<List<SyntheticSample>> add(SyntheticSample sample) {
         if (samples.putIfAbsent(sample.index(), sample) != null) {
             return Optional.empty();
@@ -24,17 +24,17 @@ public final class SampleCollector {
         return isWhole() ? Optional.of(List.copyOf(samples.values())) : Optional.empty();
     }
 
-    /** Whether all samples are here. */
+    /** Whether all samples have arrived. */
     public boolean isWhole() {
         return expected > 0 && samples.size() == expected;
     }
 
-    /** Samples so far. */
+    /** Number of samples received so far. */
     public int gathered() {
         return samples.size();
     }
 
-    /** Samples of the release; 0 before the first. */
+    /** Size of the data set; 0 before the first sample arrives. */
     public int expected() {
         return expected;
     }

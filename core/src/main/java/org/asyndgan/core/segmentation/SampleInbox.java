@@ -3,9 +3,9 @@ package org.asyndgan.core.segmentation;
 import java.util.List;
 import org.asyndgan.core.protocol.SyntheticSample;
 
-/** Where released pairs come in, in topic order. */
+/** Delivers published synthetic samples in topic order. */
 public interface SampleInbox {
 
-    /** What has arrived since the last call; empty if nothing has. Records that cannot be read are left out. */
+    /** Returns the samples received since the last call, possibly none. Unreadable records are skipped. */
     List<SyntheticSample> poll();
 }

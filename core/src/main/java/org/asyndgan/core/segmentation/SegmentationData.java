@@ -16,10 +16,10 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
- * The real pairs of some sites, as a run's U-Nets see them. Maps go by site and leave out sites without such pairs.
+ * The real samples of some sites, prepared for a run's U-Nets. Maps are keyed by site and omit sites without samples.
  *
- * @param trainingBySite {@code image.views} windows of each training image, in 8 bits like synthetic images
- * @param validation to choose weights by; empty unless a manifest names some
+ * @param trainingBySite {@code image.views} patches per training image, quantised to 8 bits like synthetic images
+ * @param validation samples for model selection; empty unless a manifest lists some
  * @param trainingHash changes with the training images; never published
  */
 public record SegmentationData(
@@ -30,7 +30,7 @@ public record SegmentationData(
         String trainingHash) {
 
     /**
-     * Reads the held-out pairs of all sites, and the training pairs of those that are named.
+     * Loads the held-out samples of all sites and the training samples of the sites in {@code toTrainOn}.
      *
      * @throws org.asyndgan.imaging.dataset.DatasetException if a file does not fit the run
      */
@@ -64,7 +64,7 @@ public record SegmentationData(
                 .toList();
     }
 
-    /** The heap that {@link #load} needs, from the files' headers: the pairs, and the largest site while it is read. */
+    /** Estimates from file headers the heap that {@link #load} needs: all samples plus the largest site's buffers. */
     public static long heapBytes(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
         long kept = 0;
         long reading = 0;
@@ -79,7 +79,7 @@ public record SegmentationData(
         return kept + reading;
     }
 
-    /** The training pairs of all sites, in the order of their names. */
+    /** The training samples of all sites, ordered by site name. */
     public List<TrainingSample> training() {
         return trainingBySite.values().stream().flatMap(List::stream).toList();
     }

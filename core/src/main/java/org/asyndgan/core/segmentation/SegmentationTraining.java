@@ -31,11 +31,11 @@ import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.Parameters;
 
 /**
- * Trains one U-Net by Adam on cross-entropy plus Dice loss, and scores it.
+ * Trains and scores one U-Net, using Adam and cross-entropy plus Dice loss.
  *
- * <p>All U-Nets of a run begin with the same weights and take the same number of steps, so their scores differ by their
- * pairs alone. Pairs are shown in rounds, each in a new order; the same pairs give the same bits. Images are [C, H, W] in
- * [-1, 1]. Not thread-safe.
+ * <p>All U-Nets of a run start from the same weights and take the same number of steps, so their scores differ only by
+ * their training data. Samples are reshuffled in each epoch, and the same samples give bit-identical results. Images
+ * are [C, H, W] in [-1, 1]. Not thread-safe.
  */
 public final class SegmentationTraining implements AutoCloseable {
 
@@ -58,8 +58,8 @@ public final class SegmentationTraining implements AutoCloseable {
     /**
      * Opens the run's U-Net; call {@link #learnFrom} before the first step.
      *
-     * @param validation real pairs that are scored every 50 steps and after the last. The training ends with the weights that
-     *     did best on them, or with the last weights if there are none or all show background alone
+     * @param validation real samples that are scored every 50 steps and after the last step. Training ends with the
+     *     best-scoring weights, or with the last weights if no validation sample has any foreground
      */
     public SegmentationTraining(RunSettings run, List<TrainingSample> validation) {
         this(
@@ -82,21 +82,21 @@ public final class SegmentationTraining implements AutoCloseable {
         this.seed = new Seed(run.seed()).at("segmentation");
     }
 
-    /** What one training needs beside its pairs. */
+    /** The memory needed for training, excluding the samples. */
     public static MemoryEstimate memory(RunSettings run) {
         int side = run.image().size();
         return UNet.memory(run.uNet(), run.segmentation().batchSize(), side, side);
     }
 
-    /** Sets the pairs to learn from, at least one. */
+    /** Sets the training samples; there must be at least one. */
     public void learnFrom(List<TrainingSample> all) {
         if (all.isEmpty()) {
-            throw new IllegalArgumentException("There is no pair to learn segmentation from");
+            throw new IllegalArgumentException("There are no samples to train the U-Net on");
         }
         pairs = List.copyOf(all);
     }
 
-    /** The paper's "AsynDGAN + real": real pairs are repeated until they are about half of all. One list may be empty. */
+    /** The paper's "AsynDGAN + real": repeats real samples to make up about half the data. One list may be empty. */
     public void learnFrom(List<TrainingSample> synthetic, List<TrainingSample> real) {
         List<TrainingSample> all = new ArrayList<>(synthetic);
         int repeats = real.isEmpty() ? 0 : Math.max(1, Math.round((float) synthetic.size() / real.size()));
@@ -132,7 +132,7 @@ public final class SegmentationTraining implements AutoCloseable {
         return loss.value();
     }
 
-    /** The augmented pair that is shown at a position of the whole training. */
+    /** Returns the augmented sample at a position in the training sequence. */
     private TrainingSample shown(long position) {
         int[] order = seed.at("order").at(position / pairs.size()).permutation(pairs.size());
         TrainingSample pair = pairs.get(order[(int) (position % pairs.size())]);
@@ -167,7 +167,7 @@ public final class SegmentationTraining implements AutoCloseable {
                     ErrorCode.UNET_DIVERGED,
                     "The U-Net diverged at step " + step
                             + ": its loss or a weight is not finite. A restart would repeat"
-                            + " this; begin a new run with a lower --segmentation-learning-rate.");
+                            + " this; start a new run with a lower --segmentation-learning-rate.");
         }
     }
 
@@ -180,12 +180,12 @@ public final class SegmentationTraining implements AutoCloseable {
         return step >= run.segmentation().steps();
     }
 
-    /** Mean Dice in [0, 1] on the validation pairs, if the last step has scored them. */
+    /** Mean Dice in [0, 1] on the validation samples, if the last step has scored them. */
     public OptionalDouble validationDice() {
         return validationDice;
     }
 
-    /** The step whose weights a finished training has. */
+    /** The step whose weights were selected at the end of training. */
     public long chosenStep() {
         return bestStep;
     }
@@ -195,7 +195,7 @@ public final class SegmentationTraining implements AutoCloseable {
     }
 
     /**
-     * All that the next step depends on beside pairs and settings.
+     * Captures everything that the next step depends on, apart from samples and settings.
      *
      * @throws NotFiniteException ADG-603 if a weight is not finite
      */
@@ -208,7 +208,7 @@ public final class SegmentationTraining implements AutoCloseable {
                 .with(optimizer.state());
     }
 
-    /** Goes on from the latest snapshot, if there is one. */
+    /** Resumes from the latest snapshot, if there is one. */
     public void recover(SnapshotSchedule snapshots) {
         snapshots.latest(UNetState.class).ifPresent(saved -> {
             step = saved.state().step();
@@ -234,7 +234,7 @@ public final class SegmentationTraining implements AutoCloseable {
         return masks;
     }
 
-    /** Scores the network on all test pairs and on those of each site; see {@link UNetScore#name()}. */
+    /** Scores the network on all test samples and on those of each site; see {@link UNetScore#name()}. */
     public UNetScore score(String name, TestSet test) {
         SegmentationScorer all = new SegmentationScorer(test.leastObject());
         Map<String, SegmentationScore> bySite = new TreeMap<>();

@@ -8,21 +8,21 @@ import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
- * The held-out real pairs that all U-Nets of a comparison are scored on.
+ * The held-out real samples that all U-Nets of a comparison are scored on.
  *
- * @param sites the pairs of each site by its name, at least one
- * @param classes of the masks
- * @param leastObject pixels that an object must have to count in the object measures
+ * @param sites the samples by site name; at least one
+ * @param classes the classes of the masks
+ * @param leastObject minimum object size in pixels for the object-level metrics
  */
 public record TestSet(Map<String, List<TrainingSample>> sites, ClassTable classes, int leastObject) {
 
-    /** @throws DatasetException ADG-214 if none of them shows anything */
+    /** Throws {@link DatasetException} (ADG-214) if no sample has any foreground. */
     public TestSet {
         if (sites.values().stream().flatMap(List::stream).noneMatch(TestSet::hasForeground)) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
                     "The labels of the test images of " + String.join(", ", sites.keySet())
-                            + " hold only background, so that nothing can be scored. At least one must mark something.");
+                            + " contain only background and cannot be scored. At least one must contain foreground.");
         }
     }
 

@@ -7,17 +7,17 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * Segments images larger than a network was trained on, in windows that overlap by half.
+ * Sliding-window inference with 50% overlap, for images larger than the training size.
  *
- * <p>Every window's probabilities count with a weight that falls linearly from its middle to its border, where a
- * network sees least; so no seam shows where windows meet. Not thread-safe.
+ * <p>Each window's probabilities are weighted linearly from the centre to the border, where the network has the least
+ * context. This avoids seams between windows. Not thread-safe.
  */
 public final class TiledPrediction {
 
     private final AveragedPrediction prediction;
     private final int side;
 
-    /** @param side of the windows, pixels; at least 2 */
+    /** Uses square windows of {@code side} pixels, at least 2. */
     public TiledPrediction(AveragedPrediction prediction, int side) {
         this.prediction = prediction;
         this.side = side;
@@ -55,10 +55,10 @@ public final class TiledPrediction {
         return windows;
     }
 
-    /** Every half window, the last flush with the edge. */
+    /** Returns the window offsets, half a window apart; the last window is aligned with the edge. */
     private List<Integer> starts(int length) {
         if (length < side) {
-            throw new IllegalArgumentException("A length of " + length + " pixels holds no window of " + side);
+            throw new IllegalArgumentException("Image side " + length + " is smaller than the window size " + side);
         }
         List<Integer> starts = new ArrayList<>();
         for (int start = 0; start < length - side; start += Math.max(1, side / 2)) {

@@ -12,12 +12,12 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
 /**
- * The score of one U-Net on the {@linkplain TestSet test pairs}.
+ * The score of one U-Net on the {@linkplain TestSet test samples}.
  *
- * @param name what it learnt from: {@link #ASYNDGAN}, {@link #REAL_ALL}, or {@link #REAL} or {@link #BOTH} and a site
- * @param pairs number of (image, mask) that it learnt from
- * @param score on all test pairs
- * @param sites on the test pairs of each site, by name
+ * @param name its training data: {@link #ASYNDGAN}, {@link #REAL_ALL}, or {@link #REAL} or {@link #BOTH} and a site
+ * @param pairs number of training samples
+ * @param score on all test samples
+ * @param sites on the test samples of each site, by name
  */
 public record UNetScore(String name, int pairs, SegmentationScore score, Map<String, SegmentationScore> sites) {
 
@@ -43,7 +43,7 @@ public record UNetScore(String name, int pairs, SegmentationScore score, Map<Str
         return JSON.readValue(file.toFile(), UNetScore.class);
     }
 
-    /** Writes it as JSON, whole or not at all. */
+    /** Writes the score atomically as JSON. */
     public void writeTo(Path file) throws IOException {
         AtomicFile.write(file, fresh -> Files.write(fresh, JSON.writeValueAsBytes(this)));
     }

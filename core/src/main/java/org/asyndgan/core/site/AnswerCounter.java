@@ -16,8 +16,9 @@ import org.asyndgan.core.protocol.SiteGradient;
 /**
  * The site's own count of the gradients that it has sent in a run.
  *
- * <p>After a reconnection a site restores a snapshot and replays the log. The centre controls that log, so by truncating it the
- * centre could query the snapshot's weights without limit. This counter does not depend on the log. Not thread-safe.
+ * <p>After a reconnection a site restores a snapshot and replays the log. The centre controls that log, so by
+ * truncating it the centre could query the snapshot's weights without limit. This counter does not depend on the log.
+ * Not thread-safe.
  */
 public final class AnswerCounter {
 
@@ -37,7 +38,8 @@ public final class AnswerCounter {
     }
 
     /**
-     * Opens a counter, which is 0 if the file is missing. The file is overwritten in place, which also works on a full disk.
+     * Opens a counter, which is 0 if the file is missing. The file is overwritten in place, which also works on a full
+     * disk.
      *
      * @throws SnapshotException ADG-403 if the file cannot be read
      */
@@ -61,9 +63,10 @@ public final class AnswerCounter {
     }
 
     /**
-     * Counts a gradient before it is sent. The latest one may be sent again, because the site cannot know whether it arrived.
+     * Counts a gradient before it is sent. The latest one may be sent again, because the site cannot know whether it
+     * arrived.
      *
-     * @return false if another gradient was already sent under its number; it must not be sent then
+     * @return false if a different gradient was already sent under this number; this one must then not be sent
      */
     boolean tryCount(SiteGradient answer) {
         long number = answer.report().discriminatorSteps();
@@ -92,7 +95,7 @@ public final class AnswerCounter {
         return new SnapshotException(
                 ErrorCode.ANSWER_COUNTER_UNUSABLE,
                 "The answer counter " + file + " cannot be used (" + FileErrors.reason(e)
-                        + "), and a site sends nothing that it cannot count. Make the state folder writable.",
+                        + "), so the site cannot send gradients. Make the state folder writable.",
                 e);
     }
 }

@@ -20,14 +20,15 @@ import org.asyndgan.imaging.image.Dihedral;
 /**
  * Detects synthetic images that copy one of the site's real training images.
  *
- * <p>Every synthetic image is compared with every real view by its {@link ImageSketch}, under the run's symmetries and mirroring,
- * and shifted by up to 3/64 of its side. The closest views, and the view behind the image's own mask, are then compared by their
- * correlation beyond the mask ({@link ImageDetail}). Nothing is sampled, so there is no gap that the centre could predict.
+ * <p>Every synthetic image is compared with every real view by its {@link ImageSketch}, under the run's symmetries and
+ * mirroring, and shifted by up to 3/64 of its side. The closest views, and the view that belongs to the image's own
+ * mask, are then compared by their correlation beyond the mask ({@link ImageDetail}). Nothing is sampled, so there is
+ * no gap that the centre could predict.
  *
- * <p>The scale is the correlation r that one in ten real images reaches with its nearest neighbour among the other patients.
- * A single image is a {@linkplain Kind#COPY copy} from (1 + r) / 2 on, at half that distance. Images that reach r are not unusual
- * for an honest generator, but it uses all masks equally often; many of them under one mask are
- * {@linkplain Kind#CONVERGENCE converging queries}. docs/privacy.md has the measurements and the limits.
+ * <p>Thresholds are calibrated on r, the correlation that one in ten real images reaches with its nearest neighbour
+ * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2 or above. An honest generator
+ * often reaches r, but it uses all masks equally often, so many such images for one mask indicate
+ * {@linkplain Kind#CONVERGENCE converging queries}. See docs/privacy.md for measurements and limitations.
  *
  * <p>An alarm depends on the real images without noise, so a site with differential privacy must not act on it.
  *
@@ -35,29 +36,29 @@ import org.asyndgan.imaging.image.Dihedral;
  */
 public final class CopyCheck {
 
-    /** The lowest threshold of a copy; one matching contour, such as that of a head, can reach 0.7 by chance. */
+    /** Minimum threshold for a copy; one matching contour, such as that of a head, can reach 0.7 by chance. */
     private static final double MIN_COPY = 0.8;
 
-    /** The lowest threshold of a converging query. */
+    /** Minimum threshold for a converging query. */
     private static final double MIN_RESEMBLANCE = 0.5;
 
-    /** Recent resembling images under one mask that raise an alarm. Uniform use of the masks gives at most 2 on average. */
+    /** Number of recent similar images for one mask that raises an alarm. Uniform mask use averages at most 2. */
     private static final int CONVERGING_IMAGES = 16;
 
-    /** Real images that correlate more are duplicates, whatever patients they name. */
+    /** Real images with a higher correlation are duplicates, regardless of their patient ids. */
     private static final double DUPLICATE = 0.95;
 
     private static final int CALIBRATION_VIEWS = 64;
     private static final int UNNAMED_GROUPS = 8;
     private static final int CANDIDATES = 3;
 
-    /** Other views are candidates only above this share of the similarity to the view of the image's own mask. */
+    /** Other views are candidates only above this fraction of the similarity to the view of the image's own mask. */
     private static final double RIVAL = 0.8;
 
-    /** Poses in which a candidate is tried; sketches often confuse a nearly symmetric image with its mirror image. */
+    /** Number of poses tried per candidate; sketches often confuse a nearly symmetric image with its mirror image. */
     private static final int POSES = 2;
 
-    /** About 60 kB each. */
+    /** Each cache entry takes about 60 kB. */
     private static final int CACHED_DETAILS = 256;
 
     /** Shifts of the sketches along each axis; {@link ImageDetail} searches the pixels between and beside them. */
@@ -71,7 +72,7 @@ public final class CopyCheck {
     private final double copyThreshold;
     private final double resemblanceThreshold;
 
-    /** Resembling images by their mask. The counts are halved each time as many images have been checked as there are masks. */
+    /** Number of similar images per mask. Counts are halved after every n checked images, for n masks. */
     private final Map<String, Integer> resemblances = new HashMap<>();
 
     private long images;
@@ -113,7 +114,7 @@ public final class CopyCheck {
         return mode == Mode.OFF ? Optional.empty() : Optional.of(new CopyCheck(mode, run, masks, patients));
     }
 
-    /** The highest correlation of a view with another patient's, duplicates aside; 0 if there is none. */
+    /** The highest correlation of a view with another patient's, excluding duplicates; 0 if there is none. */
     private double nearestOtherPatient(View view) {
         List<View> others = views.stream()
                 .filter(other -> !other.patient().equals(view.patient()))
@@ -128,7 +129,7 @@ public final class CopyCheck {
     /**
      * Checks all images of a batch and counts them in the {@link #summary}.
      *
-     * @param batch that the discriminator would not refuse
+     * @param batch a batch that the discriminator accepts
      * @return the alarm with the highest correlation, if there is any
      */
     public Optional<Alarm> check(SyntheticBatch batch) {
@@ -173,7 +174,7 @@ public final class CopyCheck {
         return new Summary(images, alarms, closest, copyThreshold);
     }
 
-    /** Correlates an image with the view of its own mask, and with the closest views among those that are about as close. */
+    /** Correlates an image with the view of its own mask and with the nearest other views of similar closeness. */
     private List<Match> matches(GreyGrid image, List<View> among, String ownMask) {
         List<Pose> poses = poses(image);
         List<Candidate> candidates = among.stream()
@@ -237,11 +238,11 @@ public final class CopyCheck {
 
     /** What a site does about an alarm. */
     public enum Mode {
-        /** It refuses the batch and pauses until a person resumes. */
+        /** Refuses the batch and pauses until an operator resumes the site. */
         PAUSE,
-        /** It answers the batch; the alarm is logged and reaches the data card. */
+        /** Answers the batch; the alarm is logged and reported in the data card. */
         REPORT,
-        /** It does not check. */
+        /** Disables the check. */
         OFF
     }
 
@@ -271,10 +272,10 @@ public final class CopyCheck {
      */
     public record Summary(long images, long alarms, double closest, double threshold) {}
 
-    /** One window of a real image, as the discriminator sees it; whole images have one. */
+    /** One patch of a real image, as the discriminator sees it. An uncropped image has a single view. */
     private record View(String mask, int image, String patient, ImageSketch sketch) {}
 
-    /** A synthetic image, shifted and then turned. */
+    /** A synthetic image, shifted and then flipped or rotated. */
     private record Pose(int top, int left, Dihedral symmetry, ImageSketch sketch) {}
 
     private record Candidate(View view, float similarity) {}

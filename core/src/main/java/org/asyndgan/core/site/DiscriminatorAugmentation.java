@@ -7,20 +7,20 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * A random change of one image, real or synthetic, before D sees it.
+ * A random transform that is applied to one real or synthetic image before D sees it.
  *
- * <p>In a long run D learns a site's few images by heart and then teaches the generator nothing. Changes delay that. The generator
- * does not learn to draw them, because its gradient is carried back through them (differentiable augmentation: Zhao et al. 2020;
- * Karras et al. 2020).
+ * <p>In a long run D memorises a site's few images and stops giving useful gradients. Augmentation delays this. The
+ * transforms do not leak into generated images, because the gradient is backpropagated through them (differentiable
+ * augmentation: Zhao et al. 2020; Karras et al. 2020).
  *
- * @param turn comes first; a random orientation for two images in five
- * @param down pixels of a cyclic shift, 0 … side - 1; up to an eighth of the side either way
- * @param right likewise
- * @param gain factor of the brightness above black; 0.67 to 1.5 for every other image
+ * @param turn the orientation, applied first; random with probability 0.4
+ * @param down vertical cyclic shift in pixels, 0 … side - 1; up to 1/8 of the side in either direction
+ * @param right horizontal cyclic shift, in the same range
+ * @param gain brightness factor relative to black; 0.67 to 1.5 with probability 0.5, otherwise 1
  */
 public record DiscriminatorAugmentation(Dihedral turn, int down, int right, float gain) {
 
-    /** Runs with 16 to 20 times lost by it, runs with 53 and more gained (docs/experiments.md). */
+    /** Augmentation hurt at 16 to 20 epochs and helped from 53 epochs on (docs/experiments.md). */
     private static final double MANY_TIMES = 40;
 
     private static final int SHIFT_OF_SIDE = 8;
@@ -29,7 +29,7 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     private static final double BRIGHTNESS = 0.4;
     private static final float BLACK = -1;
 
-    /** Whether augmentation helps a run in which D sees each real image so many times on average. */
+    /** Whether augmentation helps when D is trained for this many epochs over its real images. */
     public static boolean helps(double times) {
         return times >= MANY_TIMES;
     }
@@ -67,7 +67,7 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
         return LabelMap.adopt(height, width, turned.classes(), moved);
     }
 
-    /** The transpose of what {@link #image} does, without the constant. */
+    /** Backpropagates a gradient through {@link #image}. */
     FloatTensor carriedBack(FloatTensor gradient) {
         return turn.inverse().of(shifted(gradient.times(gain), -down, -right));
     }
@@ -84,7 +84,7 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
         return FloatTensor.adopt(moved, image.shape());
     }
 
-    /** Where the pixel comes from that a shift brings to a position. */
+    /** Returns the source index of the pixel that a shift moves to {@code position}. */
     private static int source(int position, int height, int width, int down, int right) {
         int y = Math.floorMod(position / width - down, height);
         int x = Math.floorMod(position % width - right, width);

@@ -10,7 +10,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
-/** Pairs of mask and image as the tensors that D and its loss take. */
+/** Masks and images as the input tensors of D and its loss. */
 public final class DiscriminatorInput {
 
     private final FloatTensor masks;
@@ -26,12 +26,12 @@ public final class DiscriminatorInput {
         this.changes = changes;
     }
 
-    /** Real pairs as they are: {@link RealSamples} has augmented them. */
+    /** Wraps real samples unchanged, because {@link RealSamples} has already augmented them. */
     public static DiscriminatorInput real(RunSettings run, List<TrainingSample> pairs) {
         return new DiscriminatorInput(run, pairs, List.of());
     }
 
-    /** Synthetic pairs, augmented if the run says so. The changes follow from D's step alone, so a replay repeats them. */
+    /** Wraps synthetic samples, augmented if enabled. The transforms depend only on D's step, so replays match. */
     public static DiscriminatorInput synthetic(RunSettings run, List<TrainingSample> pairs, long step) {
         if (!run.discriminator().augmented()) {
             return new DiscriminatorInput(run, pairs, List.of());
@@ -52,12 +52,12 @@ public final class DiscriminatorInput {
         return masks;
     }
 
-    /** Masks and images, [B, K + C, H, W]; for a D that segments the images alone, [B, C, H, W]. */
+    /** Masks and images, [B, K + C, H, W]; for a segmenting D only the images, [B, C, H, W]. */
     public FloatTensor tensor() {
         return tensor;
     }
 
-    /** Carries a gradient of {@link #tensor} back to the images as they were before augmentation, [B, C, H, W]. */
+    /** Backpropagates a gradient of {@link #tensor} to the images before augmentation, [B, C, H, W]. */
     public FloatTensor toImages(FloatTensor gradient) {
         FloatTensor ofImages = gradient.channels(gradient.dim(1) - channels, gradient.dim(1));
         return changes.isEmpty()
@@ -66,7 +66,7 @@ public final class DiscriminatorInput {
                         .mapToObj(i -> changes.get(i).carriedBack(row(ofImages, i))));
     }
 
-    /** [C, H, W] out of [B, C, H, W]. */
+    /** Extracts one image [C, H, W] from a batch [B, C, H, W]. */
     public static FloatTensor row(FloatTensor batch, int row) {
         return batch.rows(row, row + 1).reshape(batch.dim(1), batch.dim(2), batch.dim(3));
     }

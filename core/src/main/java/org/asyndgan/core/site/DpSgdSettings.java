@@ -8,17 +8,17 @@ import org.asyndgan.core.privacy.PrivacyPlan;
 import org.asyndgan.core.protocol.PrivacyStatement;
 
 /**
- * How D learns from real images under differential privacy.
+ * The DP-SGD parameters with which D is trained on real images.
  *
- * <p>A unit is what is protected: an image, or a patient. Whatever shows it (views, all images of a patient) counts once:
- * a step sees at most one of them.
+ * <p>The unit of privacy is an image or a patient. A step uses at most one sample per unit, however many views or
+ * images the unit has.
  *
  * @param unit {@code image} or {@code patient}
- * @param units for each unit the indices of its training pairs
- * @param expected units drawn in a step on average, B; the noisy sum is divided by this constant
+ * @param units for each unit the indices of its training samples
+ * @param expected expected number of units per step, B; the noisy sum is divided by this constant
  * @param noise σ, standard deviation of the noise; each unit's gradient is clipped to norm 1
  * @param epsilon the budget of all runs on these images
- * @param delta of that budget
+ * @param delta δ of that budget
  */
 public record DpSgdSettings(
         String unit, List<List<Integer>> units, int expected, double noise, double epsilon, double delta) {
@@ -34,11 +34,11 @@ public record DpSgdSettings(
     }
 
     /**
-     * Plans the least noise with which so many steps stay within an unspent budget.
+     * Plans the minimum noise that keeps {@code steps} steps within an unspent budget.
      *
-     * @param patients of the training images, in their order; empty to protect single images
-     * @param batch units that a step draws on average; all of them where there are fewer
-     * @throws IllegalArgumentException if no noise is enough, or a number is out of range
+     * @param patients the patient of each training image; empty to protect single images
+     * @param batch expected number of units per step, capped at the number of units
+     * @throws IllegalArgumentException if no noise level is sufficient, or a number is out of range
      */
     public static DpSgdSettings plan(
             int images, List<String> patients, int batch, double epsilon, double delta, long steps) {
@@ -50,7 +50,7 @@ public record DpSgdSettings(
         int expected = Math.min(batch, units.size());
         double noise = new PrivacyPlan((double) expected / units.size(), epsilon, delta)
                 .noiseFor(steps)
-                .orElseThrow(() -> new IllegalArgumentException("No noise keeps " + steps + " steps within epsilon "
+                .orElseThrow(() -> new IllegalArgumentException("No noise level keeps " + steps + " steps within epsilon "
                         + epsilon + "; plan with ./asyndgan privacy plan"));
         String unit = patients.isEmpty() ? "image" : "patient";
         return new DpSgdSettings(unit, List.copyOf(units.values()), expected, noise, epsilon, delta);
@@ -60,24 +60,24 @@ public record DpSgdSettings(
         return new DpSgdSettings(unit, units, expected, other, epsilon, delta);
     }
 
-    /** What the site says about its privacy once this ε is spent. */
+    /** The site's privacy statement after spending this ε. */
     public PrivacyStatement statement(double spent) {
         return new PrivacyStatement(unit, units.size(), epsilon, delta, noise, rate(), spent);
     }
 
-    /** What D's weights depend on, in words. The budget is not part of it: it may be raised during a run. */
+    /** The parameters that D's weights depend on, as text. Excludes the budget, which may be raised during a run. */
     public String identity() {
         return units.size() + " units (" + unit + "), " + expected + " a step, noise " + noise;
     }
 
-    /** q, the probability of a unit to be drawn in a step. */
+    /** The sampling probability q per unit and step. */
     public double rate() {
         return (double) expected / units.size();
     }
 
     /**
-     * Gradients of one unit that every step computes, so that the time it takes does not tell how many were drawn: the least
-     * number that is exceeded in at most one of a million steps.
+     * The padded batch size, which keeps a step's duration from revealing how many units were sampled. It is the
+     * smallest size that is exceeded in at most one in a million steps.
      */
     int rows() {
         double q = rate();

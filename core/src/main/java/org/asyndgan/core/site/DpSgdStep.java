@@ -19,25 +19,25 @@ import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.network.Network;
 
 /**
- * The real half of a step of D under differential privacy (DP-SGD, Abadi et al. 2016, algorithm 1):
+ * The gradient of D's loss on real images under differential privacy (DP-SGD, Abadi et al. 2016, algorithm 1):
  *
  * <pre>g = 1/B · (Σᵢ clip(∇ℓ(D(xᵢ, yᵢ), real), C) + N(0, σ²C²))</pre>
  *
- * over the units i of a Poisson sample of rate q. C is 1. B is a constant and not the number drawn. A
- * gradient that is not finite counts as 0. Sums are in double; sum and noise together are rounded to a grid of about
- * σC/1024, so that their last bits tell nothing of either (Mironov 2012).
+ * over the units i of a Poisson sample with rate q. C is 1. B is a constant, not the actual sample size. A non-finite
+ * gradient counts as 0. Sums use double precision, and the noisy sum is rounded to a grid of about σC/1024 so that its
+ * low-order bits leak nothing (Mironov 2012).
  *
- * <p>Each step is padded to a fixed number of rows, so that its duration does not reveal how many units were drawn.
+ * <p>Each step is padded to a fixed number of rows, so that its duration does not reveal the sample size.
  */
 final class DpSgdStep {
 
-    /** A little below 1, so that rounding of the norm never lets a contribution be longer than C. */
+    /** Slightly below 1, so that rounding errors never let a clipped norm exceed C. */
     private static final double CLIP = 1 - 1e-4;
 
     private static final int GRID = 1024;
     private static final int PART = 1 << 14;
 
-    /** A normal number costs as much as some hundred elements of a simple loop. */
+    /** Cost of one Gaussian sample, in elements of a simple loop. */
     private static final long WORK_OF_NOISE = 100;
 
     private final RunSettings run;
@@ -50,7 +50,7 @@ final class DpSgdStep {
     private InputHashChain history;
     private long steps;
 
-    /** @param network with its initial weights */
+    /** The network must still have its initial weights. */
     DpSgdStep(RunSettings run, Network network, DiscriminatorLoss loss, SharedMasks masks, PrivacyAccount account) {
         this.run = run;
         this.network = network;
@@ -59,7 +59,7 @@ final class DpSgdStep {
         this.idsOfCases = masks.idsOfCases();
         this.account = account;
         this.training = account.training();
-        // Two steps that differ in anything must not get the same noise: their difference would have none.
+        // Steps that differ in any input must get different noise, or it would cancel out in their difference.
         this.history = InputHashChain.beginning(
                 run.toJson(),
                 Engine.fingerprint(),
@@ -70,9 +70,9 @@ final class DpSgdStep {
     }
 
     /**
-     * Pays for the step that answers a batch; false if the budget does not allow it.
+     * Charges the step that answers a batch; returns false if the budget does not allow it.
      *
-     * @param wasAnswered true if the step must have been paid for before a restart
+     * @param wasAnswered true if the step must have been charged before a restart
      */
     boolean pay(SyntheticBatch batch, boolean wasAnswered) {
         InputHashChain next = history.then(batch);
@@ -85,7 +85,7 @@ final class DpSgdStep {
     /**
      * Sets the network's gradient to ½ g.
      *
-     * @return the mean over the units drawn, 0 where there are none or it is not finite. It must not leave the site
+     * @return the mean loss of the sampled units, or 0 if there are none or it is not finite; must not leave the site
      * @throws IllegalStateException if the budget does not allow the step
      */
     HalfLoss learn(SyntheticBatch batch) {
@@ -103,8 +103,8 @@ final class DpSgdStep {
     }
 
     /**
-     * One pair of each unit that the coins choose. Each unit takes one number of the stream, drawn or not, and its view,
-     * orientation and augmentation follow from that alone. So leaving a unit out changes the sum by C at most.
+     * Poisson-samples the units and returns one sample from each. Every unit consumes exactly one random number, which
+     * also determines its view, orientation and augmentation, so removing a unit changes the sum by at most C.
      */
     List<TrainingSample> draw(RandomGenerator keyedRandom) {
         List<TrainingSample> pairs = new ArrayList<>();
@@ -118,7 +118,7 @@ final class DpSgdStep {
         return pairs;
     }
 
-    /** @param filling a synthetic pair for the rows that do not count */
+    /** Adds the clipped gradients to {@code sum}. The batch is padded with a synthetic sample that has no effect. */
     HalfLoss addClipped(List<TrainingSample> pairs, TrainingSample filling, double[] sum) {
         int together = run.batchSize();
         int rows = Math.max(training.rows(), pairs.size());
@@ -149,7 +149,7 @@ final class DpSgdStep {
         return Double.isFinite(value) ? new HalfLoss(value, realness) : new HalfLoss(0, 0);
     }
 
-    /** Adds a clipped gradient; the same work is done for one that does not count. */
+    /** Adds a clipped gradient. Padding rows do the same work with a factor of 0. */
     private static void add(float[] gradient, double[] sum, boolean counts) {
         double norm = norm(gradient);
         if (!Double.isFinite(norm)) {
@@ -163,7 +163,7 @@ final class DpSgdStep {
         });
     }
 
-    /** The parts are the same with any number of threads, and so is the result. */
+    /** Computes the norm in fixed chunks, so the result does not depend on the number of threads. */
     private static double norm(float[] gradient) {
         double[] squares = new double[(gradient.length + PART - 1) / PART];
         ParallelFor.share(squares.length, gradient.length, (from, to) -> {
@@ -183,7 +183,7 @@ final class DpSgdStep {
         return Math.sqrt(Arrays.stream(squares).sum());
     }
 
-    /** Returns ½ · (sum + noise) / B. Each part of the vector has its own stream, so threads do not affect the result. */
+    /** Returns ½ · (sum + noise) / B. Each chunk has its own random stream, so threads do not affect the result. */
     float[] noisyHalf(double[] sum) {
         float[] half = new float[sum.length];
         double deviation = training.noise();
@@ -214,16 +214,16 @@ final class DpSgdStep {
     }
 
     /**
-     * Goes on from a snapshot.
+     * Resumes from a snapshot.
      *
-     * @throws SnapshotException ADG-423 if its D has learnt without differential privacy
+     * @throws SnapshotException ADG-423 if D was trained without differential privacy
      */
     void restore(InputHashChain saved, long savedSteps) {
         if (saved.equals(InputHashChain.NONE)) {
             throw new SnapshotException(
                     ErrorCode.TRAINED_WITHOUT_PRIVACY,
-                    "The discriminator of this run has learnt from real images without differential privacy, so its"
-                            + " answers cannot have it. Leave out privacy-epsilon, or take part in a new run.",
+                    "The discriminator of this run was trained on real images without differential privacy, so its"
+                            + " gradients cannot be made private. Remove privacy-epsilon, or join a new run.",
                     null);
         }
         if (savedSteps > 0) {

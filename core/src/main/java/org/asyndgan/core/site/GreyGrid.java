@@ -3,7 +3,7 @@ package org.asyndgan.core.site;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Dihedral;
 
-/** An image in grey at 64 × 64 pixels, the form in which {@link CopyCheck} compares images of any size. Immutable. */
+/** A 64 × 64 greyscale image, the form in which {@link CopyCheck} compares images of any size. Immutable. */
 final class GreyGrid {
 
     static final int SIDE = 64;
@@ -13,7 +13,7 @@ final class GreyGrid {
 
     private static final int PADDED = SIDE + 2 * MAX_SHIFT;
 
-    /** The pixels, surrounded by {@link #MAX_SHIFT} repetitions of the edge. */
+    /** The pixels, padded by replicating the edge {@link #MAX_SHIFT} times. */
     private final float[] padded = new float[PADDED * PADDED];
 
     private GreyGrid(float[] pixels) {
@@ -24,7 +24,7 @@ final class GreyGrid {
         }
     }
 
-    /** Averages the channels of a square image [C, N, N], and the pixels that fall into one pixel of the grid. */
+    /** Converts a square image [C, N, N] by averaging its channels and resampling it by area. */
     static GreyGrid of(FloatTensor image) {
         int size = image.dim(1);
         float[] pixels = new float[SIDE * SIDE];
@@ -51,7 +51,7 @@ final class GreyGrid {
         return Math.max(0, Math.min(SIDE - 1, index));
     }
 
-    /** The image, first {@link #shifted} and then turned. */
+    /** The image, first {@link #shifted} and then flipped or rotated. */
     GreyGrid posed(int top, int left, Dihedral symmetry) {
         return new GreyGrid(symmetry.of(FloatTensor.adopt(shifted(top, left), 1, SIDE, SIDE))
                 .toArray());
@@ -88,7 +88,7 @@ final class GreyGrid {
         return result;
     }
 
-    /** The box filter of a square, row-major image whose edge is repeated. */
+    /** Applies a box filter to a square, row-major image with replicated edges. */
     static float[] blurred(float[] pixels, int side, int radius) {
         return transposedRowMeans(transposedRowMeans(pixels, side, radius), side, radius);
     }

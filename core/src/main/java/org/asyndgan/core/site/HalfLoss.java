@@ -1,7 +1,7 @@
 package org.asyndgan.core.site;
 
 /**
- * How D did on the real or the synthetic half of a step.
+ * D's result on the real or the synthetic half of a step.
  *
  * @param value the mean loss
  * @param realness how real the images looked to D, in [0, 1]

@@ -8,19 +8,20 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * What a real image shows beyond its mask, and the correlation of another image with that. Immutable.
+ * The detail of a real image that its mask does not explain, for correlation with other images. Immutable.
  *
- * <p>An image is band-pass filtered, against noise and shading. Then everything is removed that a generator can infer from the mask,
- * such as bright nuclei or the skull along the outline of a head: the mask divides the pixels into regions by class and by distance
- * from the class's border, and both the regions' means and the filter's response to them are subtracted. The correlation is weighted
- * towards the pixels where the real image has detail, so that noise on an empty background does not hide a copy.
+ * <p>The image is band-pass filtered to suppress noise and shading. Then everything that a generator can infer from the
+ * mask, such as bright nuclei or the skull along the outline of a head, is removed: pixels are grouped into regions by
+ * class and by distance from the class border, and both the region means and the filter's response to them are
+ * subtracted. The correlation is weighted towards pixels where the real image has detail, so that noise on an empty
+ * background does not hide a copy.
  */
 final class ImageDetail {
 
     /** Pixels that are farther from a border share one region. */
     private static final int MAX_DEPTH = 7;
 
-    /** Border pixels are divided by the number of their 8 neighbours in other classes, the others by their depth. */
+    /** Border pixels are grouped by how many of their 8 neighbours are in other classes, the rest by depth. */
     private static final int REGIONS_PER_BORDER = 8 + MAX_DEPTH + 1;
 
     /** Detail with a lower root mean square, a tenth of a grey level, is rounding noise. */
@@ -65,7 +66,7 @@ final class ImageDetail {
         detail = normalised(product(weights, unweighted));
     }
 
-    /** The absolute correlation beyond the mask, in [0, 1], of the pose that fits best when shifted by up to one pixel. */
+    /** The absolute correlation beyond the mask, in [0, 1], for the best pose and shift of up to one pixel. */
     double correlation(List<GreyGrid> poses) {
         float[] aligned = {};
         double best = -1;
@@ -87,7 +88,7 @@ final class ImageDetail {
         return minus(filtered, (float) dot(filtered, maskResponse), maskResponse);
     }
 
-    /** The band-pass filtered image, less its mean in each region. */
+    /** The band-pass filtered image, minus its mean in each region. */
     private float[] filtered(float[] pixels) {
         float[] band = GreyGrid.highPass(GreyGrid.blurred(pixels, SIDE, 1), SIDE);
         return minus(band, 1, regionMeans(band));
@@ -137,7 +138,7 @@ final class ImageDetail {
         return sum;
     }
 
-    /** The region of each pixel of the grid. Borders with a higher class are kept apart from those with a lower one. */
+    /** The region of each grid pixel. Borders with a higher class and with a lower class are separate regions. */
     private static short[] regions(LabelMap mask) {
         int size = mask.width();
         int[] classes = new int[SIDE * SIDE];

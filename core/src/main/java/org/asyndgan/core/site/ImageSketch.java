@@ -4,15 +4,15 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Dihedral;
 
 /**
- * An image in 64 bytes, for a fast nearest-neighbour search: which of its 16 × 16 cells are brighter or darker than their
- * surroundings. It does not depend on brightness or contrast. Immutable.
+ * A 64-byte signature of an image for fast nearest-neighbour search. It records which of 16 × 16 cells are brighter or
+ * darker than their surroundings, and is invariant to brightness and contrast. Immutable.
  */
 final class ImageSketch {
 
     private static final int SIDE = GreyGrid.SIDE / 4;
     private static final int WORDS = SIDE * SIDE / Long.SIZE;
 
-    /** Cells within this share of the root mean square contrast count as flat. */
+    /** Cells within this fraction of the root mean square contrast count as flat. */
     private static final double DEAD_ZONE = 0.25;
 
     /** Bit sets: first the cells that differ from their surroundings, then those that are brighter. */
@@ -20,7 +20,7 @@ final class ImageSketch {
 
     private final float inverseNorm;
 
-    /** @param cells from {@link #cells} */
+    /** Creates a sketch from the output of {@link #cells}. */
     ImageSketch(FloatTensor cells) {
         double deadZone = DEAD_ZONE * cells.norm() / SIDE;
         int count = 0;
@@ -34,7 +34,7 @@ final class ImageSketch {
         inverseNorm = (float) (1 / Math.sqrt(Math.max(1, count)));
     }
 
-    /** The contrast of each cell to its surroundings, [1, 16, 16]; it can be turned by a {@link Dihedral}. */
+    /** The contrast of each cell to its surroundings, [1, 16, 16]; it can be transformed by a {@link Dihedral}. */
     static FloatTensor cells(float[] grid) {
         float[] means = GreyGrid.halved(GreyGrid.halved(grid, 4 * SIDE), 2 * SIDE);
         return FloatTensor.adopt(GreyGrid.highPass(means, SIDE), 1, SIDE, SIDE);

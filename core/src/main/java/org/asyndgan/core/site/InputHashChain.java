@@ -9,16 +9,17 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.SyntheticBatch;
 
 /**
- * A SHA-256 hash chain over all inputs of D: its initial state, then each answered batch. Equal hashes mean equal weights.
+ * A SHA-256 hash chain over all inputs of D: its initial state, then each answered batch. Equal hashes mean equal
+ * weights.
  *
  * @param hash in hexadecimal
  */
 public record InputHashChain(String hash) {
 
-    /** Of a training without privacy, which needs none. */
+    /** The empty chain, for training without differential privacy. */
     public static final InputHashChain NONE = new InputHashChain("");
 
-    /** @param origins run, images, initial weights, settings, engine: whatever the first step depends on beside its batch */
+    /** Starts a chain from all inputs of the first step except its batch: run, images, weights, settings, engine. */
     public static InputHashChain beginning(String... origins) {
         MessageDigest digest = sha256();
         for (String origin : origins) {
@@ -30,7 +31,7 @@ public record InputHashChain(String hash) {
         return new InputHashChain(HexFormat.of().formatHex(digest.digest()));
     }
 
-    /** The history after one more batch: its id, its version, its masks and every bit of its images. */
+    /** Extends the chain with a batch's id, version, masks and images. */
     public InputHashChain then(SyntheticBatch batch) {
         MessageDigest digest = sha256();
         digest.update(bytes());
@@ -52,7 +53,7 @@ public record InputHashChain(String hash) {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java runtime has SHA-256", e);
+            throw new IllegalStateException("This Java runtime lacks SHA-256", e);
         }
     }
 

@@ -12,18 +12,20 @@ import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 
-/** A site in one run, made from the run's settings and the site's own data. Closing it closes the network. */
+/** A site in one run, built from the run's settings and the site's data. Closing it closes the network. */
 public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator discriminator) implements AutoCloseable {
 
-    /** A simulated site: it shares its own masks, has no differential privacy, and its secret follows from the run's seed. */
+    /** Creates a simulated site: original masks, no differential privacy, and a secret derived from the run's seed. */
     public static LocalSite of(RunSettings run, SiteDataset dataset) {
         return of(run, dataset, MaskSource.OWN, secretOf(run.seed(), new SiteId(dataset.site())), Optional.empty());
     }
 
     /**
+     * Creates a site with the run's discriminator network.
+     *
      * @param dataset read with the run's image settings, without augmentation
-     * @param secret at least 16 bytes; ids of masks, morphs, initial weights and the choice of real pairs follow from it
-     * @param account of the site's differential privacy, if it has any
+     * @param secret at least 16 bytes; determines mask ids, morphs, initial weights and the choice of real samples
+     * @param account the site's differential privacy account, if any
      */
     public static LocalSite of(
             RunSettings run, SiteDataset dataset, MaskSource source, byte[] secret, Optional<PrivacyAccount> account) {
@@ -39,7 +41,7 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
                 run.discriminatorNetwork().open(weights));
     }
 
-    /** The same with a network other than the run's. Under differential privacy it must not have seen the site's images. */
+    /** Creates a site with a custom network. Under differential privacy it must not have seen the site's images. */
     public static LocalSite of(
             RunSettings run,
             SiteDataset dataset,
@@ -56,16 +58,16 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
     }
 
     /**
-     * Derives the secret random numbers of one run. A site never joins two runs of the same name, so no run repeats another.
+     * Derives a run's secret random generator. A site never joins two runs of the same name, so streams never repeat.
      *
-     * <p>A simulated site has no real secret. Its numbers follow from the seed alone, so that equal seeds give equal results.
+     * <p>A simulated site has no real secret. Its generator depends only on the seed, so results are reproducible.
      */
     private static KeyedRandom keyedRandomOf(RunSettings run, SiteId site, byte[] secret) {
         String identity = Arrays.equals(secret, secretOf(run.seed(), site)) ? "" : run.name() + " " + run.seed();
         return new KeyedRandom(new KeyedRandom(secret).mark("run", identity.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** 32 bytes for repeatable runs on one machine. They are no secret to anybody who knows the seed. */
+    /** Derives 32 bytes for reproducible local runs. Anyone who knows the seed can compute them. */
     public static byte[] secretOf(long seed, SiteId site) {
         byte[] secret = new byte[32];
         new Seed(seed).at(site.slug()).at("secret").random().nextBytes(secret);

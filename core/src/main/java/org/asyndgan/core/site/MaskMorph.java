@@ -9,28 +9,23 @@ import org.asyndgan.imaging.image.MaskRecombination;
 import org.asyndgan.imaging.image.Warp;
 
 /**
- * Mixes and warps a site's masks, so that no shared mask is a patient's own ({@link MaskRecombination}). Real pairs are warped
- * too, so that D cannot recognise synthetic pairs by the warp.
+ * Mixes and warps a site's masks, so that no shared mask is a patient's own ({@link MaskRecombination}). Real samples
+ * are warped too, so that D cannot recognise synthetic samples by the warp.
  *
- * <p>All of it follows from the site's secret. It makes shapes hard to recognise; it is no differential privacy.
+ * <p>All randomness is derived from the site's secret. This obscures shapes but is not differential privacy.
  */
 final class MaskMorph {
 
     private final SiteDataset dataset;
     private final byte[] secret;
 
-    /** @param secret known to this site alone */
+    /** The secret must be known only to this site. */
     MaskMorph(SiteDataset dataset, byte[] secret) {
         this.dataset = dataset;
         this.secret = secret.clone();
     }
 
-    /**
-     * One morphed mask.
-     *
-     * @param number of the shared mask
-     * @param pair whose outline it has, cut as {@code seed} says
-     */
+    /** Morphs shared mask {@code number}, using the outline of case {@code caseIndex} cropped by {@code seed}. */
     LabelMap mask(int number, int pair, long seed) {
         SplittableRandom random = random("mask", number);
         LabelMap outline = dataset.mask(pair, seed);
@@ -40,7 +35,7 @@ final class MaskMorph {
                 random);
     }
 
-    /** A real pair, with a random warp that is independent of the mask's. */
+    /** Applies a random warp, independent of the mask's, to a real sample. */
     TrainingSample warped(int number, TrainingSample pair) {
         Warp warp = MaskRecombination.warp(pair.labels(), random("pair", number));
         return new TrainingSample(warp.of(pair.image()), warp.of(pair.labels()));

@@ -3,29 +3,29 @@ package org.asyndgan.core.site;
 import org.asyndgan.core.privacy.KeyedRandom;
 
 /**
- * Pays for the steps of D under differential privacy.
+ * Charges D's training steps to the differential privacy budget.
  *
- * <p>A step is known by its history. The same history has the same noise, so it is paid for once.
+ * <p>A step is identified by its history. The same history gives the same noise, so it is charged only once.
  */
 public interface PrivacyAccount {
 
     DpSgdSettings training();
 
-    /** The source of sampling and noise. Only the streams of a history that was paid for may be drawn. */
+    /** The source of sampling and noise. Only streams of a history that has been charged may be used. */
     KeyedRandom keyedRandom();
 
-    /** Pays for a step, unless it was paid for before; false if the budget does not allow it. */
+    /** Charges a step unless it is already charged; returns false if the budget does not allow it. */
     boolean charge(InputHashChain history);
 
     /**
-     * Checks that a step from before a restart was paid for.
+     * Checks that a step from before a restart was charged.
      *
-     * @param steps its number, from 1
+     * @param steps the step's number, from 1
      * @throws RuntimeException if it was not: the account is older than the site's state
      */
     void requirePaid(InputHashChain history, long steps);
 
-    /** ε of all that was charged. */
+    /** The total ε charged. */
     double spent();
 
     /** An account without a ledger, for experiments that take no more steps than the noise was planned for. */

@@ -11,17 +11,17 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
-/** Chooses the real pairs that D learns from. The generator has no say in it. */
+/** Selects the real samples that D is trained on. The generator cannot influence the selection. */
 @FunctionalInterface
 public interface RealSamples {
 
-    /** The pairs of D's step with this number, from 0; the same ones each time. */
+    /** Returns the samples for a step of D, counted from 0. The result is deterministic. */
     List<TrainingSample> at(long step);
 
     /**
-     * Draws {@code batchSize} pairs a step, each as likely as another, and none twice while others are left.
+     * Selects {@code batchSize} samples per step, uniformly and without replacement while any are left.
      *
-     * @param keyedRandom the site's secret stream for this run, so that nobody else can tell which pairs a step has
+     * @param keyedRandom the site's secret generator for this run, so that no one else can predict the selection
      */
     static RealSamples of(RunSettings run, SharedMasks masks, KeyedRandom keyedRandom) {
         List<String> ids = masks.ids();
@@ -39,7 +39,7 @@ public interface RealSamples {
         };
     }
 
-    /** The real pair behind a mask, in a random one of the run's symmetries, and augmented if the run says so. */
+    /** Returns a mask's real sample in a random one of the run's orientations, augmented if enabled. */
     static TrainingSample turned(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
         TrainingSample pair = masks.pair(
                 new MaskUse(mask, run.image().symmetry().sample(random).element()));

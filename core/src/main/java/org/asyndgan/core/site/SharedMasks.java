@@ -29,10 +29,10 @@ import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * The masks that a site shares, and which real pair each of them belongs to.
+ * The masks that a site shares, and which real sample each of them belongs to.
  *
- * <p>An id is the beginning of SHA-256 over the site's secret and a counter: without the secret it says
- * nothing of file, patient or order, and with it a restarted site finds its masks again.
+ * <p>An id is a truncated SHA-256 hash of the site's secret and a counter. It reveals nothing about file, patient or
+ * order without the secret, and it is stable across restarts.
  */
 public final class SharedMasks {
 
@@ -44,12 +44,13 @@ public final class SharedMasks {
     private final Map<String, View> views = new TreeMap<>();
 
     /**
+     * Assigns an id to each view of the training cases.
+     *
      * @param dataset without augmentation of its own: each use chooses its symmetry
-     * @param source what the masks are; morphed ones have other ids
+     * @param source the kind of masks; morphed masks have different ids
      * @param secret known to this site alone, at least 16 bytes
-     * @param viewsPerCase masks shared of every training pair: 1 for whole images, more for windows cut
-     *     from larger ones
-     * @param seed of the windows
+     * @param viewsPerCase masks shared per training case: 1 for whole images, more for cropped patches
+     * @param seed determines the positions of the patches
      */
     public SharedMasks(
             SiteId site, SiteDataset dataset, MaskSource source, byte[] secret, int viewsPerCase, Seed seed) {
@@ -87,7 +88,7 @@ public final class SharedMasks {
             return digest.digest(
                     ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java runtime has SHA-256", e);
+            throw new IllegalStateException("This Java runtime lacks SHA-256", e);
         }
     }
 
@@ -112,19 +113,19 @@ public final class SharedMasks {
         return new SiteManifest(site, session, participation, images(), count(), morph.isPresent(), copyCheck, privacy);
     }
 
-    /** A hash of the masks' ids and of all real pairs, in hexadecimal. It stays at the site. */
+    /** A hash of the masks' ids and of all real samples, in hexadecimal. It stays at the site. */
     public String fingerprint() {
         return id(dataset.fingerprint(), String.join("", ids()).getBytes(StandardCharsets.US_ASCII), count());
     }
 
-    /** All masks, in the order of their ids, which is no order of the files. */
+    /** All masks, sorted by id, which is unrelated to file order. */
     public List<SharedMask> all() {
         List<SharedMask> masks = new ArrayList<>(views.size());
         views.forEach((id, view) -> masks.add(new SharedMask(site, id, mask(view))));
         return masks;
     }
 
-    /** Pixels of each class in all masks, K numbers. */
+    /** The total number of pixels in each of the K classes, over all masks. */
     public long[] pixels() {
         long[] sums = {};
         for (SharedMask mask : all()) {
@@ -137,12 +138,12 @@ public final class SharedMasks {
         return sums;
     }
 
-    /** The ids of all masks, in their order. */
+    /** The sorted ids of all masks. */
     public List<String> ids() {
         return List.copyOf(views.keySet());
     }
 
-    /** The ids of the masks of each training pair, in the order of the data set. */
+    /** The mask ids of each training case, in data set order. */
     public List<List<String>> idsOfCases() {
         List<List<String>> ids = new ArrayList<>();
         for (int pair = 0; pair < dataset.trainSize(); pair++) {
@@ -156,13 +157,13 @@ public final class SharedMasks {
         return views.containsKey(mask);
     }
 
-    /** A mask as it was used. */
+    /** Returns a mask in the orientation in which it was used. */
     public LabelMap labels(MaskUse use) {
         View view = views.get(use.mask());
         return new Dihedral(use.flip()).of(mask(view));
     }
 
-    /** Each synthetic image of a batch with the mask that it was drawn from. */
+    /** Each synthetic image of a batch with the mask that it was generated from. */
     public List<TrainingSample> samplesOf(SyntheticBatch batch) {
         return IntStream.range(0, batch.size())
                 .mapToObj(row -> new TrainingSample(
@@ -177,8 +178,8 @@ public final class SharedMasks {
     }
 
     /**
-     * The real pair behind a mask, as the mask was used, its image rounded to 8 bits like synthetic ones. Behind a morphed mask it is
-     * the pair that lent the outline, warped in a way of its own.
+     * Returns a mask's real sample in the orientation used, with the image quantised to 8 bits like synthetic ones. For
+     * a morphed mask this is the case that provided the outline, with an independent warp.
      */
     public TrainingSample pair(MaskUse use) {
         View view = views.get(use.mask());

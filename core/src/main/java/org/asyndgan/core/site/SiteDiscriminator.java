@@ -21,29 +21,29 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 
 /**
- * One site's discriminator D: a network that learns to tell the site's real images from the generator's synthetic ones, and
- * then says how each synthetic pixel should change to look more real. That gradient is all the generator learns from.
+ * One site's discriminator D, which learns to distinguish the site's real images from synthetic ones and returns the
+ * gradient that would make each synthetic pixel look more real. This is the generator's only training signal.
  *
- * <p>A batch holds synthetic images ŷ, drawn from masks x (maps of what each pixel shows). For each batch D
+ * <p>A batch holds synthetic images ŷ, generated from segmentation masks x. For each batch, D
  *
  * <ol>
- *   <li>takes one optimiser step on L_D = ½ ℓ(D(x', y), real) + ½ ℓ(D(x, ŷ), fake), where (x', y) are real masks and images
- *       that the site draws in secret, whatever the batch holds;
- *   <li>answers ∂L_G/∂ŷ, where L_G = ℓ(D(x, ŷ), real) is low if the <em>updated</em> D takes ŷ for real.
+ *   <li>takes one optimiser step on L_D = ½ ℓ(D(x', y), real) + ½ ℓ(D(x, ŷ), fake), where (x', y) are real masks and
+ *       images that the site samples secretly, independently of the batch;
+ *   <li>returns ∂L_G/∂ŷ, where L_G = ℓ(D(x, ŷ), real) is low if the <em>updated</em> D classifies ŷ as real.
  * </ol>
  *
- * This is the order of the reference code (docs/paper-map.md). ℓ is the run's {@link DiscriminatorLoss}, a mean over images and
- * positions. Under differential privacy the real half of L_D is clipped and noisy ({@link DpSgdStep}); nothing else reads a
- * real image.
+ * This is the order of the reference code (docs/paper-map.md). ℓ is the run's {@link DiscriminatorLoss}, a mean over
+ * images and positions. Under differential privacy the real half of L_D is clipped and noisy ({@link DpSgdStep});
+ * nothing else reads a real image.
  *
- * <p>The generator is not trusted. D warms up before its first answer ({@link WarmUp}), its learning rate follows its own count of
- * answers and has a floor, and that count has a limit. docs/privacy.md says what this does and does not prevent.
+ * <p>The generator is not trusted. D warms up before its first answer ({@link WarmUp}), its learning rate depends on
+ * its own answer count and has a floor, and that count is limited. See docs/privacy.md for what this prevents.
  *
- * <p>Deterministic: the same batches in the same order give the same gradients, bit by bit. Not thread-safe.
+ * <p>Deterministic: the same batches in the same order give bit-identical gradients. Not thread-safe.
  */
 public final class SiteDiscriminator {
 
-    /** The floor of the learning rate, whatever the run file says: D keeps changing while it is queried. */
+    /** The minimum learning rate, regardless of the run file, so that D keeps changing while it is queried. */
     public static final double MIN_LEARNING_RATE = 1e-4;
 
     /** Allows for batches that are open at the end of a run, and for steps that a generator has lost. */
@@ -58,7 +58,7 @@ public final class SiteDiscriminator {
     private final DiscriminatorLoss loss;
     private final Optional<DpSgdStep> privacy;
 
-    /** The real half of the next step, if the network holds its gradient already. */
+    /** The real half of the next step, if its gradient has been precomputed. */
     private Optional<HalfLoss> ahead = Optional.empty();
 
     private GeneratorVersion lastAnswered = GeneratorVersion.INITIAL;
@@ -69,10 +69,10 @@ public final class SiteDiscriminator {
     private long answers;
 
     /**
-     * {@link LocalSite} makes all the parts.
+     * Creates a discriminator from its parts; see {@link LocalSite}.
      *
      * @param network with its initial weights; takes a {@link DiscriminatorInput}
-     * @param account pays for each step under differential privacy; {@code realPairs} and {@code warmUp} are then not used
+     * @param account charged per step under differential privacy, which ignores {@code realSamples} and {@code warmUp}
      */
     public SiteDiscriminator(
             RunSettings run,
@@ -93,7 +93,7 @@ public final class SiteDiscriminator {
     }
 
     /**
-     * Learns from a batch and gives its gradient, [B, C, H, W]; or refuses a batch that breaks the run's rules, and stays as it is.
+     * Trains on a batch and returns its gradient, [B, C, H, W]. An invalid batch is refused and leaves D unchanged.
      *
      * @throws NotFiniteException ADG-401 if the training has diverged
      * @throws AnswerLimitException ADG-402 if the site has given {@link #maxAnswers} answers
@@ -150,13 +150,13 @@ public final class SiteDiscriminator {
         steps++;
     }
 
-    /** Continues after answers that cannot be replayed. D warms up again, so that its restored weights are not queried twice. */
+    /** Skips answers that cannot be replayed. D warms up again, so its restored weights are not queried twice. */
     void skipTo(long sentAnswers) {
         answers = sentAnswers;
         warmUp();
     }
 
-    /** Computes the real half of the next step while its batch is on the way. A private half must be paid for, so it waits. */
+    /** Precomputes the real half of the next step while waiting for a batch. Not with DP-SGD, which charges first. */
     void learnAhead() {
         if (privacy.isEmpty() && ahead.isEmpty() && steps > 0) {
             ahead = Optional.of(learnReal());
@@ -181,7 +181,7 @@ public final class SiteDiscriminator {
         return faultOf(batch).isEmpty();
     }
 
-    /** Completes "the batch …". The generator is not trusted: these rules keep it from steering D's steps. */
+    /** Returns the reason to refuse a batch, if any. These rules keep an untrusted generator from steering D. */
     private Optional<String> faultOf(SyntheticBatch batch) {
         int size = run.image().size();
         int[] shape = {run.batchSize(), run.image().channels(), size, size};
@@ -196,7 +196,7 @@ public final class SiteDiscriminator {
             return Optional.of("names a mask that this site has not shared");
         }
         if (version.step() >= run.steps()) {
-            return Optional.of("is of step " + version.step() + ", but the run ends at step " + run.steps());
+            return Optional.of("is from step " + version.step() + ", but the run ends at step " + run.steps());
         }
         if (version.epoch() == lastAnswered.epoch() && version.step() < lastAnswered.step()) {
             return Optional.of("goes back from step " + lastAnswered.step() + " to step " + version.step());
@@ -210,7 +210,7 @@ public final class SiteDiscriminator {
                     ErrorCode.DISCRIMINATOR_DIVERGED,
                     "The discriminator's loss or gradient is not finite at its step " + steps
                             + network.parameters().originOfNonFinite() + ". Nothing was sent or saved, and a restart"
-                            + " would repeat it. Begin a new run with a lower --discriminator-learning-rate.");
+                            + " would repeat it. Start a new run with a lower --discriminator-learning-rate.");
         }
     }
 

@@ -3,20 +3,20 @@ package org.asyndgan.core.site;
 import java.util.List;
 import org.asyndgan.core.protocol.SyntheticBatch;
 
-/** Where a site's synthetic batches come in, in the order in which they were drawn. */
+/** Delivers a site's synthetic batches in the order in which they were generated. */
 public interface SiteInbox {
 
-    /** Reads on from this offset; 0 is the first of the run. */
+    /** Starts reading at this offset; the run's first batch is at 0. */
     void startAt(long offset);
 
     /**
-     * What has arrived since the last call, in order; empty if nothing has. Waits a moment, far less than a training step.
+     * Returns the entries received since the last call, in order. Waits briefly if there are none.
      *
-     * @throws RuntimeException ADG-121 if another session of this site has presented itself after this one
+     * @throws RuntimeException ADG-121 if a newer session of this site has published a manifest
      */
     List<Delivery> poll();
 
-    /** One entry of the site's log of batches. Reading goes on at {@code offset() + 1}. */
+    /** One entry of the site's batch log. Reading continues at {@code offset() + 1}. */
     sealed interface Delivery {
         long offset();
     }
@@ -24,7 +24,7 @@ public interface SiteInbox {
     /** A batch of this run for this site. */
     record Received(SyntheticBatch batch, long offset) implements Delivery {}
 
-    /** @param reason completes the sentence "the record …" */
+    /** An invalid record. {@code reason} is a phrase that is printed after "the record". */
     record Invalid(long offset, String reason) implements Delivery {}
 
     /**

@@ -16,10 +16,10 @@ import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SyntheticBatch;
 
 /**
- * A site's duty cycle on one thread: synthetic batches in, one answer each out.
+ * A site's duty cycle on one thread: reads synthetic batches and sends one answer for each.
  *
- * <p>A restart takes the same path: the loop goes on from its latest snapshot, and does not send the answers that the log has
- * already. After an exception the loop must be thrown away, because its state may be ahead of the log.
+ * <p>After a restart the loop resumes from its latest snapshot and does not resend answers that are already in the log.
+ * Discard the loop after an exception, because its state may be ahead of the log.
  */
 public final class SiteLoop {
 
@@ -39,16 +39,18 @@ public final class SiteLoop {
     /** The next offset to read. */
     private long position;
 
-    /** The position up to which the log held answers at the start. */
+    /** The position up to which the log held answers at start-up. */
     private long answered;
 
     private long replayed;
 
     /**
+     * Creates a loop; call {@link #recover} before polling.
+     *
      * @param session random, new at each start of the worker
      * @param sendsRealScores whether losses and scores of real images, and computing times, leave the site
-     * @param nanoTime monotonic clock for the computing times; it decides nothing
-     * @throws IllegalArgumentException if real scores or alarms of the copy check would leave a site that has differential privacy
+     * @param nanoTime monotonic clock, used only to measure computing times
+     * @throws IllegalArgumentException if real scores or the copy check are combined with differential privacy
      */
     public <L extends SiteInbox & SiteOutbox> SiteLoop(
             SiteDiscriminator discriminator,
@@ -80,7 +82,7 @@ public final class SiteLoop {
         this.observer = observer;
     }
 
-    /** The only way to start: restores the latest snapshot and joins the run. The turns that follow replay the rest. */
+    /** Restores the latest snapshot and joins the run. Must be called first; subsequent polls replay the rest. */
     public void recover() {
         snapshots.latest(SiteState.class).ifPresent(snapshot -> {
             discriminator.restore(snapshot);
@@ -95,7 +97,7 @@ public final class SiteLoop {
     }
 
     /**
-     * Deals with one batch at most, so that the caller can stop between any two.
+     * Processes at most one batch, so that the caller can stop between batches.
      *
      * @return 0 if there was nothing to do
      */
@@ -129,8 +131,8 @@ public final class SiteLoop {
     /**
      * Pauses if a new batch raises an alarm, unless alarms are only reported.
      *
-     * <p>The batch is then refused, so that it cannot pause the site again. The pause comes first, so that a crash cannot lose it,
-     * and the snapshot keeps a replay from learning the batch.
+     * <p>The batch is then refused, so that it cannot pause the site again. The pause is published first, so that a
+     * crash cannot lose it, and the snapshot keeps a replay from training on the batch.
      */
     private boolean passesCopyCheck(SiteInbox.Received drawn) {
         if (copyCheck.isEmpty() || !discriminator.accepts(drawn.batch())) {
@@ -144,7 +146,7 @@ public final class SiteLoop {
             observer.copyAlarm(alarm.get());
             position = drawn.offset() + 1;
             send(new SiteRefusal(
-                    drawn.batch().id(), "has raised an alarm of the copy check (" + ErrorCode.COPY_ALARM + ")"));
+                    drawn.batch().id(), "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")"));
             snapshot();
             return false;
         }
@@ -158,7 +160,7 @@ public final class SiteLoop {
     private void take(SiteInbox.Received drawn) {
         boolean wasAnswered = drawn.offset() < answered;
         if (!discriminator.pay(drawn.batch(), wasAnswered)) {
-            // The batch stays unanswered: somebody may raise the budget.
+            // Leave the batch unanswered, because the budget may be raised later.
             leave(Participation.BUDGET_SPENT);
             return;
         }
@@ -183,12 +185,12 @@ public final class SiteLoop {
         }
     }
 
-    /** Counts a gradient, and tells whether the log has lost earlier ones. Under differential privacy the ledger counts. */
+    /** Counts a gradient and returns whether the log has lost earlier ones. With DP-SGD the ledger does this. */
     private boolean isRewound(SiteAnswer answer) {
         return discriminator.privacy().isEmpty() && answer instanceof SiteGradient gradient && !sent.tryCount(gradient);
     }
 
-    /** A discriminator that has diverged or reached its limit never answers again, so the generator must not wait for it. Its state is not saved. */
+    /** Answers a batch. If D diverges or hits its limit, reports failure without saving, so the run can continue. */
     private SiteAnswer answerOrLeave(SyntheticBatch batch) {
         try {
             return discriminator.answer(batch);
@@ -198,7 +200,7 @@ public final class SiteLoop {
         }
     }
 
-    /** Goes on after deleted batches, and saves a snapshot so that no later replay needs them. */
+    /** Skips deleted batches and saves a snapshot, so that no later replay needs them. */
     private void skip(SiteInbox.Delivery missed) {
         if (isReplaying()) {
             observer.lost(position, answered);
@@ -224,16 +226,16 @@ public final class SiteLoop {
     }
 
     /**
-     * Saves the state and tells the generator to go on without this site. Nothing is answered until {@link #rejoin}.
+     * Saves the state and asks the generator to continue without this site. Nothing is answered until {@link #rejoin}.
      *
-     * @param next any state but JOINED. A site's worker makes PAUSED last until someone at the site resumes
+     * @param next any state except JOINED. The site's worker keeps PAUSED until an operator resumes it
      */
     public void leave(Participation next) {
         snapshot();
         transitionTo(next);
     }
 
-    /** Takes part again, at the first unanswered batch, unless the site's state is terminal. */
+    /** Rejoins at the first unanswered batch, unless the site's state is terminal. */
     public void rejoin() {
         if (!participation.state().isTerminal()) {
             transitionTo(Participation.JOINED);
@@ -267,7 +269,7 @@ public final class SiteLoop {
         }
     }
 
-    /** True while the loop repeats batches that it had answered before its start. */
+    /** Whether the loop is replaying batches that were answered before the restart. */
     private boolean isReplaying() {
         return position < answered;
     }

@@ -5,27 +5,27 @@ import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SyntheticBatch;
 
-/** Watches a site from outside: log lines, metrics, events. */
+/** Receives a site's progress, for logs, metrics and events. */
 public interface SiteObserver extends SnapshotSchedule.Observer {
 
-    /** Watches nothing. */
+    /** Ignores all notifications. */
     SiteObserver NONE = new SiteObserver() {};
 
-    /** The site's state changes. Called before masks or manifest are sent, so that a record of it can precede them. */
+    /** The site's state is changing. Called before masks or manifest are sent, so it can be logged first. */
     default void changing(Participation next) {}
 
-    /** The site is ready for new batches, after it has replayed so many. */
+    /** The site is ready for new batches after replaying {@code replayed} old ones. */
     default void started(long position, long replayed) {}
 
-    /** @param gradient with its whole report, also the part that was not sent */
+    /** A batch was answered. The gradient carries the full report, including values that were not sent. */
     default void answered(SyntheticBatch batch, SiteGradient gradient) {}
 
-    /** @param reason completes the sentence "the batch …" */
+    /** A batch was refused. {@code reason} is a phrase that is printed after "the batch". */
     default void refused(long offset, String reason) {}
 
-    /** The copy check has raised an alarm. If the site goes on, only the first alarm since it joined is reported. */
+    /** The copy check raised an alarm. If the site continues, only the first alarm since joining is reported. */
     default void copyAlarm(CopyCheck.Alarm alarm) {}
 
-    /** Retention has deleted answered batches between these offsets, so what D had learnt from them is lost. */
+    /** Retention has deleted answered batches between these offsets, so D's training on them is lost. */
     default void lost(long from, long to) {}
 }

@@ -5,7 +5,7 @@ import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteManifest;
 
-/** Where a site's masks, manifest and answers go out. A call returns when the log has stored what was sent. */
+/** Publishes a site's masks, manifests and answers. Each call returns when the log has stored the data. */
 public interface SiteOutbox {
 
     /**
@@ -16,15 +16,15 @@ public interface SiteOutbox {
     void share(List<SharedMask> masks);
 
     /**
-     * Publishes a manifest. The first one of a session takes the site's name over from older sessions.
+     * Publishes a manifest. The first manifest of a session fences the site's older sessions.
      *
-     * @throws RuntimeException ADG-121, and nothing is sent, if another session has presented itself after this one
+     * @throws RuntimeException ADG-121 if a newer session has published a manifest; nothing is sent
      */
     void present(SiteManifest manifest);
 
-    /** The position that the site's last answer names; 0 if the log holds no answer. */
+    /** The position stored in the site's last answer; 0 if the log holds no answer. */
     long answered();
 
-    /** @param position the offset after the answered batch */
+    /** Publishes an answer; {@code position} is the offset after the answered batch. */
     void answer(SiteAnswer answer, long position);
 }

@@ -3,7 +3,7 @@ package org.asyndgan.core.site;
 import org.asyndgan.core.protocol.GeneratorVersion;
 
 /**
- * What a site's snapshot holds beside weights and Adam's moments.
+ * The contents of a site's snapshot apart from the weights and Adam's moments.
  *
  * @param position next offset to read in the log of batches
  * @param steps optimiser steps of the discriminator, including its warm-up

@@ -8,10 +8,11 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 
 /**
- * The local training of a discriminator before its first answer, so that no queried weights depend on only a few images.
+ * The local training of a discriminator before its first answer, so that no queried weights depend on only a few
+ * images.
  *
- * <p>Distorted copies of the real images stand in for synthetic ones. They resemble the output of an untrained generator: each
- * pixel is moved towards the mean of its class, each channel is shifted, and noise is added.
+ * <p>Distorted copies of the real images stand in for synthetic ones. They resemble the output of an untrained
+ * generator: each pixel is moved towards the mean of its class, each channel is shifted, and noise is added.
  *
  * @param steps optimiser steps, each with a full batch of real images
  * @param random the secret random stream of each step
@@ -21,14 +22,14 @@ public record WarmUp(int steps, LongFunction<RandomGenerator> random) {
     /** The number of steps at every site without differential privacy. */
     public static final int STEPS = 200;
 
-    /** No warm-up, for differential privacy: there a real image may be read only by a step that adds noise. */
+    /** No warm-up. Used with differential privacy, where only steps that add noise may read real images. */
     public static final WarmUp NONE = new WarmUp(0, step -> null);
 
     private static final double MAX_DETAIL = 0.7;
     private static final double MAX_SHIFT = 0.3;
     private static final double MAX_NOISE = 0.3;
 
-    /** Returns a distorted copy of each real pair of a step, rounded to 8 bits. */
+    /** Returns a distorted copy of each real sample of a step, rounded to 8 bits. */
     List<TrainingSample> distort(List<TrainingSample> real, long step) {
         RandomGenerator stream = random.apply(step);
         return real.stream().map(pair -> distort(pair, stream)).toList();

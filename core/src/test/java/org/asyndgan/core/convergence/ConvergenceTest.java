@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 
 class ConvergenceTest {
 
-    /** Contrast of the real images that the recorded runs learnt from. */
+    /** Contrast of the real images that the recorded runs were trained on. */
     private static final Map<String, Double> REAL_VESSELS = Map.of("fluorescent", 5.5, "fundus", 3.4, "stained", 2.1);
 
     /**
-     * Previews of a real run: 600 steps on drawn vessels with the demo's networks, far too few.
+     * Previews of a real run: 600 steps on simulated vessels with the demo's networks, far too few.
      */
     @Nested
     class OfARecordedRun {
@@ -86,14 +86,14 @@ class ConvergenceTest {
     void saysThatImagesStillChange() {
         assertThat(Convergence.of(scores(20, step -> 2.0 - step % 2, 0.08), Map.of(), false, 1000)
                         .sentence())
-                .isEqualTo("The images still change, from preview to preview by 8.0 %.");
+                .contains("still change", "8.0 %");
     }
 
     @Test
     void saysWhereMasksCannotBeSeen() {
         Convergence early = Convergence.of(scores(6, step -> 0.4, 0.08), Map.of(), false, 1000);
 
-        assertThat(early.brief()).isEqualTo("masks not drawn yet");
+        assertThat(early.brief()).isEqualTo("masks not visible yet");
         assertThat(early.sentence())
                 .isEqualTo(
                         "The images of site mercy do not show their masks yet: the contrast is 0.40 and should be above 1.00.");

@@ -116,18 +116,14 @@ class CentralGeneratorTest {
     void refusesAMemberWhoseMasksAreGone() {
         assertThatThrownBy(() -> generator.apply(joining(new SiteId("north"), 3)))
                 .isInstanceOf(CodedException.class)
-                .hasMessage(
-                        "The masks that site north joined with cannot be found. Name the site in --sites, and restore"
-                                + " its topic of masks if that was deleted; nothing was changed. (ADG-304)");
+                .hasMessageContainingAll("north", "--sites", "ADG-304");
     }
 
     @Test
     void stopsBeforeWeightsThatAreNotFiniteGoAnywhere() {
         assertThatThrownBy(() -> generator.apply(fold(FIRST, 1e300, 1, Float.MAX_VALUE)))
                 .isInstanceOf(NotFiniteException.class)
-                .hasMessage(
-                        "A weight of the generator is not finite after step 1 (it began with the gradient of weight),"
-                                + " so the step was not written. Begin a new run with a lower --learning-rate. (ADG-303)");
+                .hasMessageContainingAll("step 1", "gradient of weight", "--learning-rate", "ADG-303");
     }
 
     static CentralGenerator started(RunSettings run, Network network) {

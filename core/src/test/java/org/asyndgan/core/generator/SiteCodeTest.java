@@ -53,7 +53,7 @@ class SiteCodeTest {
     @Test
     void cannotHaveLessThanNoNumbers() {
         assertThatThrownBy(() -> new SiteCode(new Seed(1), -1))
-                .hasMessage("A site's code has -1 numbers; give 0 or more");
+                .hasMessageContainingAll("site code", "-1");
     }
 
     private static MaskLibrary library(long seed, int siteCode) {

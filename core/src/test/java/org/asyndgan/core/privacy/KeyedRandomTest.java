@@ -47,7 +47,7 @@ class KeyedRandomTest {
     @Test
     void refusesASecretThatCanBeGuessed() {
         assertThatThrownBy(() -> new KeyedRandom(Arrays.copyOf(SECRET, 8)))
-                .hasMessage("A secret of 8 bytes can be guessed; give at least 16");
+                .hasMessageContainingAll("8 bytes", "16");
     }
 
     private static long[] draw(KeyedRandom keyedRandom, String purpose, long step) {

@@ -93,7 +93,7 @@ class PrivacyLedgerTest {
                         }
                     })
                     .isInstanceOf(LedgerException.class)
-                    .hasMessageContaining("does not hold a step that this site has answered")
+                    .hasMessageContaining("is missing a step")
                     .hasMessageEndingWith("(ADG-421)");
         }
     }
@@ -192,7 +192,7 @@ class PrivacyLedgerTest {
 
         assertThatThrownBy(() -> PrivacyLedger.open(folder, "patient", secret(1), () -> Instant.EPOCH))
                 .isInstanceOf(LedgerException.class)
-                .hasMessageContaining("counts by image and cannot go on by patient");
+                .hasMessageContainingAll("patient", "privacy-unit=image");
     }
 
     @Test

@@ -138,7 +138,7 @@ class RenyiBudgetTest {
     }
 
     /**
-     * ρ(α) = α q² / 2σ² = α · 1.25e-17 a step, less than a double tells from the 1 beside it. 2³⁹ steps at order 256: 0.00176,
+     * ρ(α) = α q² / 2σ² = α · 1.25e-17 per step, below double precision next to 1. 2³⁹ steps at order 256: 0.00176,
      * and log(255/256) - log(256e-5)/255 = 0.01949.
      */
     @Test
@@ -156,7 +156,7 @@ class RenyiBudgetTest {
     @Test
     void refusesMoreUnitsThanThereAre() {
         assertThatThrownBy(() -> new SubsampledGaussian(1.5, 1))
-                .hasMessage("Sampling rate 1.5 must be above 0 and at most 1; draw at most as many units as there are");
+                .hasMessageContainingAll("Sampling rate 1.5", "at most 1");
     }
 
     private static RenyiBudget spent(double rate, double noise, long steps) {

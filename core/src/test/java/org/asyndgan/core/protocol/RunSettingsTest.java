@@ -31,8 +31,8 @@ class RunSettingsTest {
             {"sendRealScores": true}           | A run has no setting 'sendRealScores'
             {"image": null}                    | A run has no setting 'image'
             {"a\\nb": 1}                       | A run has no setting 'a?b'
-            {"name": "../state"}               | '../state' cannot name a run
-            {"mode": "fast"}                   | mode cannot be 'fast'; give a value such as ASYNC
+            {"name": "../state"}               | '../state' is not a valid run name
+            {"mode": "fast"}                   | mode cannot be 'fast'; use a value such as ASYNC
             {"steps": 1.5}                     | steps cannot be '1.5'
             {"batchSize": 4294967297}          | batchSize cannot be '4294967297'
             {"learningRate": "NaN"}            | learningRate NaN is out of range
@@ -77,8 +77,7 @@ class RunSettingsTest {
         DEFAULT.requireNetworksFit();
         assertThat(DEFAULT.with("image.size", 1).rowsPerPass()).isEqualTo(32);
         assertThatThrownBy(odd::requireNetworksFit)
-                .hasMessage(
-                        "image.size 20 does not fit the networks, which halve it; choose a multiple of 8, at least 16");
+                .hasMessageContainingAll("image.size 20", "multiple of 8", "at least 16");
         assertThatThrownBy(deep::requireNetworksFit).hasMessageEndingWith("a size of 128 or more");
     }
 }

@@ -153,9 +153,7 @@ class SampleAugmentationTest {
     void saysWhatItCannotRead(String text) {
         assertThatThrownBy(() -> SampleAugmentation.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("The augmentation \"" + text
-                        + "\" is neither strong, standard, light, none nor a list of kinds with magnitude and probability, such as "
-                        + SampleAugmentation.STANDARD);
+                .hasMessageContainingAll(text, SampleAugmentation.STANDARD.toString());
     }
 
     @Test

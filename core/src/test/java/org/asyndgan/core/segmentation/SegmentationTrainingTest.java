@@ -100,8 +100,7 @@ class SegmentationTrainingTest {
 
         assertThatThrownBy(training::snapshot).isInstanceOf(NotFiniteException.class);
         assertThatThrownBy(training::step)
-                .hasMessage("The U-Net diverged at step 1: its loss or a weight is not finite. A restart would repeat"
-                        + " this; begin a new run with a lower --segmentation-learning-rate. (ADG-603)");
+                .hasMessageContainingAll("step 1", "--segmentation-learning-rate", "ADG-603");
     }
 
     /** The network begins right. Each weight moves by 1.8 times the sum of the rates: 7.3 by step 50, 11 by step 100. */

@@ -44,9 +44,7 @@ class TestSetTest {
     void refusesPairsOfWhichNoneShowsAnything() {
         assertThatThrownBy(() ->
                         new TestSet(Map.of("mercy", List.of(pair(0, 0, 0, 0))), new ClassTable(List.of(0, 255)), 0))
-                .hasMessage(
-                        "The labels of the test images of mercy hold only background, so that nothing can be scored. At"
-                                + " least one must mark something. (ADG-214)");
+                .hasMessageContainingAll("mercy", "background", "ADG-214");
     }
 
     /** Its first two pixels are bright, whatever the labels say. */

@@ -40,7 +40,7 @@ class TiledPredictionTest {
             assertThatThrownBy(() -> new TiledPrediction(new AveragedPrediction(network, Augmentation.NONE.flips()), 8)
                             .of(FloatTensor.zeros(1, 8, 7)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("A length of 7 pixels holds no window of 8");
+                    .hasMessageContainingAll("side 7", "size 8");
         }
     }
 }

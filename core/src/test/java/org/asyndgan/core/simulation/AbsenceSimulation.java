@@ -84,7 +84,7 @@ class AbsenceSimulation {
         assertThat(simulated.replayedChecksum()).isEqualTo(simulated.generator().checksum());
     }
 
-    /** A null record ends whoever reads it, as one does that decompresses beyond the heap. */
+    /** A null record crashes its reader, like a record that decompresses beyond the heap. */
     @Test
     void aRunWithoutASiteReadsNoNewRecordOfItAndKeepsItsPrivacyStatement() {
         SimulatedRun simulated = new SimulatedRun(SYNC, TinySites.in(root, "mercy", "st-mary"), 5);

@@ -16,7 +16,7 @@ public final class MemoryAccount implements PrivacyAccount {
     private final DpSgdSettings training;
     private final long most;
 
-    /** Of a site that draws two of its images a step, with noise 1. */
+    /** The account of a site that samples two images per step, with noise 1. */
     public MemoryAccount(int images, long most) {
         this(
                 new DpSgdSettings(
@@ -24,7 +24,7 @@ public final class MemoryAccount implements PrivacyAccount {
                 most);
     }
 
-    /** @param most steps that it pays for */
+    /** Creates an account that pays for at most {@code most} steps. */
     public MemoryAccount(DpSgdSettings training, long most) {
         this.training = training;
         this.most = most;

@@ -59,7 +59,7 @@ public final class SimulatedRun {
     private GeneratorLoop loop;
     private long nanos;
 
-    /** @param folders one a site, with 8 x 8 grey images and labels 0 and 255 */
+    /** Takes one folder per site, with 8 x 8 greyscale images and labels 0 and 255. */
     public SimulatedRun(RunSettings run, List<Path> folders, long seed) {
         this.run = run;
         this.random = new SplittableRandom(seed);
@@ -190,7 +190,7 @@ public final class SimulatedRun {
         }
     }
 
-    /** Enough turns for everything that can happen within a step. */
+    /** Enough polls for everything that can happen within a step. */
     public void turnAWhile(Runnable worker) {
         for (int turn = 0; turn < 50; turn++) {
             worker.run();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Releases of runs whose workers die, the generator in the middle of its release too. */
+/** Synthetic data sets of runs whose workers crash, including the generator while it publishes. */
 class SyntheticDatasetSimulation {
 
     private static final int SCHEDULES = Integer.getInteger("org.asyndgan.schedules", 60);

@@ -26,7 +26,7 @@ class DiscriminatorAugmentationTest {
     private static final RunSettings PLAIN = RunSettings.DEFAULT.with("image.size", SIDE);
     private static final RunSettings RUN = PLAIN.with("discriminator.augmented", true);
 
-    /** ⟨A(ŷ + u) - A(ŷ), v⟩ = ⟨u, Aᵀv⟩ for what is done to an image, whatever was drawn. */
+    /** ⟨A(ŷ + u) - A(ŷ), v⟩ = ⟨u, Aᵀv⟩ for every sampled image transform A. */
     @Test
     void carriesAGradientBackToWhereItsPixelsCameFrom() {
         FloatTensor images = random(1, ROWS, 3, SIDE, SIDE);

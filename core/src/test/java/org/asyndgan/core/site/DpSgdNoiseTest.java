@@ -159,7 +159,7 @@ class DpSgdNoiseTest {
         return half;
     }
 
-    /** @param weight of the network, which is part of the history */
+    /** The network's {@code weight} is part of the history. */
     private DpSgdStep half(PrivacyAccount account, float weight) {
         var loss = new PatchLoss(AdversarialLoss.LEAST_SQUARES);
         return new DpSgdStep(TinySite.RUN, new LinearNetwork(3, 1, weight, 0, 0), loss, site.masks, account);

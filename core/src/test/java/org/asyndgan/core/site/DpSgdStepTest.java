@@ -148,7 +148,7 @@ class DpSgdStepTest {
         assertThat(both).isCloseTo(500, within(110));
     }
 
-    /** With the same coins each unit is drawn at a rate of 1, and some are at lower ones: these must give what they gave. */
+    /** With the same random stream, a unit must yield the same sample at a lower rate as at rate 1. */
     @Test
     void whatAUnitGivesDoesNotDependOnWhichOthersAreDrawn() {
         for (int seed = 0; seed < 50; seed++) {

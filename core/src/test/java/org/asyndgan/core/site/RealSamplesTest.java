@@ -42,7 +42,7 @@ class RealSamplesTest {
         assertThat(own(masks.count() + 2).at(0)).hasSize(masks.count() + 2);
     }
 
-    /** n masks, 2 a step, 1000 steps: each 2000 / n times but for five standard deviations. */
+    /** n masks, 2 per step, 1000 steps: each is used 2000 / n times, within five standard deviations. */
     @Test
     void eachIsAsLikelyAsAnother() {
         RealSamples own = own(2);

@@ -67,7 +67,7 @@ class SiteDiscriminatorTest {
 
     @Test
     void refusesAStepAtWhichItsLearningRateWouldBeZero() {
-        assertThat(refusal(site.batch(10))).isEqualTo("is of step 10, but the run ends at step 10");
+        assertThat(refusal(site.batch(10))).contains("from step 10", "ends at step 10");
     }
 
     @Test

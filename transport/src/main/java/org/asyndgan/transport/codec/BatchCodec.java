@@ -10,7 +10,7 @@ import org.asyndgan.schemas.MaskUseField;
 
 record BatchCodec(PixelCodec pixels, SiteId site) implements Codec<SyntheticBatch, BatchMessage> {
 
-    /** A site chooses its mask ids, so the longest one must fit: up to 3 bytes a character, its length, and the flip. */
+    /** Sites choose their mask ids, so the longest must fit: up to 3 bytes per character, the length and the flip. */
     private static final int MASK_USE_BYTES = 3 * Fields.MAX_NAME + 3;
 
     @Override

@@ -12,13 +12,13 @@ interface Codec<T, M extends SpecificRecord> {
 
     M encode(T value);
 
-    /** @throws IllegalArgumentException if the message says what it must not */
+    /** Converts a message; throws {@link IllegalArgumentException} if its content is invalid. */
     T decode(M message);
 
     /** The record's key; null if the topic has no keys. */
     String key(T value);
 
-    /** Upper bound of the bytes that a message has beside its numbers and short texts. */
+    /** Upper bound on a message's size in bytes, excluding its numbers and short strings. */
     default long payloadBytes() {
         return 0;
     }

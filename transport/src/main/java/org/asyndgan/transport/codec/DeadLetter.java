@@ -5,7 +5,7 @@ import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.SiteId;
 
 /**
- * Where a refused record lies, and why it was refused.
+ * The location of a rejected record and the reason for rejecting it.
  *
  * @param site the site that it concerns, if any
  */

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.schemas.DeadLetterMessage;
 
-/** @param writer empty for the centre */
+/** Converts the dead letters of one writer: a site, or the centre if {@code writer} is empty. */
 record DeadLetterCodec(Optional<SiteId> writer) implements Codec<DeadLetter, DeadLetterMessage> {
 
     @Override

@@ -7,7 +7,7 @@ import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.schemas.EventMessage;
 
-/** @param writer empty for the centre, whose events may be larger because they have entries for each site */
+/** Converts the events of a site, or the centre's larger events (with per-site entries) if {@code writer} is empty. */
 record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessage> {
 
     private static final int MAX_SITE_ENTRIES = 200;

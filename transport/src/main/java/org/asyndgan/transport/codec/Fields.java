@@ -10,10 +10,10 @@ import org.asyndgan.schemas.RejectionField;
 import org.asyndgan.schemas.RejectionKind;
 import org.asyndgan.schemas.VersionField;
 
-/** Checks of single fields, and the small parts that several messages share. All throw {@link IllegalArgumentException}. */
+/** Field checks and conversions shared by several messages. Checks throw {@link IllegalArgumentException}. */
 final class Fields {
 
-    /** Characters of a name or id. */
+    /** Maximum length of a name or id, in characters. */
     static final int MAX_NAME = 200;
 
     private static final int MAX_REASON = 600;
@@ -50,7 +50,7 @@ final class Fields {
         return text.substring(0, Math.min(text.length(), characters));
     }
 
-    /** A stranger's text as one short line that a log or terminal may show. */
+    /** Sanitises untrusted text into one short line that is safe for logs and terminals. */
     static String line(String text) {
         return cut(text, MAX_REASON).replaceAll("\\p{Cc}", "?");
     }

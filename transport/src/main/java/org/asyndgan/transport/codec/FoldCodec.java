@@ -16,7 +16,7 @@ import org.asyndgan.schemas.MemberStatus;
 
 record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
 
-    /** A site takes less than 8 KiB of a record, with the longest name and reasons. */
+    /** Each site needs less than 8 KiB per record, even with the longest name and reasons. */
     private static final int MAX_BYTES = 16 << 20;
 
     @Override

@@ -12,7 +12,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.schemas.LabelsField;
 import org.asyndgan.schemas.TensorField;
 
-/** Masks, images and gradients of one run, one byte an element. Decoding refuses every shape but the run's. */
+/** Converts masks, images and gradients at one byte per element. Decoding rejects shapes that differ from the run's. */
 record PixelCodec(int batchSize, int channels, int size, int classes) {
 
     PixelCodec(RunSettings run) {
@@ -31,7 +31,7 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         return new LabelsField(labels.height(), labels.classes(), ByteBuffer.wrap(labels.toArray()));
     }
 
-    /** Values in [-1, 1] are off by at most 1/255. */
+    /** Quantises images in [-1, 1] with an error of at most 1/255. */
     static TensorField encode(FloatTensor images) {
         return tensor(images, List.of(), EightBit.encode(images));
     }
@@ -49,7 +49,7 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
     LabelMap labels(LabelsField mask) {
         Fields.require(
                 mask.getSize() == size && mask.getClasses() == classes,
-                "the mask has size %d and %d classes, the run %d and %d",
+                "the mask has size %d and %d classes, but the run requires %d and %d",
                 mask.getSize(),
                 mask.getClasses(),
                 size,
@@ -59,23 +59,23 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         for (byte label : labels) {
             highest = Math.max(highest, label & 0xFF);
         }
-        Fields.require(highest < classes, "label %d is none of %d classes", highest, classes);
+        Fields.require(highest < classes, "label %d is out of range for %d classes", highest, classes);
         return LabelMap.adopt(size, size, classes, labels);
     }
 
-    /** Shape [C, H, W]. */
+    /** Decodes an image of shape [C, H, W]. */
     FloatTensor image(TensorField tensor) {
         int[] shape = shape(tensor, channels, size, size);
         return EightBit.decode(bytes(tensor.getData(), imageBytes()), shape);
     }
 
-    /** Shape [B, C, H, W]. */
+    /** Decodes images of shape [B, C, H, W]. */
     FloatTensor images(TensorField tensor) {
         int[] shape = shape(tensor, batchSize, channels, size, size);
         return EightBit.decode(bytes(tensor.getData(), batchSize * imageBytes()), shape);
     }
 
-    /** Shape [B, C, H, W]. Elements that were not finite arrive as NaN, which the generator counts as a fault of the site. */
+    /** Decodes a gradient [B, C, H, W]. Non-finite elements become NaN, which counts as a fault of the site. */
     FloatTensor gradient(TensorField tensor) {
         int[] shape = shape(tensor, batchSize, channels, size, size);
         double[] factors =
@@ -93,7 +93,7 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         Fields.require(
                 given.size() == expected.length, "the tensor has %d axes, not %d", given.size(), expected.length);
         List<Integer> ofRun = Arrays.stream(expected).boxed().toList();
-        Fields.require(ofRun.equals(given), "the tensor has shape %s, the run %s", given, ofRun);
+        Fields.require(ofRun.equals(given), "the tensor has shape %s, but the run requires %s", given, ofRun);
         return expected;
     }
 

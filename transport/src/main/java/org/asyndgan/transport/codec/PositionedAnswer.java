@@ -3,8 +3,8 @@ package org.asyndgan.transport.codec;
 import org.asyndgan.core.protocol.SiteAnswer;
 
 /**
- * An answer as it stands in a site's topic of gradients.
+ * An answer as stored in a site's gradient topic.
  *
- * @param position offset after the answered batch in the site's topic of batches
+ * @param position offset after the answered batch in the site's batch topic
  */
 public record PositionedAnswer(SiteAnswer answer, long position) {}

@@ -9,10 +9,10 @@ import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 
 /**
- * Walks through an Avro value without building it, to see that every length in it stays inside the bytes.
+ * Traverses an Avro value without building it, to check that every encoded length fits within the input.
  *
- * <p>Avro's own reader believes a length and allocates it before it looks whether so many bytes are there; a few broken
- * bytes could so ask for gigabytes and end a worker. The walk itself allocates nothing that grows with the value.
+ * <p>Avro's reader allocates a declared length before checking that the bytes exist, so a few corrupt bytes could
+ * request gigabytes and crash a worker. This traversal allocates nothing that grows with the value.
  */
 final class RecordBounds {
 
@@ -25,11 +25,11 @@ final class RecordBounds {
     }
 
     /**
-     * Walks through a value.
+     * Checks the lengths in a value.
      *
-     * @param schema that the value was written with
+     * @param schema the writer's schema
      * @param offset of the first byte of the value
-     * @throws IOException if the value ends too early or too late
+     * @throws IOException if the value is truncated or has trailing bytes
      * @throws AvroRuntimeException if it does not fit the schema
      */
     static void check(Schema schema, byte[] value, int offset) throws IOException {
@@ -71,7 +71,7 @@ final class RecordBounds {
         }
     }
 
-    /** Each item of our contracts takes a byte at least, so more items than bytes cannot be. */
+    /** Every item in our schemas takes at least one byte, so the count cannot exceed the remaining bytes. */
     private void walkItems(long count, Schema item, boolean withKeys) throws IOException {
         requireRest(count);
         for (long i = 0; i < count; i++) {
@@ -92,7 +92,7 @@ final class RecordBounds {
             throw new AvroRuntimeException("length " + bytes + " is negative");
         }
         if (bytes > rest.available()) {
-            throw new EOFException("length " + bytes + " reaches over its end, " + rest.available() + " bytes away");
+            throw new EOFException("length " + bytes + " exceeds the remaining " + rest.available() + " bytes");
         }
     }
 

@@ -39,8 +39,8 @@ import org.asyndgan.transport.TransportException;
 /**
  * Writes and reads the values of topics with the schemas of a registry. Thread-safe.
  *
- * <p>Schemas are cached, so the registry is needed only for the first record of each. Every method that asks it throws a {@link
- * TransportException} if it is away (ADG-102, retriable) or refuses (ADG-109).
+ * <p>Schemas are cached, so the registry is contacted only once per schema. Methods throw {@link TransportException} if
+ * it is unreachable (ADG-102, retriable) or rejects a request (ADG-109).
  */
 public final class SchemaRegistry implements AutoCloseable {
 
@@ -49,14 +49,14 @@ public final class SchemaRegistry implements AutoCloseable {
     private static final int CACHED_SCHEMAS = 1000;
     private static final String COMPATIBILITY = "FULL_TRANSITIVE";
 
-    /** The code that Confluent's client gives to an error whose body is no JSON. */
+    /** The error code that Confluent's client reports when a response body is not JSON. */
     private static final int NO_JSON = 50005;
 
     /** Converts timestamps, the one logical type of our messages. */
     private static final SpecificData DATA = new EventMessage().getSpecificData();
 
     static {
-        // Avro instantiates only classes that one list for the whole process trusts.
+        // Avro instantiates only classes on a process-wide allow list.
         String messages = EventMessage.class.getPackageName();
         ClassSecurityValidator.setGlobal(
                 ClassSecurityValidator.composite(ClassSecurityValidator.getGlobal(), type -> type.getPackageName()
@@ -67,7 +67,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private final SchemaRegistryClient client;
     private final Map<TopicKind, Integer> ids = new ConcurrentHashMap<>();
 
-    /** Does not connect yet. */
+    /** Creates a client without connecting. */
     public SchemaRegistry(RegistrySettings settings) {
         Map<String, Object> properties = new HashMap<>(settings.client());
         int timeoutMillis = Math.toIntExact(settings.timeout().toMillis());
@@ -88,7 +88,7 @@ public final class SchemaRegistry implements AutoCloseable {
     }
 
     /**
-     * Registers the schemas that are missing, with FULL_TRANSITIVE compatibility. Only reads if none is.
+     * Registers missing schemas with FULL_TRANSITIVE compatibility. Writes nothing if all are present.
      *
      * @throws TransportException ADG-104 if the registry holds an incompatible version
      */
@@ -100,8 +100,8 @@ public final class SchemaRegistry implements AutoCloseable {
     private void register(TopicKind kind) {
         String subject = kind.subject();
         String action = "register " + subject;
-        // Set before comparing, for the default may be NONE; and after, for some registries have no rule for a new
-        // subject.
+        // Set the level before the check, because the default may be NONE, and again after registering, because some
+        // registries keep no rule for a new subject.
         ask(action, () -> client.updateCompatibility(subject, COMPATIBILITY));
         List<String> problems = ask(action, () -> client.testCompatibilityVerbose(subject, contract(kind)))
                 .orElse(List.of());
@@ -125,14 +125,14 @@ public final class SchemaRegistry implements AutoCloseable {
                 topic.name(), topic.partition().partition(), topic.key(value).orElse(null), write(topic, value));
     }
 
-    /** @throws TransportException ADG-105 if the schema is not registered, ADG-122 above {@link Topic#maxBytes} */
+    /** Serialises a value. Fails with ADG-105 for an unregistered schema and ADG-122 above {@link Topic#maxBytes}. */
     public <T> byte[] write(Topic<T> topic, T value) {
         byte[] bytes = serialise(topic.kind(), topic.encode(value));
         if (bytes.length > topic.maxBytes()) {
             throw new TransportException(
                     ErrorCode.RECORD_TOO_LARGE,
                     "A record for " + topic + " has " + bytes.length + " bytes, but the run file allows "
-                            + topic.maxBytes() + ". This is a fault of the program; please report it.",
+                            + topic.maxBytes() + ". This is a bug; please report it.",
                     null);
         }
         return bytes;
@@ -165,14 +165,14 @@ public final class SchemaRegistry implements AutoCloseable {
         }
         TopicKind kind = topic.kind();
         int id = ByteBuffer.wrap(value).getInt(1);
-        // The proxy answers a negative id with 403, which would end the reader.
+        // The proxy answers a negative id with 403, which would be fatal to the reader.
         Optional<ParsedSchema> named = id < 0
                 ? Optional.empty()
                 : ask("look up schema " + id, () -> client.getSchemaBySubjectAndId(kind.subject(), id));
         if (!(named.orElse(null) instanceof AvroSchema writer)
                 || !kind.subject().equals(writer.name())) {
             return new Decoded.Refused<>(
-                    "names schema " + id + ", which is no " + kind.schema().getName());
+                    "names schema " + id + ", which is not a " + kind.schema().getName());
         }
         try {
             RecordBounds.check(writer.rawSchema(), value, HEADER_BYTES);
@@ -181,7 +181,7 @@ public final class SchemaRegistry implements AutoCloseable {
                     new SpecificDatumReader<SpecificRecord>(writer.rawSchema(), kind.schema(), DATA).read(null, bytes));
         } catch (IOException | AvroRuntimeException | UnsupportedOperationException e) {
             String why = Objects.requireNonNullElse(e.getMessage(), "it ends too early");
-            return new Decoded.Refused<>("is no whole " + kind.schema().getName() + ": " + why);
+            return new Decoded.Refused<>("is not a valid " + kind.schema().getName() + ": " + why);
         }
     }
 
@@ -207,7 +207,7 @@ public final class SchemaRegistry implements AutoCloseable {
         return ask("look up " + kind.subject(), () -> client.getId(kind.subject(), contract(kind)));
     }
 
-    /** Returns nothing if the registry answers "not found". */
+    /** Sends a request; returns empty if the registry responds with "not found". */
     private <T> Optional<T> ask(String action, Request<T> request) {
         try {
             return Optional.ofNullable(request.send());
@@ -229,7 +229,7 @@ public final class SchemaRegistry implements AutoCloseable {
             throw failure(
                     ErrorCode.REGISTRY_REFUSES,
                     "refused to " + action + ": " + e.getMessage()
-                            + ". Check the URL and the kit; after an update of the program the operator repeats provision.",
+                            + ". Check the URL and the kit; after an upgrade, the operator must run provision again.",
                     e);
         }
     }
@@ -238,21 +238,21 @@ public final class SchemaRegistry implements AutoCloseable {
         return failure(
                 ErrorCode.SCHEMA_NOT_REGISTERED,
                 "does not know this program's " + kind.schema().getName()
-                        + ". Use the same version as the generator, and let the operator repeat provision with it.",
+                        + ". Use the same version as the generator, and ask the operator to run provision again with it.",
                 null);
     }
 
     private TransportException unreachable(Exception cause) {
         String why = Faults.ofConnection(cause)
-                .orElse(cause.getMessage() + ". Check the URL (registry) and whether the registry is started.");
+                .orElse(cause.getMessage() + ". Check the URL (registry) and whether the registry is running.");
         return failure(ErrorCode.REGISTRY_UNREACHABLE, "cannot be reached: " + why, cause);
     }
 
     private TransportException noRegistry(Exception cause) {
         return new TransportException(
                 ErrorCode.REGISTRY_UNREACHABLE,
-                "What answers at " + settings.printedUrl()
-                        + " is no schema registry; it may be the login page of a network."
+                "The server at " + settings.printedUrl()
+                        + " is not a schema registry; it may be a network's login page."
                         + " Check the URL (Apicurio's ends in /apis/ccompat/v7), and log in to the network if it asks for that.",
                 cause);
     }

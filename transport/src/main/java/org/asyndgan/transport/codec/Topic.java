@@ -7,7 +7,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.transport.Decoded;
 
 /**
- * A Kafka topic with the codec of its values. Topics of one name are equal. Thread-safe.
+ * A Kafka topic with the codec of its values. Topics with the same name are equal. Thread-safe.
  *
  * @param <T> the type of its values
  */
@@ -21,7 +21,7 @@ public final class Topic<T> {
     private final Optional<SiteId> site;
     private final Codec<T, SpecificRecord> codec;
 
-    @SuppressWarnings("unchecked") // Topics pairs each channel with the codec of its message.
+    @SuppressWarnings("unchecked") // Topics matches each kind with the codec of its message.
     Topic(String name, TopicKind kind, Optional<SiteId> site, Codec<T, ?> codec) {
         this.name = name;
         this.kind = kind;
@@ -37,22 +37,22 @@ public final class Topic<T> {
         return kind;
     }
 
-    /** Empty for the topics of the centre and of the federation. */
+    /** The owning site; empty for topics of the centre and the federation. */
     public Optional<SiteId> site() {
         return site;
     }
 
-    /** The only partition: the order of records is part of the training. */
+    /** The topic's only partition; training depends on the order of records. */
     public TopicPartition partition() {
         return new TopicPartition(name, 0);
     }
 
-    /** Size of the largest value, uncompressed, by the run file. Larger ones are neither written nor decoded. */
+    /** Maximum uncompressed value size under the run's settings. Larger values are neither written nor decoded. */
     public int maxBytes() {
         return Math.toIntExact(FRAME_BYTES + codec.payloadBytes());
     }
 
-    /** Empty for events and dead letters. */
+    /** The record key; empty for events and dead letters. */
     public Optional<String> key(T value) {
         return Optional.ofNullable(codec.key(value));
     }
@@ -61,7 +61,7 @@ public final class Topic<T> {
         return codec.encode(value);
     }
 
-    /** @param message of the channel's schema */
+    /** Validates and converts a message that has this topic's schema. */
     public Decoded<T> decode(SpecificRecord message) {
         try {
             return new Decoded.Valid<>(codec.decode(message));

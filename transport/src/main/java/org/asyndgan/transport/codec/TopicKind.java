@@ -14,15 +14,15 @@ import org.asyndgan.schemas.RevocationMessage;
 import org.asyndgan.schemas.RunMessage;
 import org.asyndgan.schemas.SampleMessage;
 
-/** A kind of topic: the second part of its name, its message, and how long its records stay. */
+/** A kind of topic: the second part of its name, its message type and its retention. */
 public enum TopicKind {
     /** Generator to all: the settings of each run, and whether it has finished. */
     RUNS(RunMessage.getClassSchema(), Retention.LATEST),
-    /** Operator to generator: sites that are shut out. */
+    /** Operator to generator: revoked sites. */
     REVOKED(RevocationMessage.getClassSchema(), Retention.LATEST),
-    /** Site to generator: that it takes part. */
+    /** Site to generator: manifests with the site's participation state. */
     SITES(ManifestMessage.getClassSchema(), Retention.LATEST),
-    /** Site to generator: masks to draw from. */
+    /** Site to generator: masks to generate images from. */
     MASKS(MaskMessage.getClassSchema(), Retention.ALL),
     /** Generator to site: batches to answer. */
     SYNTHETIC(BatchMessage.getClassSchema(), Retention.RECENT),
@@ -30,13 +30,13 @@ public enum TopicKind {
     GRADIENTS(GradientMessage.getClassSchema(), Retention.RECENT),
     /** Generator to itself, the live page and auditors: the decisions of each step. */
     JOURNAL(FoldMessage.getClassSchema(), Retention.ALL),
-    /** Generator to trainer: the released pairs. */
+    /** Generator to trainer: the synthetic data set. */
     SAMPLES(SampleMessage.getClassSchema(), Retention.ALL),
     /** Generator to the live page: images of a few fixed masks. */
     PREVIEWS(PreviewMessage.getClassSchema(), Retention.RECENT),
-    /** All to the live page. */
+    /** All workers to the live page: monitoring events. */
     EVENTS(EventMessage.getClassSchema(), Retention.RECENT),
-    /** Generator and sites to people: records that were refused. */
+    /** Generator and sites to operators: rejected records. */
     DEAD(DeadLetterMessage.getClassSchema(), Retention.RECENT);
 
     @SuppressWarnings("ImmutableEnumChecker") // Nobody changes the schema of a generated class.
@@ -53,7 +53,7 @@ public enum TopicKind {
         return schema;
     }
 
-    /** The registry's subject: the full name of the message, as by Confluent's {@code RecordNameStrategy}. */
+    /** The registry's subject: the full name of the message, as in Confluent's {@code RecordNameStrategy}. */
     public String subject() {
         return schema.getFullName();
     }
@@ -62,18 +62,18 @@ public enum TopicKind {
         return retention;
     }
 
-    /** {@code F.kind}: the whole name of {@link #RUNS} and {@link #REVOKED}, the beginning of all others. */
+    /** Returns {@code F.kind}: the full name of {@link #RUNS} and {@link #REVOKED}, and the prefix of all others. */
     public String stem(String federation) {
         return federation + "." + name().toLowerCase(Locale.ROOT);
     }
 
     /** Which records a topic keeps. */
     public enum Retention {
-        /** All, until the operator deletes the topic. */
+        /** All records, until the operator deletes the topic. */
         ALL,
-        /** The latest of each key. */
+        /** The latest record of each key. */
         LATEST,
-        /** Those within the brokers' default retention, 7 days unless the operator has set another. */
+        /** Records within the brokers' default retention, which is 7 days unless configured otherwise. */
         RECENT
     }
 }

@@ -19,23 +19,24 @@ import org.asyndgan.imaging.dataset.SiteName;
 /**
  * The topics of run R in federation F: {@code F.journal.R}, {@code F.masks.S.R} for site S, and so on.
  *
- * <p>The run stands last and no name has a dot, so a right to the prefix {@code F.masks.S.} covers all runs of that one site.
- * Kafka refuses two topics that differ only in '.' against '_'. That cannot happen here, because only S may have a '_'.
+ * <p>The run comes last and names contain no dots, so an ACL on the prefix {@code F.masks.S.} covers all runs of
+ * exactly one site. Kafka rejects topics that differ only in '.' versus '_', which cannot occur here because only S may
+ * contain '_'.
  */
 public record Topics(String federation, RunSettings run) {
 
-    /** Stands for S in the centre's topics of events and dead letters. */
+    /** Replaces S in the centre's event and dead-letter topics. */
     public static final String CENTRE = SiteName.CENTRE;
 
     public Topics {
         requireFederationName(federation);
     }
 
-    /** @throws IllegalArgumentException if the name cannot be the first part of a topic's */
+    /** Throws {@link IllegalArgumentException} if the name is not valid as a topic prefix. */
     public static void requireFederationName(String name) {
         if (!name.matches("[a-z0-9][a-z0-9-]{0,59}")) {
             throw new IllegalArgumentException(
-                    "\"" + name + "\" cannot name a federation: use lower-case letters, digits and"
+                    "\"" + name + "\" is not a valid federation name: use lower-case letters, digits and"
                             + " '-', at most 60, starting with a letter or digit");
         }
     }
@@ -78,7 +79,7 @@ public record Topics(String federation, RunSettings run) {
         return of(TopicKind.PREVIEWS, new PreviewCodec(new PixelCodec(run)));
     }
 
-    /** Of generator and trainer. */
+    /** The events of the generator and the trainer. */
     public Topic<RunEvent> events() {
         return of(TopicKind.EVENTS, Optional.empty(), new EventCodec(Optional.empty()));
     }
@@ -87,12 +88,12 @@ public record Topics(String federation, RunSettings run) {
         return of(TopicKind.EVENTS, Optional.of(site), new EventCodec(Optional.of(site)));
     }
 
-    /** What the generator refused. */
+    /** The generator's dead letters. */
     public Topic<DeadLetter> dead() {
         return of(TopicKind.DEAD, Optional.empty(), new DeadLetterCodec(Optional.empty()));
     }
 
-    /** What a site refused. */
+    /** A site's dead letters. */
     public Topic<DeadLetter> dead(SiteId site) {
         return of(TopicKind.DEAD, Optional.of(site), new DeadLetterCodec(Optional.of(site)));
     }
@@ -101,7 +102,7 @@ public record Topics(String federation, RunSettings run) {
         return List.of(sites(site), masks(site), synthetic(site), gradients(site), events(site), dead(site));
     }
 
-    /** All topics that a run with these sites needs, the federation's two included. */
+    /** All topics that a run with these sites needs, including the two federation-wide topics. */
     public List<Topic<?>> all(Collection<SiteId> sites) {
         List<Topic<?>> all = new ArrayList<>(
                 List.of(runs(federation), revoked(federation), journal(), samples(), previews(), events(), dead()));

@@ -1,10 +1,10 @@
 /**
  * The topics of a federation, and how the values of {@code core} become the Avro messages of {@code schemas} and back.
  *
- * <p>{@link org.asyndgan.transport.codec.Topics} is the way in: each {@link org.asyndgan.transport.codec.Topic} carries its
- * codec, and {@code SchemaRegistry} converts messages to bytes.
+ * <p>{@link org.asyndgan.transport.codec.Topics} is the entry point: each {@link org.asyndgan.transport.codec.Topic}
+ * carries its codec, and {@code SchemaRegistry} converts messages to bytes.
  *
- * <p>Nothing from outside is trusted. Shapes are compared with the run file before anything is allocated, and the site of a
- * record is that of its topic, which the brokers' access rights protect.
+ * <p>External input is not trusted. Shapes are checked against the run file before anything is allocated, and a
+ * record's site is taken from its topic, which the brokers' ACLs protect.
  */
 package org.asyndgan.transport.codec;

@@ -9,7 +9,7 @@ import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.codec.SchemaRegistry;
 import org.asyndgan.transport.log.LinkSettings;
 
-/** Asks whether broker and registry answer, for health checks. Each question takes a few seconds at most. Thread-safe. */
+/** Health checks for the broker and the registry. Each check takes at most a few seconds. Thread-safe. */
 public final class Connectivity implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(2);
@@ -18,7 +18,7 @@ public final class Connectivity implements AutoCloseable {
     private final Admin admin;
     private final SchemaRegistry registry;
 
-    /** @throws TransportException if the broker's address cannot be resolved */
+    /** Creates the clients; throws {@link TransportException} if the broker's address cannot be resolved. */
     public Connectivity(LinkSettings link) {
         this.broker = new BrokerSettings(
                 link.broker().bootstrapServers(), LIMIT, link.broker().client());
@@ -27,12 +27,12 @@ public final class Connectivity implements AutoCloseable {
                 link.registry().url(), LIMIT, link.registry().client()));
     }
 
-    /** @throws TransportException if it does not answer */
+    /** Throws {@link TransportException} if the broker does not respond. */
     public void requireBroker() {
         Faults.await(admin.describeCluster().nodes(), broker, "describing the cluster");
     }
 
-    /** @throws TransportException if it does not answer */
+    /** Throws {@link TransportException} if the registry does not respond. */
     public void requireRegistry() {
         registry.requireAnswer();
     }

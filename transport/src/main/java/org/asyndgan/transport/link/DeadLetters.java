@@ -16,10 +16,10 @@ import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.transport.log.LogReader;
 
 /**
- * The latest dead letters of a run, the centre's and every site's.
+ * The latest dead letters of a run, from the centre and all sites.
  *
  * @param entries oldest first; a letter that was written again after a restart appears once
- * @param invalid number of records that hold no dead letter, or one in another site's name
+ * @param invalid number of records that are not valid dead letters or that impersonate another site
  */
 public record DeadLetters(List<RunTail.Entry<DeadLetter>> entries, int invalid) {
 
@@ -28,9 +28,9 @@ public record DeadLetters(List<RunTail.Entry<DeadLetter>> entries, int invalid) 
     }
 
     /**
-     * Reads the last {@code most} records of each topic, and keeps the latest {@code most} of all.
+     * Reads the last {@code limit} records of each topic and keeps the latest {@code limit} overall.
      *
-     * @param run its name; empty for the latest run
+     * @param run name of the run; empty for the latest run
      * @throws org.asyndgan.transport.TransportException ADG-130 if there is no such run
      */
     public static DeadLetters latest(LinkSettings link, Optional<String> run, int most) {

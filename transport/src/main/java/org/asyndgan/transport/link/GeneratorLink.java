@@ -41,7 +41,7 @@ import org.asyndgan.transport.log.LogWriter;
 import org.asyndgan.transport.log.TopicWatch;
 import org.asyndgan.transport.log.Transactions;
 
-/** The generator's ends of a run's topics. Opening it fences any other generator of the run. */
+/** The generator's connection to a run's topics. Opening it fences any other generator of the run. */
 public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, RunLog, AutoCloseable {
 
     private final Topics topics;
@@ -60,7 +60,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
     private final LogReader inbox;
     private final JournalReader journal;
 
-    /** @param sites all that may take part or ever did, as {@link RunAdmin#open} was given them */
+    /** Connects for all current and former sites of the run, as passed to {@link RunAdmin#open}. */
     public GeneratorLink(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
         this.topics = link.topics(run);
         this.revoked = Topics.revoked(link.federation());
@@ -103,7 +103,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         };
     }
 
-    /** Reads one topic after the other, because each poll of Kafka's consumer costs time for every topic that it follows. */
+    /** Reads topics sequentially, because the cost of a Kafka poll grows with the number of assigned topics. */
     @Override
     public void gather(Consumer<Arrival> consumer) {
         gather(revoked, consumer);
@@ -120,7 +120,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         scanner.scan(topic, 0, end, record -> arrivalOf(record).ifPresent(consumer));
     }
 
-    /** @throws TransportException ADG-127 if a position is of a site that this link was not given */
+    /** Starts reading answers; fails with ADG-127 if a position belongs to a site that this link was not given. */
     @Override
     public void startAt(Map<SiteId, Long> positions) {
         positions.keySet().forEach(this::requireNamed);
@@ -135,13 +135,13 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         if (!sites.contains(site)) {
             throw new TransportException(
                     ErrorCode.SITE_NOT_NAMED,
-                    "Site " + site + " has taken part in run " + topics.run().name() + ", but --sites names only "
-                            + sites + ". Name it there, and also with --without if the run is to go on without it.",
+                    "Site " + site + " has taken part in run " + topics.run().name() + ", but --sites lists only "
+                            + sites + ". Add it there, and also to --without if the run should continue without it.",
                     null);
         }
     }
 
-    /** Hands over one record at most, so in async mode each gradient makes a step. */
+    /** Delivers at most one record, so that in async mode each gradient triggers a step. */
     @Override
     public int poll(Consumer<Arrival> consumer) {
         watch.check();
@@ -173,7 +173,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         Function<String, Arrival> unreadable = reason -> new Arrival.Unreadable(site, input.source(), offset, reason);
         if (input.source() == Source.MANIFESTS && !site.slug().equals(record.key())) {
             // Compaction keeps the latest record of each key, so this one would stay for ever.
-            return unreadable.apply("lies in the topic of site " + site + ", but has another key");
+            return unreadable.apply("is in the topic of site " + site + ", but has a different key");
         }
         return switch (input.source()) {
             case MANIFESTS ->
@@ -216,7 +216,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         writer.write(samples.stream().map(sample -> registry.record(topics.samples(), sample)));
     }
 
-    /** @throws TransportException ADG-127 if the journal names a site that this link was not given */
+    /** Replays the journal; fails with ADG-127 if it references a site that this link was not given. */
     @Override
     public long replay(long position, Consumer<FoldRecord> records) {
         return journal.replay(position, record -> {

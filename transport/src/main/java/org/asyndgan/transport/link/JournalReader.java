@@ -27,14 +27,14 @@ import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.transport.log.LogReader;
 import org.asyndgan.transport.log.Transactions;
 
-/** Reads a run's journal, and the gradients and masks that it names. It writes nothing and fences nobody. */
+/** Reads a run's journal and the gradients and masks that it references, without writing or fencing. */
 public final class JournalReader implements RunLog, AutoCloseable {
 
     private final Topics topics;
     private final Resources resources = new Resources();
     private final SchemaRegistry registry;
 
-    /** A reader of its own, because the taker of a journal record reads the sites' topics. */
+    /** A separate reader, because consumers of journal records read the sites' topics during the scan. */
     private final LogReader journal;
 
     private final LogReader sites;
@@ -59,14 +59,14 @@ public final class JournalReader implements RunLog, AutoCloseable {
         long start = journal.start(topic);
         long end = journal.end(topic);
         String found = "Topic " + topic.name() + " holds offsets " + start + " to " + end
-                + ", but the snapshot goes on at " + position + ".";
+                + ", but the snapshot resumes at offset " + position + ".";
         if (position > end) {
             throw new CodedException(
                     ErrorCode.LOG_BEHIND_SNAPSHOT,
-                    found + " The state folder belongs to other brokers, or the topic has lost its end. Use the right"
+                    found + " The state folder belongs to another cluster, or the topic was truncated. Use the right"
                             + " folder, or remove its latest snapshots.");
         }
-        // Every position but 0 is that of a transaction's marker, whose deletion loses nothing.
+        // Every position except 0 is that of a transaction marker, whose deletion loses no data.
         if (start > (position == 0 ? 0 : position + 1)) {
             throw new LogLostException(ErrorCode.RECORDS_LOST, found);
         }
@@ -85,7 +85,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
         replay(journal.start(topics.journal()), records);
     }
 
-    /** @throws TransportException ADG-123 if the record there is no gradient */
+    /** Reads a gradient; fails with ADG-123 if the record at this offset is not a gradient. */
     @Override
     public SiteGradient read(SiteId site, long offset) {
         Topic<PositionedAnswer> topic = topics.gradients(site);
@@ -97,7 +97,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
         var record = found.orElseThrow(() -> new LogLostException(
                 ErrorCode.RECORDS_LOST,
                 "Topic " + topic.name() + " no longer holds the gradient at offset " + offset
-                        + ", which the journal names."));
+                        + ", which the journal references."));
         if (decode(topic, record).answer() instanceof SiteGradient gradient) {
             return gradient;
         }
@@ -115,7 +115,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
                 ErrorCode.RECORD_UNREADABLE,
                 "The record at offset " + record.offset() + " of " + record.topic() + " " + reason
                         + ", and the run cannot"
-                        + " be repeated without it. Use the program version and the schema registry that wrote it.",
+                        + " be replayed without it. Use the program version and the schema registry that wrote it.",
                 null);
     }
 

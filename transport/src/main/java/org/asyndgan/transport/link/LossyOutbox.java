@@ -19,7 +19,7 @@ import org.asyndgan.transport.log.LogWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes events or previews from a thread of its own. No decision depends on them, so some may be lost. Thread-safe. */
+/** Publishes events or previews on a background thread. Delivery is best-effort. Thread-safe. */
 public final class LossyOutbox<T> implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LossyOutbox.class);
@@ -40,7 +40,7 @@ public final class LossyOutbox<T> implements AutoCloseable {
         sender.start();
     }
 
-    /** For the centre's workers. */
+    /** Opens the event outbox of a worker at the centre. */
     public static LossyOutbox<RunEvent> events(LinkSettings link, RunSettings run) {
         return new LossyOutbox<>(link, link.topics(run).events(), MAX_EVENTS);
     }
@@ -78,7 +78,7 @@ public final class LossyOutbox<T> implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.warn("Nothing more is published to {}: {}", topic.name(), e.getMessage());
+            LOG.warn("Stopped publishing to {}: {}", topic.name(), e.getMessage());
         }
         closed.countDown();
         lost.addAndGet(waiting.size());
@@ -94,7 +94,7 @@ public final class LossyOutbox<T> implements AutoCloseable {
         }
     }
 
-    /** Sends what waits, for five seconds at most. */
+    /** Flushes queued values for at most five seconds. */
     @Override
     public void close() {
         closed.countDown();

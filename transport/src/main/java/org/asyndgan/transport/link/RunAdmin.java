@@ -17,13 +17,13 @@ import org.asyndgan.transport.log.LogWriter;
 import org.asyndgan.transport.log.TopicProvisioner;
 import org.asyndgan.transport.log.TopicWatch;
 
-/** Writes the federation's own topics, {@code F.runs} and {@code F.revoked}. Each call connects anew and may be repeated. */
+/** Writes the federation-wide topics {@code F.runs} and {@code F.revoked}. Each call reconnects and can be retried. */
 public final class RunAdmin {
 
     private RunAdmin() {}
 
     /**
-     * Registers missing schemas, makes the run's topics, and publishes the run file.
+     * Registers missing schemas, creates the run's topics, and publishes the run file.
      *
      * <p>An unfinished run becomes the latest again, so that sites return to it. Sites may be added to a known run.
      *
@@ -50,7 +50,7 @@ public final class RunAdmin {
         }
     }
 
-    /** An empty topic in the place of a deleted one would hide the loss. A site without any topic is new. */
+    /** Recreating a deleted topic would hide the data loss. A site without any topics is considered new. */
     private static void requireNoneDeleted(Topics topics, Collection<SiteId> sites, Set<String> existing) {
         List<SiteId> known = sites.stream()
                 .filter(site -> topics.ofSite(site).stream().map(Topic::name).anyMatch(existing::contains))
@@ -62,12 +62,12 @@ public final class RunAdmin {
         }
     }
 
-    /** Tells all parties that a run has taken its steps and published its samples. */
+    /** Announces that a run has completed its steps and published its samples. */
     public static void finish(LinkSettings link, RunSettings run) {
         write(link, Topics.runs(link.federation()), new RunStatus(run, true));
     }
 
-    /** Tells the generators of all runs that a site is revoked, or admitted again. Topic and schema must exist. */
+    /** Notifies all generators that a site is revoked or readmitted. The topic and its schema must exist. */
     public static void setRevoked(LinkSettings link, SiteId site, boolean isRevoked) {
         Topic<SiteId> topic = Topics.revoked(link.federation());
         if (isRevoked) {

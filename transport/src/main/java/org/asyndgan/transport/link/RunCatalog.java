@@ -21,7 +21,7 @@ import org.asyndgan.transport.log.LogReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The runs of a federation, from {@code F.runs}. A run is the newer the later it was opened or finished. Thread-safe. */
+/** The runs of a federation, from {@code F.runs}, ordered by when they were last opened or finished. Thread-safe. */
 public final class RunCatalog implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunCatalog.class);
@@ -33,7 +33,7 @@ public final class RunCatalog implements AutoCloseable {
     private final LogReader reader;
     private final List<RunStatus> latestFirst = new ArrayList<>();
 
-    /** Reads all runs that exist now. A federation without the topic has none yet. */
+    /** Reads all existing runs. A missing topic means that there are none yet. */
     public RunCatalog(LinkSettings link) {
         this.link = link;
         this.topic = Topics.runs(link.federation());
@@ -50,9 +50,9 @@ public final class RunCatalog implements AutoCloseable {
     }
 
     /**
-     * All runs, latest first. It does not wait for the broker, so a change shows after a few calls.
+     * Returns all runs, latest first. Does not block, so a change may take a few calls to appear.
      *
-     * @throws TransportException ADG-129 if a run's settings are no longer those that this catalog has seen
+     * @throws TransportException ADG-129 if a run's settings have changed since this catalog first read them
      */
     public synchronized List<RunStatus> runs() {
         for (var next = reader.poll(Duration.ZERO); next.isPresent(); next = reader.poll(Duration.ZERO)) {
@@ -64,7 +64,7 @@ public final class RunCatalog implements AutoCloseable {
         return List.copyOf(latestFirst);
     }
 
-    /** A run that a later version has opened must not keep this one from all other runs. */
+    /** Skips unreadable records, so that a run opened by a later version does not block all other runs. */
     private Optional<RunStatus> decode(ConsumerRecord<String, byte[]> record) {
         return registry.read(topic, record.value()).match(Optional::of, reason -> {
             LOG.warn("Skipped a run, whose record {} offset={}", reason, record.offset());
@@ -77,7 +77,7 @@ public final class RunCatalog implements AutoCloseable {
         latestFirst.add(0, status);
     }
 
-    /** @throws TransportException ADG-129 if a run of this name has other settings */
+    /** Throws {@link TransportException} (ADG-129) if a run of this name has different settings. */
     synchronized void requireSame(RunSettings run) {
         RunSettings first =
                 named(run.name(), latestFirst).map(RunStatus::settings).orElse(run);
@@ -87,7 +87,7 @@ public final class RunCatalog implements AutoCloseable {
             throw new TransportException(
                     ErrorCode.OTHER_RUN_SETTINGS,
                     "Run " + run.name() + " was opened with " + differences + ", and a run's settings never change."
-                            + " Start the generator with those, or with another name for --run.",
+                            + " Start the generator with those settings, or with another name for --run.",
                     null);
         }
     }
@@ -111,7 +111,7 @@ public final class RunCatalog implements AutoCloseable {
     }
 
     /**
-     * The run of this name, or without a name the latest.
+     * Returns the named run, or the latest run if no name is given.
      *
      * @throws TransportException ADG-130 if there is none
      */
@@ -125,14 +125,14 @@ public final class RunCatalog implements AutoCloseable {
                 .orElseThrow(() -> new TransportException(ErrorCode.NO_SUCH_RUN, message, null));
     }
 
-    /** Asks the broker whether the generator has made a site's topics for a run. */
+    /** Asks the broker whether the generator has created a site's topics for a run. */
     public synchronized boolean hasTopicsFor(RunSettings run, SiteId site) {
         return reader.existing()
                 .containsAll(
                         link.topics(run).ofSite(site).stream().map(Topic::name).toList());
     }
 
-    /** Asks the broker for the sites of a run, as far as this client may see their topics. */
+    /** Queries the broker for the sites of a run whose topics this client is allowed to see. */
     public synchronized List<SiteId> sitesOf(RunSettings run) {
         return link.topics(run).sitesAmong(reader.existing());
     }

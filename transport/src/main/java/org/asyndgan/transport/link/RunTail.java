@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows topics of an opened run, for those who watch it. Records of one topic come in their order.
+ * Tails the topics of an open run for monitoring. Records of each topic arrive in order.
  *
- * <p>A record that cannot be read, or that a site wrote in another's name, is skipped. The first of each topic is logged.
+ * <p>Unreadable records and records that impersonate another site are skipped. The first per topic is logged.
  */
 public final class RunTail<T> implements AutoCloseable {
 
@@ -58,7 +58,7 @@ public final class RunTail<T> implements AutoCloseable {
         }
     }
 
-    /** The events of the centre and of these sites, from the first on. */
+    /** Tails the events of the centre and of these sites from the beginning. */
     public static RunTail<RunEvent> events(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
         return new RunTail<>(link, eventTopics(link.topics(run), sites));
     }
@@ -67,9 +67,7 @@ public final class RunTail<T> implements AutoCloseable {
         return new RunTail<>(link, List.of(link.topics(run).previews()));
     }
 
-    /**
-     * Journal, previews and events: each value is a {@code FoldRecord}, a {@link Preview} or a {@link RunEvent}.
-     */
+    /** Tails the journal, previews and events: {@code FoldRecord}, {@link Preview} and {@link RunEvent} values. */
     public static RunTail<Object> all(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
         Topics topics = link.topics(run);
         List<Topic<?>> all = new ArrayList<>(List.of(topics.journal(), topics.previews()));
@@ -87,7 +85,7 @@ public final class RunTail<T> implements AutoCloseable {
         return pollEntries().stream().map(Entry::value).toList();
     }
 
-    /** Up to {@value #MAX_POLLED} records that have arrived. Waits some milliseconds if none has. */
+    /** Returns up to {@value #MAX_POLLED} records, waiting a few milliseconds if none is available. */
     public List<Entry<T>> pollEntries() {
         List<Entry<T>> entries = new ArrayList<>();
         for (int i = 0; i < MAX_POLLED; i++) {
@@ -122,6 +120,6 @@ public final class RunTail<T> implements AutoCloseable {
         resources.close();
     }
 
-    /** @param at when the broker stored the record */
+    /** A value with the time at which the broker stored it. */
     public record Entry<T>(Instant at, T value) {}
 }

@@ -7,7 +7,7 @@ import org.asyndgan.core.segmentation.SampleInbox;
 import org.asyndgan.transport.codec.Topic;
 import org.asyndgan.transport.log.LinkSettings;
 
-/** Reads a run's samples from the first on. Any number of readers may. A record that cannot be read is logged and skipped. */
+/** Reads a run's samples from the beginning, independently of other readers. Logs and skips unreadable records. */
 public final class SampleLink implements SampleInbox, AutoCloseable {
 
     private final Topic<SyntheticSample> topic;
@@ -23,7 +23,7 @@ public final class SampleLink implements SampleInbox, AutoCloseable {
         return tail.poll();
     }
 
-    /** All samples that exist now and were not handed over yet. */
+    /** Returns all existing samples that have not been delivered yet. */
     public List<SyntheticSample> readToEnd() {
         return tail.readToEnd(topic);
     }

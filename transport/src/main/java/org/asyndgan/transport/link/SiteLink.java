@@ -33,10 +33,10 @@ import org.asyndgan.transport.log.TopicWatch;
 import org.asyndgan.transport.log.Transactions;
 
 /**
- * A site's ends of a run's topics.
+ * A site's connection to a run's topics.
  *
- * <p>It uses no transaction and no consumer group. Each answer names the offset after its batch, and the site's own manifests
- * show when a newer worker has taken over.
+ * <p>It uses no transaction and no consumer group. Each answer stores the offset after its batch, and the site's own
+ * manifests show when a newer worker has taken over.
  */
 public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
 
@@ -49,7 +49,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
     private final LogReader scanner;
     private final LogReader inbox;
 
-    /** In the order of their first manifests, so a late manifest of an older worker ends no newer one. */
+    /** Ordered by first manifest, so that a late manifest from an older worker does not fence a newer one. */
     private final List<String> sessions = new ArrayList<>();
 
     private String ownSession = "";
@@ -86,7 +86,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
                         ErrorCode.OTHER_MASKS_SHARED,
                         "Site " + site + " has lost or changed masks that it has shared in run "
                                 + topics.run().name()
-                                + ", so it cannot judge the images drawn from them. Restore its images and its state"
+                                + ", so it cannot evaluate the images generated from them. Restore its images and its state"
                                 + " folder, or let it join a new run.",
                         null);
             }
@@ -115,7 +115,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
             throw new TransportException(
                     ErrorCode.WORKER_FENCED,
                     "A newer worker of site " + site + " has joined run "
-                            + topics.run().name() + ", so this one ends. Run one worker for each site.",
+                            + topics.run().name() + ", so this one exits. Run only one worker per site.",
                     null);
         }
     }
@@ -139,7 +139,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         inbox.follow(topics.synthetic(site), offset);
     }
 
-    /** Hands over one batch at most. */
+    /** Delivers at most one batch. */
     @Override
     public List<Delivery> poll() {
         watch.check();
@@ -163,8 +163,8 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
     }
 
     /**
-     * One deleted offset is taken for a transaction's marker, unless a marker follows it. If it was the first of two batches,
-     * the answer to the second closes it.
+     * Assumes that a single deleted offset was a transaction marker, unless a marker follows it. If it was in fact the
+     * first of two batches, the answer to the second closes it.
      */
     private boolean isOnlyAMarker(LogReader.Gap gap) {
         Topic<SyntheticBatch> topic = topics.synthetic(site);
@@ -174,7 +174,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
                         || scanner.at(topic, gap.next()).isPresent());
     }
 
-    /** A refusal also becomes a dead letter. That is written first, so a crash can repeat it but not lose it. */
+    /** Sends an answer. A refusal first writes a dead letter, which a crash can thus duplicate but not lose. */
     @Override
     public void answer(SiteAnswer answer, long position) {
         if (answer instanceof SiteRefusal refusal) {

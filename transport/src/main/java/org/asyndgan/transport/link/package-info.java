@@ -1,8 +1,8 @@
 /**
- * The ports of {@code core} on Kafka, one link a worker, and the federation's list of runs.
+ * Kafka implementations of the ports of {@code core}, one link per worker, and the federation's run catalog.
  *
- * <p>A link is for one thread unless it says otherwise. Its constructor and its methods throw a {@link
- * org.asyndgan.transport.TransportException} if broker or registry is away or refuses. That ends the link: close it, open
- * another one, and recover from the snapshot.
+ * <p>Links are not thread-safe unless stated otherwise. Their constructors and methods throw {@link
+ * org.asyndgan.transport.TransportException} if the broker or registry is unreachable or rejects a request. The link is
+ * then unusable: close it, open a new one, and recover from the snapshot.
  */
 package org.asyndgan.transport.link;

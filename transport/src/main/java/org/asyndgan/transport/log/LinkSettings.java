@@ -8,7 +8,7 @@ import org.asyndgan.transport.RegistrySettings;
 import org.asyndgan.transport.codec.Topics;
 
 /**
- * How to reach a federation and all its runs.
+ * Connection settings for a federation and all its runs.
  *
  * @param federation its name F, the prefix of all its topics
  */
@@ -38,7 +38,7 @@ public record LinkSettings(String federation, BrokerSettings broker, RegistrySet
         refused.retainAll(RESERVED);
         if (!refused.isEmpty()) {
             throw new IllegalArgumentException("The Kafka settings " + refused
-                    + " are made by the worker itself, because the protocol depends on them; leave them out");
+                    + " cannot be overridden, because the protocol depends on them; remove them");
         }
     }
 

@@ -28,22 +28,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the committed records of some topics, one at a time: only one is ever held uncompressed.
+ * Reads committed records one at a time, so that only one is held uncompressed in memory.
  *
- * <p>Not thread-safe. Each method that asks the broker throws a {@link TransportException} if it does not answer.
+ * <p>Not thread-safe. Methods throw {@link TransportException} if the broker does not respond.
  */
 public final class LogReader implements AutoCloseable {
 
-    /** How long a worker's turn waits for a record. */
+    /** How long one poll of a worker waits for a record. */
     public static final Duration MOMENT = Duration.ofMillis(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(LogReader.class);
     private static final int LONG_POLL_MILLIS = 500;
 
-    /** Each newly read topic waits this long for its metadata; Kafka's 100 ms would add up over hundreds of topics. */
+    /** Backoff while waiting for a new topic's metadata; Kafka's 100 ms would add up over hundreds of topics. */
     private static final int RETRY_MILLIS = 10;
 
-    /** Records in a row from one topic, after which the others get a turn. */
+    /** Maximum consecutive records from one topic before the other topics are polled. */
     private static final int MAX_STREAK = 64;
 
     private final BrokerSettings broker;
@@ -68,12 +68,12 @@ public final class LogReader implements AutoCloseable {
                 () -> new KafkaConsumer<>(properties, new StringDeserializer(), new ByteArrayDeserializer()));
     }
 
-    /** For {@link #poll}: the broker holds a request until a record arrives. */
+    /** Creates a reader for {@link #poll}; the broker holds each fetch until a record arrives. */
     public static LogReader tailing(BrokerSettings broker, String name) {
         return new LogReader(broker, name, LONG_POLL_MILLIS);
     }
 
-    /** For {@link #scan} and {@link #at}: the broker answers at once, so a change of topic waits for no earlier request. */
+    /** Creates a reader for {@link #scan} and {@link #at}; fetches return at once, so switching topics is fast. */
     public static LogReader scanning(BrokerSettings broker, String name) {
         return new LogReader(broker, name, 0);
     }
@@ -83,7 +83,7 @@ public final class LogReader implements AutoCloseable {
         return ask("listing the topics", consumer::listTopics).keySet();
     }
 
-    /** @throws TransportException ADG-106 if the topic does not exist, ADG-108 if this client may not know */
+    /** Fails with ADG-106 if the topic does not exist, and with ADG-108 if this client may not describe it. */
     public void require(Topic<?> topic) {
         if (!exists(topic)) {
             throw TopicWatch.missing(topic.name());
@@ -105,14 +105,14 @@ public final class LogReader implements AutoCloseable {
                 .get(partition);
     }
 
-    /** Offset after all that is committed to a topic. */
+    /** The offset after the last committed record of a topic. */
     public long end(Topic<?> topic) {
         TopicPartition partition = topic.partition();
         return ask("reading " + topic.name(), () -> consumer.endOffsets(Set.of(partition)))
                 .get(partition);
     }
 
-    /** Reads a topic from an offset on, beside those that are followed already. */
+    /** Starts reading a topic at an offset, in addition to the topics already followed. */
     public void follow(Topic<?> topic, long offset) {
         if (followed.add(topic.partition())) {
             consumer.assign(followed);
@@ -121,7 +121,7 @@ public final class LogReader implements AutoCloseable {
         consumer.resume(Set.of(topic.partition()));
     }
 
-    /** Hands over nothing more of a topic, not even what is fetched. A taker may call it to end a scan. */
+    /** Stops delivery from a topic, including prefetched records. A consumer may call this to end a scan. */
     public void unfollow(Topic<?> topic) {
         if (followed.remove(topic.partition())) {
             consumer.assign(followed);
@@ -136,7 +136,7 @@ public final class LogReader implements AutoCloseable {
     /**
      * The next record of any followed topic, if one arrives in time.
      *
-     * @param gaps takes each range of deleted records, before the record that follows it is returned
+     * @param gaps receives each range of deleted records before the following record is returned
      * @throws LogLostException if a topic ends before the offset up to which it was read
      */
     public Optional<ConsumerRecord<String, byte[]>> poll(Duration wait, Consumer<Gap> gaps) {
@@ -153,7 +153,7 @@ public final class LogReader implements AutoCloseable {
         return other.or(() -> fetch(wait, gaps));
     }
 
-    /** Hands over the records from offset {@code from} up to {@code end}, which the topic must have reached. */
+    /** Delivers the records from offset {@code from} up to {@code end}, which the topic must have reached. */
     public void scan(Topic<?> topic, long from, long end, Consumer<ConsumerRecord<String, byte[]>> consumer) {
         follow(topic, from);
         try {
@@ -183,7 +183,7 @@ public final class LogReader implements AutoCloseable {
         return read.stream().filter(record -> record.offset() == offset).findFirst();
     }
 
-    /** Reads on in the only followed topic, at least up to an offset that it has reached. Deleted records are skipped. */
+    /** Reads the only followed topic at least up to an existing offset. Deleted records are skipped. */
     public void readUpTo(Topic<?> topic, long end, Consumer<ConsumerRecord<String, byte[]>> consumer) {
         long advancedAt = System.nanoTime();
         long last = -1;
@@ -192,7 +192,7 @@ public final class LogReader implements AutoCloseable {
                 last = position(topic);
                 advancedAt = System.nanoTime();
             } else if (System.nanoTime() - advancedAt > 2 * broker.timeout().toNanos()) {
-                throw Faults.of(new NetworkException("no record came"), broker, "reading " + topic.name());
+                throw Faults.of(new NetworkException("no record arrived"), broker, "reading " + topic.name());
             }
             fetch(MOMENT, gap -> {}).ifPresent(consumer);
         }
@@ -226,7 +226,7 @@ public final class LogReader implements AutoCloseable {
             throw new LogLostException(
                     ErrorCode.RECORDS_LOST,
                     "Topic " + partition.topic() + " ends before offset " + offset + ", up to which it has been read:"
-                            + " it was deleted and made again, or has lost its latest records. Begin a new run.");
+                            + " it was deleted and recreated, or has lost its latest records. Start a new run.");
         }
         consumer.seek(partition, start);
         return new Gap(partition.topic(), offset, start);

@@ -26,17 +26,17 @@ public final class LogWriter implements AutoCloseable {
     private static final int REQUEST_OVERHEAD_BYTES = 1 << 20;
     private static final int BUFFER_BYTES = 32 << 20;
 
-    /** Long enough for a broker's restart. After that the worker reconnects, which costs it a replay. */
+    /** Long enough for a broker restart. After this timeout the worker reconnects and has to replay. */
     private static final int DELIVERY_MILLIS = 90_000;
 
     private final BrokerSettings broker;
     private final Producer<String, byte[]> producer;
 
-    /** @param maxBytes of the largest record, before compression */
+    /** Creates a writer for records of up to {@code maxBytes} before compression. */
     public LogWriter(BrokerSettings broker, String name, int maxBytes) {
         Map<String, Object> properties = properties(broker, name, maxBytes);
-        // A topic that is just being created can refuse the first request and take the second. The first is then
-        // out of sequence, and is refused until it expires.
+        // A topic that is still being created can reject the first request and accept the second. The first is then out
+        // of sequence and is rejected until it expires.
         properties.putIfAbsent("max.in.flight.requests.per.connection", 1);
         this.broker = broker;
         this.producer = producer(broker, properties);
@@ -68,7 +68,7 @@ public final class LogWriter implements AutoCloseable {
         write(records, () -> {});
     }
 
-    /** @param check runs every second while the broker has not answered; it may throw to end the wait */
+    /** Writes records, running {@code check} every second until the broker responds. It may throw to abort. */
     public void write(Stream<ProducerRecord<String, byte[]>> records, Runnable check) {
         Faults.call(() -> send(producer, records, check), broker, "writing records");
     }
@@ -79,7 +79,7 @@ public final class LogWriter implements AutoCloseable {
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         records.forEachOrdered(record -> {
             Future<RecordMetadata> result = producer.send(record);
-            // Without a broker each send blocks for the timeout and returns a failure, so the first one must end this.
+            // Without a broker each send blocks for the full timeout, so stop at the first failure.
             if (result.isDone()) {
                 await(result, check);
             }
@@ -102,7 +102,7 @@ public final class LogWriter implements AutoCloseable {
         }
     }
 
-    /** Drops what a failed write has left unsent. */
+    /** Closes the producer and discards records left unsent by a failed write. */
     @Override
     public void close() {
         producer.close(Duration.ZERO);

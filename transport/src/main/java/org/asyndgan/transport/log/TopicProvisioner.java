@@ -22,14 +22,14 @@ import org.asyndgan.transport.codec.Topic;
 /**
  * Creates topics and checks existing ones. Replication is the brokers' default.
  *
- * <p>All methods throw a {@link TransportException} if the brokers are away or refuse.
+ * <p>All methods throw {@link TransportException} if the brokers are unreachable or reject a request.
  */
 public final class TopicProvisioner implements AutoCloseable {
 
-    /** A controller takes 10,000 records at once, and a topic needs one for each setting. */
+    /** The controller accepts 10,000 metadata records per request, and a topic needs one per setting. */
     private static final int TOPICS_A_REQUEST = 500;
 
-    /** Kafka limits a producer's batch, which has headers and may hold several small records. */
+    /** Kafka's limit applies to a producer batch, which has headers and may hold several small records. */
     private static final int BATCH_OVERHEAD_BYTES = 512 << 10;
 
     private static final String LIMIT = "max.message.bytes";
@@ -51,7 +51,7 @@ public final class TopicProvisioner implements AutoCloseable {
     /**
      * Creates the topics that are missing, and checks all.
      *
-     * @throws TransportException ADG-107 if an existing topic does not suit
+     * @throws TransportException ADG-107 if an existing topic is configured incompatibly
      */
     public void provision(Collection<? extends Topic<?>> topics) {
         Set<String> existing = existing();
@@ -73,7 +73,7 @@ public final class TopicProvisioner implements AutoCloseable {
     private static NewTopic newTopic(Topic<?> topic) {
         Map<String, String> settings = new HashMap<>(retention(topic));
         settings.put(LIMIT, Integer.toString(topic.maxBytes() + BATCH_OVERHEAD_BYTES));
-        // With the broker's own time, a party's wrong clock neither gets records refused nor changes their retention.
+        // With broker timestamps, a client's wrong clock can neither get records rejected nor change their retention.
         settings.put("message.timestamp.type", "LogAppendTime");
         return new NewTopic(topic.name(), Optional.of(1), Optional.empty()).configs(settings);
     }
@@ -135,7 +135,7 @@ public final class TopicProvisioner implements AutoCloseable {
             throw new TransportException(
                     ErrorCode.TOPIC_UNSUITABLE,
                     "Topic " + topic + " has " + has + " where " + needed
-                            + " is needed. Correct a setting with kafka-configs.sh --alter, or choose another name for the run.",
+                            + " is needed. Correct the setting with kafka-configs.sh --alter, or choose another name for the run.",
                     null);
         }
     }

@@ -18,7 +18,7 @@ import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.codec.Topic;
 
-/** Notices within seconds that a topic is deleted, which Kafka's producer and consumer take for a passing fault. */
+/** Detects topic deletion within seconds. Kafka's producer and consumer treat it as a transient error. */
 public final class TopicWatch implements AutoCloseable {
 
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -30,7 +30,7 @@ public final class TopicWatch implements AutoCloseable {
     private Map<String, KafkaFuture<TopicDescription>> asked = Map.of();
     private long askedAt;
 
-    /** @throws TransportException ADG-106 if a topic does not exist */
+    /** Starts watching; throws {@link TransportException} (ADG-106) if a topic does not exist. */
     public TopicWatch(BrokerSettings broker, String name, Collection<Topic<?>> topics) {
         this.broker = broker;
         this.names = topics.stream().map(Topic::name).toList();
@@ -45,9 +45,9 @@ public final class TopicWatch implements AutoCloseable {
     }
 
     /**
-     * Looks at the broker's last answer and asks again if it is time, without waiting. An absent broker is no fault here.
+     * Checks the broker's last response and sends a new request if due. Never blocks; ignores an unreachable broker.
      *
-     * @throws TransportException ADG-106 if a topic was deleted, even if it was made again
+     * @throws TransportException ADG-106 if a topic was deleted, even if it was recreated
      */
     public void check() {
         if (System.nanoTime() - askedAt < PERIOD_NANOS
@@ -82,13 +82,13 @@ public final class TopicWatch implements AutoCloseable {
         }
     }
 
-    /** ADG-106 for a topic that a run cannot do without. */
+    /** Creates the ADG-106 exception for a missing essential topic. */
     public static TransportException missing(String topic) {
         return new TransportException(
                 ErrorCode.TOPIC_MISSING,
                 "Topic " + topic
                         + " was deleted, or never belonged to the run. If its name is right, its records are lost"
-                        + " and the run cannot go on: export the generator, and begin a new run with --initial-weights.",
+                        + " and the run cannot continue: export the generator and start a new run with --initial-weights.",
                 null);
     }
 

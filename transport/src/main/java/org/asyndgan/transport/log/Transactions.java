@@ -26,22 +26,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes records to several topics, all or none. After a failure nothing more can be written. Not thread-safe.
+ * Writes records to several topics atomically. Unusable after a failure. Not thread-safe.
  *
- * <p>Opening a transactional id fences its earlier holder and aborts what that one had not finished. It also ends a hanging
- * transaction (KIP-664): a lone broker of Kafka 4.0 to 4.4 that stops while it ends a transaction may never write the markers,
- * and readers would wait for them for ever.
+ * <p>Opening a transactional id fences its previous owner and aborts any unfinished transaction. It also resolves a
+ * hanging transaction (KIP-664): a single Kafka 4.0 to 4.4 broker that stops while completing a transaction may never
+ * write the markers, which would block readers indefinitely.
  */
 public final class Transactions implements AutoCloseable {
 
-    /** Key of a record without a value that only adds its topic to a transaction. Readers skip it. */
+    /** Key of an empty record whose only purpose is to add its topic to a transaction. Readers skip it. */
     private static final String FILLER = "asyndgan.filler";
 
     private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
     private static final int TRANSACTION_MILLIS = 240_000;
     private static final int COMMIT_MILLIS = 60_000;
 
-    /** A transaction is refused until the markers of the one before are written, which takes far less than Kafka's 100 ms. */
+    /** A transaction is rejected until the previous one's markers are written, far sooner than Kafka's 100 ms. */
     private static final int RETRY_MILLIS = 2;
 
     private final BrokerSettings broker;
@@ -50,8 +50,10 @@ public final class Transactions implements AutoCloseable {
     private boolean hasFailed;
 
     /**
-     * @param maxBytes of the largest record, before compression
-     * @param written all partitions that this id writes to, and no other id does
+     * Takes over a transactional id.
+     *
+     * @param maxBytes size of the largest record before compression
+     * @param written all partitions that this id writes to; no other id may write to them
      * @throws TransportException ADG-126 if a transaction hangs whose outcome the broker has forgotten
      */
     public Transactions(BrokerSettings broker, String id, int maxBytes, Collection<TopicPartition> written) {
@@ -60,7 +62,7 @@ public final class Transactions implements AutoCloseable {
         this.producer =
                 LogWriter.producer(broker, Faults.call(() -> properties(broker, id, maxBytes), broker, "connecting"));
         try (Admin admin = broker.admin(id)) {
-            // The broker forgets the outcome when the id is taken over, so it is asked first.
+            // The broker discards the outcome when the id is taken over, so query it first.
             Optional<Boolean> wasCommitted = lastOutcome(admin);
             producer.initTransactions();
             endHanging(admin, openAmong(written, admin, broker), wasCommitted);
@@ -76,7 +78,7 @@ public final class Transactions implements AutoCloseable {
         int deliveryMillis = (int) ConfigDef.parseType(delivery, properties.get(delivery), ConfigDef.Type.INT);
         properties.put("transactional.id", id);
         properties.putIfAbsent("retry.backoff.ms", RETRY_MILLIS);
-        // Longer than a write can take, or the broker could abort a transaction whose writer still tries.
+        // Must exceed the longest write, or the broker could abort a transaction that is still being retried.
         properties.put("transaction.timeout.ms", Math.max(TRANSACTION_MILLIS, deliveryMillis + COMMIT_MILLIS));
         return properties;
     }
@@ -111,7 +113,7 @@ public final class Transactions implements AutoCloseable {
                 .toList();
     }
 
-    /** A marker ends all that its producer has begun in a partition, so a new transaction there ends the hanging one. */
+    /** A marker completes all of a producer's open writes in a partition, so a new transaction ends a hanging one. */
     private void endHanging(Admin admin, List<TopicPartition> open, Optional<Boolean> wasCommitted) {
         if (open.isEmpty()) {
             return;
@@ -137,7 +139,7 @@ public final class Transactions implements AutoCloseable {
         }
     }
 
-    /** Whether a record of a topic that is written in transactions has no meaning, and is to be skipped. */
+    /** Whether a record is a filler that readers must skip. */
     public static boolean isFiller(ConsumerRecord<String, byte[]> record) {
         return record.value() == null && FILLER.equals(record.key());
     }
@@ -147,7 +149,7 @@ public final class Transactions implements AutoCloseable {
      *
      * @param check runs every second while the broker has not stored them; it may throw to end the wait
      * @return the offset of each record
-     * @throws TransportException if the outcome is unknown; the next holder of the id finds it in the topics
+     * @throws TransportException if the outcome is unknown; the next owner of the id can read it from the topics
      */
     public List<Long> commit(List<ProducerRecord<String, byte[]>> records, Runnable check) {
         if (hasFailed) {

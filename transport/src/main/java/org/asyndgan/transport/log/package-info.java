@@ -1,7 +1,7 @@
 /**
  * Creates topics, reads them by offset, and writes them with or without a transaction. No consumer group is used.
  *
- * <p>This package knows Kafka's clients and no port of core. What Kafka throws leaves it as a {@link
- * org.asyndgan.transport.TransportException}.
+ * <p>This package depends on Kafka's clients but not on the ports of {@code core}. Kafka's exceptions are translated
+ * into {@link org.asyndgan.transport.TransportException}.
  */
 package org.asyndgan.transport.log;

@@ -42,11 +42,11 @@ class InvalidMessagesTest {
     void masks() {
         var mask = new Sample(TOPICS.masks(MERCY), new MaskMessage("m", labels()));
 
-        mask.refuses("labels.size", 4000, "the mask has size 4000 and 2 classes, the run 16 and 2");
-        mask.refuses("labels.classes", 129, "the mask has size 16 and 129 classes, the run 16 and 2");
+        mask.refuses("labels.size", 4000, "the mask has size 4000 and 2 classes, but the run requires 16 and 2");
+        mask.refuses("labels.classes", 129, "the mask has size 16 and 129 classes, but the run requires 16 and 2");
         mask.refuses("labels.data", ByteBuffer.allocate(4), "there are 4 bytes for 256 elements");
-        mask.refuses("labels.data", ByteBuffer.allocate(256).put(7, (byte) 2), "label 2 is none of 2 classes");
-        mask.refuses("labels.data", ByteBuffer.allocate(256).put(7, (byte) -1), "label 255 is none of 2 classes");
+        mask.refuses("labels.data", ByteBuffer.allocate(256).put(7, (byte) 2), "label 2 is out of range for 2 classes");
+        mask.refuses("labels.data", ByteBuffer.allocate(256).put(7, (byte) -1), "label 255 is out of range for 2 classes");
         for (String id : List.of(" ", "a\nb", "x".repeat(201))) {
             mask.refuses("id", id, "mask id is empty, not printable or longer than 200 characters");
         }
@@ -57,14 +57,14 @@ class InvalidMessagesTest {
         var gradient = new GradientField(new VersionField(1, 4L), tensor(1, 1, 16, 16), 1.0, 1.0, 0.5, 0.5, 3L, 10L);
         var answer = new Sample(TOPICS.gradients(MERCY), new GradientMessage(2L, 5L, gradient, null));
 
-        answer.refuses("sequence", -1L, "sequences start at 0");
+        answer.refuses("sequence", -1L, "start at 0");
         answer.refuses("position", -1L, "position is -1, less than 0");
         answer.refuses("refusal", "is odd", "either a gradient or a refusal");
         answer.refuses("gradient", null, "either a gradient or a refusal");
         answer.refuses("gradient.generatedBy.epoch", 0, "epoch 0");
         answer.refuses("gradient.generatedBy.step", -1L, "step -1");
         answer.refuses("gradient.values.shape", List.of(1, 16, 16), "the tensor has 3 axes, not 4");
-        answer.refuses("gradient.values.shape", List.of(1, 1, 8, 32), "shape [1, 1, 8, 32], the run [1, 1, 16, 16]");
+        answer.refuses("gradient.values.shape", List.of(1, 1, 8, 32), "shape [1, 1, 8, 32], but the run requires [1, 1, 16, 16]");
         answer.refuses("gradient.values.data", ByteBuffer.allocate(257), "there are 257 bytes for 256 elements");
         answer.refuses("gradient.values.factors", List.of(), "there are 0 factors for 1 maps");
         for (double factor : new double[] {-1, Double.NaN, Math.nextUp((double) Float.MAX_VALUE / 127)}) {
@@ -121,7 +121,7 @@ class InvalidMessagesTest {
                         null));
 
         sample.refuses("image.shape", List.of(1, 8, 32), "the run [1, 16, 16]");
-        sample.refuses("index", 4, "Sample 4 is not among the 4");
+        sample.refuses("index", 4, "Sample 4 is out of range for a data set of 4");
         sample.refuses("sites", 0, "0 sites");
     }
 

@@ -114,9 +114,9 @@ class SchemaRegistryIT {
         }
         for (int id : new int[] {987_654, -1}) {
             assertThat(refusal(ByteBuffer.wrap(bytes).putInt(1, id).array()))
-                    .isEqualTo("names schema " + id + ", which is no MaskMessage");
+                    .isEqualTo("names schema " + id + ", which is not a MaskMessage");
         }
-        assertThat(refusal(registry.write(Topics.revoked("f"), MERCY))).endsWith("which is no MaskMessage");
+        assertThat(refusal(registry.write(Topics.revoked("f"), MERCY))).endsWith("which is not a MaskMessage");
     }
 
     @Test
@@ -138,10 +138,10 @@ class SchemaRegistryIT {
         EncoderFactory.get().directBinaryEncoder(huge, null).writeLong(2_000_000_000L);
 
         for (int length = 5; length < whole.length; length++) {
-            assertThat(refusal(Arrays.copyOf(whole, length))).startsWith("is no whole MaskMessage: ");
+            assertThat(refusal(Arrays.copyOf(whole, length))).startsWith("is not a valid MaskMessage: ");
         }
         assertThat(refusal(Arrays.copyOf(whole, whole.length + 3))).endsWith("3 bytes follow its end");
-        assertThat(refusal(huge.toByteArray())).endsWith("length 2000000000 reaches over its end, 0 bytes away");
+        assertThat(refusal(huge.toByteArray())).endsWith("length 2000000000 exceeds the remaining 0 bytes");
     }
 
     @Test
@@ -174,8 +174,8 @@ class SchemaRegistryIT {
     /** None of these answers may turn a sound record into a dead letter. */
     @ParameterizedTest
     @CsvSource({
-        "200, true, is no schema registry, ADG-102",
-        "404, true, is no schema registry, ADG-102",
+        "200, true, is not a schema registry, ADG-102",
+        "404, true, is not a schema registry, ADG-102",
         "401, false, refused to, ADG-109",
         "403, false, refused to, ADG-109",
         "408, false, cannot be reached, ADG-102",

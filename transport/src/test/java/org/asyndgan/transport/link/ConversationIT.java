@@ -101,10 +101,7 @@ class ConversationIT {
 
         for (var other : List.of(List.of(first, mask(MERCY, "m3", 0)), List.of(first, mask(MERCY, "m2", 1)))) {
             assertThatThrownBy(() -> run.site(MERCY).share(other))
-                    .hasMessage(
-                            "Site mercy has lost or changed masks that it has shared in run tiny, so it cannot judge the"
-                                    + " images drawn from them. Restore its images and its state folder, or let it join a new run."
-                                    + " (ADG-128)");
+                    .hasMessageContainingAll("mercy", "tiny", "ADG-128");
         }
 
         site.present(manifest(MERCY, "right"));

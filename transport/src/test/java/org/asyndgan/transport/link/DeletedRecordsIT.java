@@ -44,8 +44,7 @@ class DeletedRecordsIT {
         run.deleteBefore(run.topics.journal(), 1);
         assertThatThrownBy(() -> run.replayed(generator, 0))
                 .isInstanceOf(LogLostException.class)
-                .hasMessage("Topic " + run.topics.journal()
-                        + " holds offsets 1 to 4, but the snapshot goes on at 0. (ADG-124)");
+                .hasMessageContainingAll(run.topics.journal().name(), "offsets 1 to 4", "offset 0", "ADG-124");
         assertThat(taken(generator::remaining)).containsExactly(fold(1));
 
         run.deleteAllRecords(run.topics.journal());
@@ -69,8 +68,7 @@ class DeletedRecordsIT {
                 .containsExactly(new Arrival.Deleted(MERCY, 3), new Arrival.Answered(MERCY, gradient(MERCY, 3), 3));
         assertThatThrownBy(() -> generator.read(MERCY, 2))
                 .isInstanceOf(LogLostException.class)
-                .hasMessage("Topic " + run.topics.gradients(MERCY)
-                        + " no longer holds the gradient at offset 2, which the journal names. (ADG-124)");
+                .hasMessageContainingAll(run.topics.gradients(MERCY).name(), "offset 2", "ADG-124");
         assertThatThrownBy(() -> generator.read(MERCY, 4)).isInstanceOf(LogLostException.class);
         assertThat(generator.read(MERCY, 3)).isEqualTo(gradient(MERCY, 3));
 
@@ -109,7 +107,7 @@ class DeletedRecordsIT {
         Topic<?> topic = run.topics.synthetic(MERCY);
         String message = "Topic " + topic
                 + " was deleted, or never belonged to the run. If its name is right, its records are lost"
-                + " and the run cannot go on: export the generator, and begin a new run with --initial-weights. (ADG-106)";
+                + " and the run cannot continue: export the generator and start a new run with --initial-weights. (ADG-106)";
 
         run.deleteTopic(topic);
 

@@ -30,7 +30,7 @@ import org.asyndgan.core.site.SiteInbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A step is written whole or not at all, and only the latest worker of a name goes on. */
+/** A step is written atomically, and only the latest worker of a name continues. */
 class ExactlyOnceIT {
 
     private final TestRun run = new TestRun();
@@ -118,7 +118,7 @@ class ExactlyOnceIT {
     @Test
     void aNewerSessionOfASiteEndsTheOlderWhichCannotMakeItLeave() {
         String message =
-                "A newer worker of site mercy has joined run tiny, so this one ends. Run one worker for each site. (ADG-121)";
+                "A newer worker of site mercy has joined run tiny, so this one exits. Run only one worker per site. (ADG-121)";
         SiteManifest leaving =
                 manifest(MERCY, "old").with(new Participation(ParticipationState.LEFT, ""), Optional.empty());
         SiteLink older = run.site(MERCY);
@@ -141,8 +141,8 @@ class ExactlyOnceIT {
         run.generator().commit(fold(1), List.of());
         GeneratorLink other = run.open(new GeneratorLink(run.link, SETTINGS, List.of(ST_MARY)));
         String message =
-                "Site mercy has taken part in run tiny, but --sites names only [st-mary]. Name it there, and also"
-                        + " with --without if the run is to go on without it. (ADG-127)";
+                "Site mercy has taken part in run tiny, but --sites lists only [st-mary]. Add it there, and also"
+                        + " to --without if the run should continue without it. (ADG-127)";
 
         assertThatThrownBy(() -> run.replayed(other, 0)).hasMessage(message);
         assertThatThrownBy(() -> other.startAt(Map.of(MERCY, 1L))).hasMessage(message);

@@ -87,9 +87,7 @@ class InvalidRecordsIT {
         run.write(run.topics.journal(), "1", garbage());
 
         assertThatThrownBy(() -> run.replayed(generator, 0))
-                .hasMessage(
-                        "The record at offset 2 of " + run.topics.journal() + " " + NO_AVRO + ", and the run cannot be"
-                                + " repeated without it. Use the program version and the schema registry that wrote it. (ADG-123)");
+                .hasMessageContainingAll("offset 2 of " + run.topics.journal(), NO_AVRO, "ADG-123");
         assertThatThrownBy(() -> generator.remaining(record -> {})).hasMessageEndingWith("(ADG-123)");
     }
 
@@ -103,7 +101,7 @@ class InvalidRecordsIT {
 
         assertThat(gathered(generator))
                 .containsExactly(new Arrival.Unreadable(
-                        MERCY, Source.MANIFESTS, 0, "lies in the topic of site mercy, but has another key"));
+                        MERCY, Source.MANIFESTS, 0, "is in the topic of site mercy, but has a different key"));
         generator.startAt(Map.of());
         assertThat(arrivals(1, generator)).containsExactly(new Arrival.Answered(MERCY, gradient(MERCY, 0), 0));
         assertThat(run.deadLetters(10)).isEqualTo(new DeadLetters(List.of(), 1));

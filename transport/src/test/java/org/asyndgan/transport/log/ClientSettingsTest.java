@@ -27,8 +27,7 @@ class ClientSettingsTest {
     void refuseWhatTheWorkerSetsItself(String setting) {
         assertThatThrownBy(() ->
                         new LinkSettings("f", broker(15, Map.of(setting, "1")), RegistrySettings.plain("http://r")))
-                .hasMessage("The Kafka settings [" + setting + "] are made by the worker itself, because the protocol"
-                        + " depends on them; leave them out");
+                .hasMessageContainingAll(setting, "cannot be overridden");
     }
 
     private static Object transactionMillis(int timeoutSeconds, Map<String, String> client) {

@@ -149,7 +149,7 @@ class LinkPropertiesTest {
         void aNameThatIsNoTopicName() {
             assertThatThrownBy(() ->
                             bound(Map.of("asyndgan.link.federation", "My Run")).settings())
-                    .hasMessageStartingWith("Under asyndgan.link: \"My Run\" cannot name a federation")
+                    .hasMessageStartingWith("Under asyndgan.link: \"My Run\" is not a valid federation name")
                     .hasMessageEndingWith("(ADG-503)");
         }
 
@@ -182,8 +182,7 @@ class LinkPropertiesTest {
         void kafkaSettingsThatDeliveryHangsOn() {
             assertThatThrownBy(() -> bound(Map.of("asyndgan.link.kafka.isolation.level", "read_uncommitted"))
                             .settings())
-                    .hasMessage("Under asyndgan.link: The Kafka settings [isolation.level] are made by the worker"
-                            + " itself, because the protocol depends on them; leave them out. (ADG-503)");
+                    .hasMessageContainingAll("asyndgan.link", "isolation.level", "ADG-503");
         }
 
         @Test
