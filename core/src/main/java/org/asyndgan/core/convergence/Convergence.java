@@ -77,12 +77,12 @@ public record Convergence(State state, String sentence, String advice, String br
                     State.UNKNOWN, "There are too few previews to say whether the images are still getting better.");
         }
         List<PreviewScore> window = scores.subList(count - Math.max(MIN_PREVIEWS, count / 5), count);
-        return notDrawn(scores.get(count - 1).contrast(), real)
+        return masksNotVisible(scores.get(count - 1).contrast(), real)
                 .or(() -> gettingBetter(window, real))
                 .orElseGet(() -> byChange(window));
     }
 
-    private static Optional<Finding> notDrawn(Map<String, Double> contrast, Map<String, Double> real) {
+    private static Optional<Finding> masksNotVisible(Map<String, Double> contrast, Map<String, Double> real) {
         return contrast.keySet().stream()
                 .filter(site -> contrast.get(site) < needed(site, real))
                 .min(Comparator.comparingDouble(site -> contrast.get(site) / needed(site, real)))

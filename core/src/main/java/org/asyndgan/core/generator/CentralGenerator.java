@@ -163,17 +163,17 @@ public final class CentralGenerator {
 
     /** Generates ŷ = G(x) for the batches that the last record opened. */
     public List<SyntheticBatch> generate(List<BatchId> batches) {
-        List<SyntheticBatch> drawn = new ArrayList<>();
+        List<SyntheticBatch> generated = new ArrayList<>();
         int size = run.batchSize();
         for (List<BatchId> pass : inPasses(batches)) {
             FloatTensor images = forward(pass);
             for (int i = 0; i < pass.size(); i++) {
                 BatchId id = pass.get(i);
-                drawn.add(new SyntheticBatch(
+                generated.add(new SyntheticBatch(
                         id, version(), masks.choose(id, size), images.rows(i * size, (i + 1) * size)));
             }
         }
-        return drawn;
+        return generated;
     }
 
     /** Masks and dropout are derived from the seed and the batch id, so a pass can be recomputed at any time. */

@@ -21,7 +21,7 @@ import org.asyndgan.core.protocol.SiteId;
 final class MedianNormClipper {
 
     /** Window of each site's median. */
-    private static final int KEPT = 15;
+    private static final int WINDOW = 15;
 
     private static final int MIN_SITES = 3;
     private static final double MAX_CAP = 2;
@@ -37,7 +37,7 @@ final class MedianNormClipper {
     double factor(SiteId site, double norm, Set<SiteId> members) {
         List<Double> kept = norms.computeIfAbsent(site, first -> new ArrayList<>());
         kept.add(norm);
-        if (kept.size() > KEPT) {
+        if (kept.size() > WINDOW) {
             kept.remove(0);
         }
         norms.keySet().retainAll(members);
@@ -45,9 +45,9 @@ final class MedianNormClipper {
             return 1;
         }
         double cap = Math.min(MAX_CAP, (norms.size() - 1) / 2.0);
-        double most = cap
+        double maxNorm = cap
                 * median(norms.values().stream().map(MedianNormClipper::median).toList());
-        return norm > most ? most / norm : 1;
+        return norm > maxNorm ? maxNorm / norm : 1;
     }
 
     /** Returns the lower median. */

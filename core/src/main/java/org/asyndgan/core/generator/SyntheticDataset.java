@@ -26,7 +26,7 @@ import org.asyndgan.imaging.image.LabelMap;
 final class SyntheticDataset {
 
     private static final int PREVIEWS = 8;
-    private static final int PREVIEWS_OF_A_SITE = 2;
+    private static final int PREVIEWS_PER_SITE = 2;
 
     private final CentralGenerator generator;
     private final RunSettings run;
@@ -64,11 +64,11 @@ final class SyntheticDataset {
                 to = Math.min(Math.min(uses.size(), from + rows), (round + 1) * own);
                 SiteId style = sites.get((sites.indexOf(site) + round) % sites.size());
                 List<SyntheticSample> samples = new ArrayList<>();
-                for (TrainingSample pair : draw(masks.labels(site, uses.subList(from, to)), style, seed, index)) {
+                for (TrainingSample sample : generate(masks.labels(site, uses.subList(from, to)), style, seed, index)) {
                     SplittableRandom random = seed.at("id").at(index).random();
                     String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
                     samples.add(new SyntheticSample(
-                            generator.version(), id, index++, count, pair.labels(), pair.image(), origin));
+                            generator.version(), id, index++, count, sample.labels(), sample.image(), origin));
                 }
                 consumer.accept(samples);
             }
@@ -106,19 +106,19 @@ final class SyntheticDataset {
         List<SiteId> shown = sites.stream()
                 .sorted(Comparator.comparingLong(
                         site -> generator.members().get(site).since()))
-                .limit(PREVIEWS / PREVIEWS_OF_A_SITE)
+                .limit(PREVIEWS / PREVIEWS_PER_SITE)
                 .toList();
         List<Preview> previews = new ArrayList<>();
         for (SiteId site : shown) {
-            List<MaskUse> uses = masks.choose(new BatchId(site, 0), Math.min(PREVIEWS_OF_A_SITE, masks.count(site)));
-            for (TrainingSample pair : draw(masks.labels(site, uses), site, seed, previews.size())) {
-                previews.add(new Preview(generator.version(), previews.size(), site, pair.labels(), pair.image()));
+            List<MaskUse> uses = masks.choose(new BatchId(site, 0), Math.min(PREVIEWS_PER_SITE, masks.count(site)));
+            for (TrainingSample sample : generate(masks.labels(site, uses), site, seed, previews.size())) {
+                previews.add(new Preview(generator.version(), previews.size(), site, sample.labels(), sample.image()));
             }
         }
         return previews;
     }
 
-    private List<TrainingSample> draw(List<LabelMap> labels, SiteId style, Seed seed, int firstIndex) {
+    private List<TrainingSample> generate(List<LabelMap> labels, SiteId style, Seed seed, int firstIndex) {
         long[] noise = new long[labels.size()];
         Arrays.setAll(noise, i -> seed.at("noise").at(firstIndex + i).value());
         FloatTensor images = generator.sample(labels, style, noise);

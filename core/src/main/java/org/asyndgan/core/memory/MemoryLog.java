@@ -83,7 +83,7 @@ public final class MemoryLog {
 
         private final IntSupplier limit;
         private final Map<MemoryTopic<?>, Long> positions = new HashMap<>();
-        private int handedOver;
+        private int delivered;
 
         private GeneratorEnd(IntSupplier limit) {
             this.limit = limit;
@@ -110,7 +110,7 @@ public final class MemoryLog {
 
         @Override
         public int poll(Consumer<Arrival> consumer) {
-            handedOver = 0;
+            delivered = 0;
             gather(consumer);
             sites.forEach((site, topics) -> {
                 if (positions.getOrDefault(topics.answers, 0L) < topics.answers.start()) {
@@ -122,14 +122,14 @@ public final class MemoryLog {
                         limit.getAsInt(),
                         (it, at) -> consumer.accept(new Arrival.Answered(site, it, at)));
             });
-            return handedOver;
+            return delivered;
         }
 
         private <T> void readOn(MemoryTopic<T> topic, int max, ObjLongConsumer<T> consumer) {
             for (int i = 0; i < max && positions.getOrDefault(topic, 0L) < topic.end(); i++) {
                 long offset = positions.merge(topic, 1L, Long::sum) - 1;
                 consumer.accept(topic.at(offset), offset);
-                handedOver++;
+                delivered++;
             }
         }
 
@@ -161,8 +161,8 @@ public final class MemoryLog {
         }
 
         @Override
-        public void publishSamples(List<SyntheticSample> released) {
-            writer.execute(() -> released.forEach(samples::add));
+        public void publishSamples(List<SyntheticSample> published) {
+            writer.execute(() -> published.forEach(samples::add));
         }
 
         @Override
@@ -215,11 +215,11 @@ public final class MemoryLog {
                 position = topics.batches.start();
                 return List.of(new Missed(position - 1));
             }
-            List<Delivery> drawn = new ArrayList<>();
+            List<Delivery> received = new ArrayList<>();
             topics.batches.read(
-                    position, position + limit.getAsInt(), (batch, at) -> drawn.add(new Received(batch, at)));
-            position += drawn.size();
-            return drawn;
+                    position, position + limit.getAsInt(), (batch, at) -> received.add(new Received(batch, at)));
+            position += received.size();
+            return received;
         }
 
         @Override

@@ -39,9 +39,9 @@ public final class LedgerState {
      * @throws LedgerException ADG-422 if there is none, or it was changed
      */
     public static LedgerState read(Path folder) {
-        LedgerState book = new LedgerState();
-        LedgerFile.read(folder).forEach(book::add);
-        return book;
+        LedgerState state = new LedgerState();
+        LedgerFile.read(folder).forEach(state::add);
+        return state;
     }
 
     /** Like {@link #read}, but returns an empty state if the folder has no ledger. */

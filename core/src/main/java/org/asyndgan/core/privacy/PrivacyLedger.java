@@ -25,15 +25,15 @@ public final class PrivacyLedger implements AutoCloseable {
     private static final int MARK_BYTES = 16;
 
     private final LedgerFile file;
-    private final LedgerState book;
+    private final LedgerState state;
     private final KeyedRandom secret;
     private final InstantSource clock;
     private long left;
     private SubsampledGaussian reservedFor;
 
-    private PrivacyLedger(LedgerFile file, LedgerState book, KeyedRandom secret, InstantSource clock) {
+    private PrivacyLedger(LedgerFile file, LedgerState state, KeyedRandom secret, InstantSource clock) {
         this.file = file;
-        this.book = book;
+        this.state = state;
         this.secret = secret;
         this.clock = clock;
     }
@@ -49,9 +49,9 @@ public final class PrivacyLedger implements AutoCloseable {
         List<LedgerEntry> entries = new ArrayList<>();
         LedgerFile file = LedgerFile.open(folder, entries);
         try {
-            LedgerState book = new LedgerState();
-            entries.forEach(book::add);
-            PrivacyLedger ledger = new PrivacyLedger(file, book, secret, clock);
+            LedgerState state = new LedgerState();
+            entries.forEach(state::add);
+            PrivacyLedger ledger = new PrivacyLedger(file, state, secret, clock);
             ledger.take(unit);
             return ledger;
         } catch (LedgerException e) {
@@ -73,18 +73,18 @@ public final class PrivacyLedger implements AutoCloseable {
     }
 
     private void take(String unit) {
-        if (book.unit().isEmpty()) {
+        if (state.unit().isEmpty()) {
             add(new LedgerEntry.Begun(unit));
-        } else if (!book.unit().equals(unit)) {
+        } else if (!state.unit().equals(unit)) {
             throw new LedgerException(
                     ErrorCode.LEDGER_UNUSABLE,
-                    "Ledger " + file.path() + " counts by " + book.unit() + " and cannot switch to " + unit
+                    "Ledger " + file.path() + " counts by " + state.unit() + " and cannot switch to " + unit
                             + ": budgets of different units cannot be added. Set"
-                            + " asyndgan.site.privacy-unit=" + book.unit() + ".",
+                            + " asyndgan.site.privacy-unit=" + state.unit() + ".",
                     null);
         }
         String place = file.place();
-        if (book.place().filter(before -> !before.equals(place)).isPresent()) {
+        if (state.place().filter(before -> !before.equals(place)).isPresent()) {
             throw new LedgerException(
                     ErrorCode.LEDGER_UNUSABLE,
                     "Ledger " + file.path() + " is a copy, or was restored from a backup: it may lack later charges"
@@ -92,11 +92,11 @@ public final class PrivacyLedger implements AutoCloseable {
                             + " older than the last run, run ./asyndgan privacy ledger --adopt.",
                     null);
         }
-        if (!place.isEmpty() && !book.place().equals(Optional.of(place))) {
+        if (!place.isEmpty() && !state.place().equals(Optional.of(place))) {
             add(new LedgerEntry.Placed(place));
         }
         String id = mark("id", new byte[0]);
-        if (!book.key().equals(id)) {
+        if (!state.key().equals(id)) {
             add(new LedgerEntry.Keyed(id));
         }
         file.force();
@@ -113,11 +113,11 @@ public final class PrivacyLedger implements AutoCloseable {
      */
     public boolean charge(String run, byte[] history, SubsampledGaussian step, double budget, double delta) {
         String mark = mark(history);
-        if (book.names(mark)) {
+        if (state.names(mark)) {
             return true;
         }
         if (left == 0 || !step.equals(reservedFor)) {
-            giveBack();
+            refund();
             long steps = affordable(step, budget, delta);
             if (steps == 0) {
                 return false;
@@ -134,7 +134,7 @@ public final class PrivacyLedger implements AutoCloseable {
 
     private long affordable(SubsampledGaussian step, double budget, double delta) {
         long steps = BLOCK;
-        while (steps > 0 && book.epsilonAfter(step, steps, delta) > budget) {
+        while (steps > 0 && state.epsilonAfter(step, steps, delta) > budget) {
             steps--;
         }
         return steps;
@@ -148,7 +148,7 @@ public final class PrivacyLedger implements AutoCloseable {
      * @throws LedgerException ADG-421 if one was not: the ledger is older than the snapshot
      */
     public void requireCharged(String run, byte[] history, long steps) {
-        if (book.stepsOf(run) < steps) {
+        if (state.stepsOf(run) < steps) {
             throw behind();
         }
         requireCharged(history);
@@ -161,10 +161,10 @@ public final class PrivacyLedger implements AutoCloseable {
      */
     public void requireCharged(byte[] history) {
         String mark = mark(history);
-        if (book.names(mark)) {
+        if (state.names(mark)) {
             return;
         }
-        if (book.unnamed() - left <= 0) {
+        if (state.unnamed() - left <= 0) {
             throw behind();
         }
         // The entry was lost in a power failure, but the step is covered by a charged reservation.
@@ -191,15 +191,15 @@ public final class PrivacyLedger implements AutoCloseable {
 
     private void add(LedgerEntry entry) {
         file.add(entry);
-        book.add(entry);
+        state.add(entry);
     }
 
     /** What has been charged so far. */
     public LedgerState book() {
-        return book;
+        return state;
     }
 
-    private void giveBack() {
+    private void refund() {
         if (left > 0) {
             add(new LedgerEntry.Settled(left));
             left = 0;
@@ -210,7 +210,7 @@ public final class PrivacyLedger implements AutoCloseable {
     @Override
     public void close() {
         try {
-            giveBack();
+            refund();
             file.force();
         } finally {
             file.close();

@@ -45,13 +45,13 @@ public record PrivacyPlan(double rate, double epsilon, double delta, RenyiBudget
             return OptionalDouble.empty();
         }
         long enough = Math.round(MAX_NOISE * 100);
-        long little = Math.round(MIN_NOISE * 100);
-        while (enough - little > 1) {
-            long middle = (enough + little) / 2;
+        long tooLittle = Math.round(MIN_NOISE * 100);
+        while (enough - tooLittle > 1) {
+            long middle = (enough + tooLittle) / 2;
             if (spent(middle / 100.0, steps) <= epsilon) {
                 enough = middle;
             } else {
-                little = middle;
+                tooLittle = middle;
             }
         }
         return OptionalDouble.of(enough / 100.0);

@@ -16,14 +16,14 @@ import java.util.function.DoubleBinaryOperator;
  */
 public final class RenyiBudget {
 
-    private static final int LOWEST = 2;
-    private static final int HIGHEST = 256;
+    private static final int MIN_ORDER = 2;
+    private static final int MAX_ORDER = 256;
 
     /** log k! */
     private static final double[] LOG_FACTORIAL = logFactorials();
 
     /** Nothing spent. */
-    public static final RenyiBudget NONE = new RenyiBudget(new double[HIGHEST - LOWEST + 1]);
+    public static final RenyiBudget NONE = new RenyiBudget(new double[MAX_ORDER - MIN_ORDER + 1]);
 
     private final double[] divergences;
 
@@ -32,8 +32,8 @@ public final class RenyiBudget {
     }
 
     private static double[] logFactorials() {
-        double[] logs = new double[HIGHEST + 1];
-        for (int k = 1; k <= HIGHEST; k++) {
+        double[] logs = new double[MAX_ORDER + 1];
+        for (int k = 1; k <= MAX_ORDER; k++) {
             logs[k] = logs[k - 1] + Math.log(k);
         }
         return logs;
@@ -45,8 +45,8 @@ public final class RenyiBudget {
             throw new IllegalArgumentException("The number of steps must not be negative: " + steps);
         }
         double[] sum = divergences.clone();
-        for (int order = LOWEST; steps > 0 && order <= HIGHEST; order++) {
-            sum[order - LOWEST] += steps * divergence(step, order);
+        for (int order = MIN_ORDER; steps > 0 && order <= MAX_ORDER; order++) {
+            sum[order - MIN_ORDER] += steps * divergence(step, order);
         }
         return new RenyiBudget(sum);
     }
@@ -58,7 +58,7 @@ public final class RenyiBudget {
             return order / (2 * variance);
         }
         double[] terms = new double[order - 1];
-        double greatest = Double.NEGATIVE_INFINITY;
+        double max = Double.NEGATIVE_INFINITY;
         for (int k = 2; k <= order; k++) {
             double above = logOfExpMinusOne(k * (k - 1.0) / (2 * variance));
             terms[k - 2] = LOG_FACTORIAL[order]
@@ -67,13 +67,13 @@ public final class RenyiBudget {
                     + (order - k) * Math.log1p(-q)
                     + k * Math.log(q)
                     + above;
-            greatest = Math.max(greatest, terms[k - 2]);
+            max = Math.max(max, terms[k - 2]);
         }
         double sum = 0;
         for (double term : terms) {
-            sum += Math.exp(term - greatest);
+            sum += Math.exp(term - max);
         }
-        return logOfOnePlusExp(greatest + Math.log(sum)) / (order - 1);
+        return logOfOnePlusExp(max + Math.log(sum)) / (order - 1);
     }
 
     private static double logOfExpMinusOne(double x) {
@@ -108,16 +108,16 @@ public final class RenyiBudget {
         if (!(delta > 0 && delta < 1)) {
             throw new IllegalArgumentException("Delta " + delta + " must lie between 0 and 1, such as 1e-5");
         }
-        double least = Double.POSITIVE_INFINITY;
-        int at = HIGHEST;
-        for (int order = LOWEST; order <= HIGHEST; order++) {
-            double divergence = divergences[order - LOWEST];
+        double min = Double.POSITIVE_INFINITY;
+        int at = MAX_ORDER;
+        for (int order = MIN_ORDER; order <= MAX_ORDER; order++) {
+            double divergence = divergences[order - MIN_ORDER];
             double epsilon = divergence == 0 ? 0 : divergence + conversion.applyAsDouble(order, Math.log(delta));
-            if (epsilon < least) {
-                least = epsilon;
+            if (epsilon < min) {
+                min = epsilon;
                 at = order;
             }
         }
-        return new RenyiEpsilon(Math.max(0, least), at);
+        return new RenyiEpsilon(Math.max(0, min), at);
     }
 }

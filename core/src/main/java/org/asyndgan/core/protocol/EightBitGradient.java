@@ -37,12 +37,12 @@ public record EightBitGradient(byte[] levels, double[] factors) {
         double[] factors = new double[maps];
         byte[] levels = new byte[gradient.size()];
         for (int map = 0; map < maps; map++) {
-            float largest = 0;
+            float max = 0;
             for (int i = map * plane; i < (map + 1) * plane; i++) {
                 float size = Math.abs(gradient.at(i));
-                largest = size > largest && size <= Float.MAX_VALUE ? size : largest;
+                max = size > max && size <= Float.MAX_VALUE ? size : max;
             }
-            double factor = (double) largest / STEPS;
+            double factor = (double) max / STEPS;
             factors[map] = factor;
             for (int i = map * plane; i < (map + 1) * plane; i++) {
                 levels[i] = (byte)
@@ -54,8 +54,8 @@ public record EightBitGradient(byte[] levels, double[] factors) {
         return new EightBitGradient(levels, factors);
     }
 
-    private static int steps(double exact, double coin) {
-        return Math.min(STEPS, (int) Math.floor(exact + coin));
+    private static int steps(double exact, double uniform) {
+        return Math.min(STEPS, (int) Math.floor(exact + uniform));
     }
 
     /**

@@ -208,10 +208,10 @@ public record RunSettings(
                         + " which halves it; use fewer layers, or a size of " + (4 << discriminator.layers()) + " or more");
     }
 
-    private static void requireRange(String path, Number value, long least, long most) {
+    private static void requireRange(String path, Number value, long min, long max) {
         require(
-                value.doubleValue() >= (double) least && value.doubleValue() <= (double) most,
-                path + " " + value + " is out of range; choose " + least + " to " + most);
+                value.doubleValue() >= (double) min && value.doubleValue() <= (double) max,
+                path + " " + value + " is out of range; choose " + min + " to " + max);
     }
 
     private static void requireRate(String path, double value) {

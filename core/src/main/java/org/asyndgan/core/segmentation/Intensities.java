@@ -26,17 +26,17 @@ final class Intensities {
     static void changeContrast(float[] values, int plane, double factor) {
         for (int from = 0; from < values.length; from += plane) {
             double sum = 0;
-            float least = values[from];
-            float largest = values[from];
+            float min = values[from];
+            float max = values[from];
             for (int i = from; i < from + plane; i++) {
                 sum += values[i];
-                least = Math.min(least, values[i]);
-                largest = Math.max(largest, values[i]);
+                min = Math.min(min, values[i]);
+                max = Math.max(max, values[i]);
             }
             double mean = sum / plane;
             for (int i = from; i < from + plane; i++) {
                 double changed = mean + factor * (values[i] - mean);
-                values[i] = (float) Math.max(least, Math.min(largest, changed));
+                values[i] = (float) Math.max(min, Math.min(max, changed));
             }
         }
     }

@@ -63,10 +63,10 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
     }
 
     private static void requirePossible(Kind kind, Change change) {
-        int least = kind == Kind.LOW_RESOLUTION ? 1 : 0;
-        if (!(change.most() > least && change.most() <= kind.limit) || !(change.share() > 0 && change.share() <= 1)) {
+        int min = kind == Kind.LOW_RESOLUTION ? 1 : 0;
+        if (!(change.most() > min && change.most() <= kind.limit) || !(change.share() > 0 && change.share() <= 1)) {
             throw new IllegalArgumentException("The augmentation " + kind.text() + "=" + change
-                    + " must be above " + least + " and at most " + kind.limit
+                    + " must be above " + min + " and at most " + kind.limit
                     + ", with a probability above 0 and at most"
                     + " 1, such as " + kind.text() + "=" + STANDARD.changes().get(kind));
         }
@@ -168,63 +168,63 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
     }
 
     /** Augments a sample whose image is in [−1, 1]. Noise may push values outside that range. */
-    public TrainingSample of(TrainingSample pair, SplittableRandom random) {
+    public TrainingSample of(TrainingSample sample, SplittableRandom random) {
         if (changes.isEmpty()) {
-            return pair;
+            return sample;
         }
-        TrainingSample warped = warped(pair, random);
+        TrainingSample warped = warped(sample, random);
         float[] values = warped.image().toArray();
-        int height = pair.labels().height();
-        int width = pair.labels().width();
-        if (draws(Kind.NOISE, random)) {
-            Intensities.addNoise(values, most(Kind.NOISE) * random.nextDouble(), random);
+        int height = sample.labels().height();
+        int width = sample.labels().width();
+        if (isApplied(Kind.NOISE, random)) {
+            Intensities.addNoise(values, magnitude(Kind.NOISE) * random.nextDouble(), random);
         }
-        if (draws(Kind.BLUR, random)) {
-            Intensities.blur(values, height, width, most(Kind.BLUR) * random.nextDouble());
+        if (isApplied(Kind.BLUR, random)) {
+            Intensities.blur(values, height, width, magnitude(Kind.BLUR) * random.nextDouble());
         }
-        if (draws(Kind.CONTRAST, random)) {
-            Intensities.changeContrast(values, height * width, Math.exp(around(Kind.CONTRAST, random)));
+        if (isApplied(Kind.CONTRAST, random)) {
+            Intensities.changeContrast(values, height * width, Math.exp(uniform(Kind.CONTRAST, random)));
         }
-        if (draws(Kind.LOW_RESOLUTION, random)) {
-            Intensities.coarsen(values, height, width, 1 + (most(Kind.LOW_RESOLUTION) - 1) * random.nextDouble());
+        if (isApplied(Kind.LOW_RESOLUTION, random)) {
+            Intensities.coarsen(values, height, width, 1 + (magnitude(Kind.LOW_RESOLUTION) - 1) * random.nextDouble());
         }
-        if (draws(Kind.GAMMA, random)) {
-            Intensities.raise(values, Math.exp(most(Kind.GAMMA) * random.nextGaussian()));
+        if (isApplied(Kind.GAMMA, random)) {
+            Intensities.raise(values, Math.exp(magnitude(Kind.GAMMA) * random.nextGaussian()));
         }
-        return new TrainingSample(FloatTensor.adopt(values, pair.image().shape()), warped.labels());
+        return new TrainingSample(FloatTensor.adopt(values, sample.image().shape()), warped.labels());
     }
 
-    private TrainingSample warped(TrainingSample pair, SplittableRandom random) {
-        int height = pair.labels().height();
-        int width = pair.labels().width();
-        boolean rotates = draws(Kind.ROTATE, random);
-        double radians = rotates ? Math.toRadians(around(Kind.ROTATE, random)) : 0;
-        boolean scales = draws(Kind.SCALE, random);
-        double scale = scales ? Math.exp(around(Kind.SCALE, random)) : 1;
-        boolean shifts = draws(Kind.SHIFT, random);
-        double down = shifts ? height * around(Kind.SHIFT, random) : 0;
-        double right = shifts ? width * around(Kind.SHIFT, random) : 0;
-        boolean displaces = draws(Kind.ELASTIC, random);
+    private TrainingSample warped(TrainingSample sample, SplittableRandom random) {
+        int height = sample.labels().height();
+        int width = sample.labels().width();
+        boolean rotates = isApplied(Kind.ROTATE, random);
+        double radians = rotates ? Math.toRadians(uniform(Kind.ROTATE, random)) : 0;
+        boolean scales = isApplied(Kind.SCALE, random);
+        double scale = scales ? Math.exp(uniform(Kind.SCALE, random)) : 1;
+        boolean shifts = isApplied(Kind.SHIFT, random);
+        double down = shifts ? height * uniform(Kind.SHIFT, random) : 0;
+        double right = shifts ? width * uniform(Kind.SHIFT, random) : 0;
+        boolean displaces = isApplied(Kind.ELASTIC, random);
         if (!(rotates || scales || shifts || displaces)) {
-            return pair;
+            return sample;
         }
         Warp warp = new Warp(height, width, radians, scale, down, right);
         if (displaces) {
-            warp.displace(most(Kind.ELASTIC) * Math.min(height, width), random);
+            warp.displace(magnitude(Kind.ELASTIC) * Math.min(height, width), random);
         }
-        return new TrainingSample(warp.of(pair.image()), warp.of(pair.labels()));
+        return new TrainingSample(warp.of(sample.image()), warp.of(sample.labels()));
     }
 
-    private boolean draws(Kind kind, SplittableRandom random) {
+    private boolean isApplied(Kind kind, SplittableRandom random) {
         Change change = changes.get(kind);
         return change != null && random.nextDouble() < change.share();
     }
 
-    private double most(Kind kind) {
+    private double magnitude(Kind kind) {
         return changes.get(kind).most();
     }
 
-    private double around(Kind kind, SplittableRandom random) {
-        return most(kind) * (2 * random.nextDouble() - 1);
+    private double uniform(Kind kind, SplittableRandom random) {
+        return magnitude(kind) * (2 * random.nextDouble() - 1);
     }
 }

@@ -46,9 +46,9 @@ public final class SegmentationTraining implements AutoCloseable {
     private final Network network;
     private final Optimizer optimizer;
     private final List<TrainingSample> validation;
-    private final SampleAugmentation changes;
+    private final SampleAugmentation augmentation;
     private final Seed seed;
-    private List<TrainingSample> pairs = List.of();
+    private List<TrainingSample> samples = List.of();
     private long step;
     private OptionalDouble validationDice = OptionalDouble.empty();
     private long bestStep;
@@ -78,7 +78,7 @@ public final class SegmentationTraining implements AutoCloseable {
         this.network = network;
         this.optimizer = optimizer.apply(network.parameters());
         this.validation = validation.stream().anyMatch(TestSet::hasForeground) ? List.copyOf(validation) : List.of();
-        this.changes = SampleAugmentation.parse(run.segmentation().augmentation());
+        this.augmentation = SampleAugmentation.parse(run.segmentation().augmentation());
         this.seed = new Seed(run.seed()).at("segmentation");
     }
 
@@ -93,7 +93,7 @@ public final class SegmentationTraining implements AutoCloseable {
         if (all.isEmpty()) {
             throw new IllegalArgumentException("There are no samples to train the U-Net on");
         }
-        pairs = List.copyOf(all);
+        samples = List.copyOf(all);
     }
 
     /** The paper's "AsynDGAN + real": repeats real samples to make up about half the data. One list may be empty. */
@@ -113,7 +113,7 @@ public final class SegmentationTraining implements AutoCloseable {
     public double step() {
         int size = run.segmentation().batchSize();
         List<TrainingSample> batch = IntStream.range(0, size)
-                .mapToObj(row -> shown(step * size + row))
+                .mapToObj(row -> sampleAt(step * size + row))
                 .toList();
         FloatTensor logits = network.forward(stacked(images(batch)));
         DiceCeLoss.Result loss = DiceCeLoss.BOTH.evaluate(logits, classesOfPixels(batch));
@@ -133,12 +133,12 @@ public final class SegmentationTraining implements AutoCloseable {
     }
 
     /** Returns the augmented sample at a position in the training sequence. */
-    private TrainingSample shown(long position) {
-        int[] order = seed.at("order").at(position / pairs.size()).permutation(pairs.size());
-        TrainingSample pair = pairs.get(order[(int) (position % pairs.size())]);
+    private TrainingSample sampleAt(long position) {
+        int[] order = seed.at("order").at(position / samples.size()).permutation(samples.size());
+        TrainingSample sample = samples.get(order[(int) (position % samples.size())]);
         SplittableRandom random = seed.at("augment").at(position).random();
         Dihedral symmetry = run.image().symmetry().sample(random);
-        return changes.of(new TrainingSample(symmetry.of(pair.image()), symmetry.of(pair.labels())), random);
+        return augmentation.of(new TrainingSample(symmetry.of(sample.image()), symmetry.of(sample.labels())), random);
     }
 
     private void keepIfBest() {
@@ -243,7 +243,7 @@ public final class SegmentationTraining implements AutoCloseable {
             bySite.put(site, alone.score(test.classes()::name));
             all.addAll(alone);
         });
-        return new UNetScore(name, pairs.size(), all.score(test.classes()::name), bySite);
+        return new UNetScore(name, samples.size(), all.score(test.classes()::name), bySite);
     }
 
     private SegmentationScorer compared(List<TrainingSample> truth, int leastObject) {
@@ -255,8 +255,8 @@ public final class SegmentationTraining implements AutoCloseable {
         return scorer;
     }
 
-    private static List<FloatTensor> images(List<TrainingSample> pairs) {
-        return pairs.stream().map(TrainingSample::image).toList();
+    private static List<FloatTensor> images(List<TrainingSample> samples) {
+        return samples.stream().map(TrainingSample::image).toList();
     }
 
     private static FloatTensor stacked(List<FloatTensor> images) {

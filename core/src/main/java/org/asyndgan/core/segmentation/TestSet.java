@@ -26,7 +26,7 @@ public record TestSet(Map<String, List<TrainingSample>> sites, ClassTable classe
         }
     }
 
-    static boolean hasForeground(TrainingSample pair) {
-        return pair.labels().histogram()[0] < pair.labels().size();
+    static boolean hasForeground(TrainingSample sample) {
+        return sample.labels().histogram()[0] < sample.labels().size();
     }
 }

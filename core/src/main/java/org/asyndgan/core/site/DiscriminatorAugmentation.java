@@ -21,30 +21,30 @@ import org.asyndgan.imaging.image.LabelMap;
 public record DiscriminatorAugmentation(Dihedral turn, int down, int right, float gain) {
 
     /** Augmentation hurt at 16 to 20 epochs and helped from 53 epochs on (docs/experiments.md). */
-    private static final double MANY_TIMES = 40;
+    private static final double MIN_EPOCHS = 40;
 
     private static final int SHIFT_OF_SIDE = 8;
-    private static final double TURNED = 0.4;
-    private static final double BRIGHTENED = 0.5;
-    private static final double BRIGHTNESS = 0.4;
+    private static final double ORIENTATION_PROBABILITY = 0.4;
+    private static final double GAIN_PROBABILITY = 0.5;
+    private static final double MAX_LOG_GAIN = 0.4;
     private static final float BLACK = -1;
 
     /** Whether augmentation helps when D is trained for this many epochs over its real images. */
-    public static boolean helps(double times) {
-        return times >= MANY_TIMES;
+    public static boolean helps(double epochs) {
+        return epochs >= MIN_EPOCHS;
     }
 
     static DiscriminatorAugmentation sample(SplittableRandom random, int side) {
-        int most = side / SHIFT_OF_SIDE;
-        int down = Math.floorMod(random.nextInt(-most, most + 1), side);
-        int right = Math.floorMod(random.nextInt(-most, most + 1), side);
-        Dihedral turn = random.nextDouble() < TURNED ? new Dihedral(random.nextInt(8)) : Dihedral.IDENTITY;
-        double gain = random.nextDouble() < BRIGHTENED ? Math.exp(BRIGHTNESS * (2 * random.nextDouble() - 1)) : 1;
+        int maxShift = side / SHIFT_OF_SIDE;
+        int down = Math.floorMod(random.nextInt(-maxShift, maxShift + 1), side);
+        int right = Math.floorMod(random.nextInt(-maxShift, maxShift + 1), side);
+        Dihedral turn = random.nextDouble() < ORIENTATION_PROBABILITY ? new Dihedral(random.nextInt(8)) : Dihedral.IDENTITY;
+        double gain = random.nextDouble() < GAIN_PROBABILITY ? Math.exp(MAX_LOG_GAIN * (2 * random.nextDouble() - 1)) : 1;
         return new DiscriminatorAugmentation(turn, down, right, (float) gain);
     }
 
-    TrainingSample pair(TrainingSample pair) {
-        return new TrainingSample(image(pair.image()), labels(pair.labels()));
+    TrainingSample apply(TrainingSample sample) {
+        return new TrainingSample(image(sample.image()), labels(sample.labels()));
     }
 
     FloatTensor image(FloatTensor image) {
@@ -57,18 +57,18 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     }
 
     LabelMap labels(LabelMap labels) {
-        LabelMap turned = turn.of(labels);
-        int height = turned.height();
-        int width = turned.width();
+        LabelMap oriented = turn.of(labels);
+        int height = oriented.height();
+        int width = oriented.width();
         byte[] moved = new byte[height * width];
         for (int p = 0; p < moved.length; p++) {
-            moved[p] = (byte) turned.at(source(p, height, width, down, right));
+            moved[p] = (byte) oriented.at(source(p, height, width, down, right));
         }
-        return LabelMap.adopt(height, width, turned.classes(), moved);
+        return LabelMap.adopt(height, width, oriented.classes(), moved);
     }
 
     /** Backpropagates a gradient through {@link #image}. */
-    FloatTensor carriedBack(FloatTensor gradient) {
+    FloatTensor backward(FloatTensor gradient) {
         return turn.inverse().of(shifted(gradient.times(gain), -down, -right));
     }
 

@@ -18,31 +18,31 @@ public final class DiscriminatorInput {
     private final int channels;
     private final List<DiscriminatorAugmentation> changes;
 
-    private DiscriminatorInput(RunSettings run, List<TrainingSample> pairs, List<DiscriminatorAugmentation> changes) {
-        FloatTensor images = stack(pairs.stream().map(TrainingSample::image));
-        this.masks = stack(pairs.stream().map(pair -> pair.labels().oneHot()));
+    private DiscriminatorInput(RunSettings run, List<TrainingSample> samples, List<DiscriminatorAugmentation> changes) {
+        FloatTensor images = stack(samples.stream().map(TrainingSample::image));
+        this.masks = stack(samples.stream().map(sample -> sample.labels().oneHot()));
         this.tensor = run.discriminator().kind().segments() ? images : FloatTensor.concatChannels(masks, images);
         this.channels = images.dim(1);
         this.changes = changes;
     }
 
     /** Wraps real samples unchanged, because {@link RealSamples} has already augmented them. */
-    public static DiscriminatorInput real(RunSettings run, List<TrainingSample> pairs) {
-        return new DiscriminatorInput(run, pairs, List.of());
+    public static DiscriminatorInput real(RunSettings run, List<TrainingSample> samples) {
+        return new DiscriminatorInput(run, samples, List.of());
     }
 
     /** Wraps synthetic samples, augmented if enabled. The transforms depend only on D's step, so replays match. */
-    public static DiscriminatorInput synthetic(RunSettings run, List<TrainingSample> pairs, long step) {
+    public static DiscriminatorInput synthetic(RunSettings run, List<TrainingSample> samples, long step) {
         if (!run.discriminator().augmented()) {
-            return new DiscriminatorInput(run, pairs, List.of());
+            return new DiscriminatorInput(run, samples, List.of());
         }
         SplittableRandom random = new Seed(step).at("synthetic").random();
         List<DiscriminatorAugmentation> changes = new ArrayList<>();
         List<TrainingSample> changed = new ArrayList<>();
-        for (TrainingSample pair : pairs) {
+        for (TrainingSample sample : samples) {
             var change = DiscriminatorAugmentation.sample(random, run.image().size());
             changes.add(change);
-            changed.add(change.pair(pair));
+            changed.add(change.apply(sample));
         }
         return new DiscriminatorInput(run, changed, changes);
     }
@@ -63,7 +63,7 @@ public final class DiscriminatorInput {
         return changes.isEmpty()
                 ? ofImages
                 : stack(IntStream.range(0, changes.size())
-                        .mapToObj(i -> changes.get(i).carriedBack(row(ofImages, i))));
+                        .mapToObj(i -> changes.get(i).backward(row(ofImages, i))));
     }
 
     /** Extracts one image [C, H, W] from a batch [B, C, H, W]. */

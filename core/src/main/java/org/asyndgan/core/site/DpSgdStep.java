@@ -35,7 +35,7 @@ final class DpSgdStep {
     private static final double CLIP = 1 - 1e-4;
 
     private static final int GRID = 1024;
-    private static final int PART = 1 << 14;
+    private static final int CHUNK = 1 << 14;
 
     /** Cost of one Gaussian sample, in elements of a simple loop. */
     private static final long WORK_OF_NOISE = 100;
@@ -95,9 +95,9 @@ final class DpSgdStep {
         }
         history = next;
         steps++;
-        List<TrainingSample> pairs = draw(account.keyedRandom().at("units of a step", history.bytes()));
+        List<TrainingSample> samples = poissonSample(account.keyedRandom().at("units of a step", history.bytes()));
         double[] sum = new double[network.parameters().count()];
-        HalfLoss result = addClipped(pairs, masks.samplesOf(batch).get(0), sum);
+        HalfLoss result = addClipped(samples, masks.samplesOf(batch).get(0), sum);
         network.parameters().assignGradients(noisyHalf(sum));
         return result;
     }
@@ -106,43 +106,43 @@ final class DpSgdStep {
      * Poisson-samples the units and returns one sample from each. Every unit consumes exactly one random number, which
      * also determines its view, orientation and augmentation, so removing a unit changes the sum by at most C.
      */
-    List<TrainingSample> draw(RandomGenerator keyedRandom) {
-        List<TrainingSample> pairs = new ArrayList<>();
+    List<TrainingSample> poissonSample(RandomGenerator keyedRandom) {
+        List<TrainingSample> samples = new ArrayList<>();
         for (List<Integer> unit : training.units()) {
             SplittableRandom own = new SplittableRandom(keyedRandom.nextLong());
             if (own.nextDouble() < training.rate()) {
                 List<String> views = idsOfCases.get(unit.get(own.nextInt(unit.size())));
-                pairs.add(RealSamples.turned(run, masks, views.get(own.nextInt(views.size())), own));
+                samples.add(RealSamples.turned(run, masks, views.get(own.nextInt(views.size())), own));
             }
         }
-        return pairs;
+        return samples;
     }
 
     /** Adds the clipped gradients to {@code sum}. The batch is padded with a synthetic sample that has no effect. */
-    HalfLoss addClipped(List<TrainingSample> pairs, TrainingSample filling, double[] sum) {
-        int together = run.batchSize();
-        int rows = Math.max(training.rows(), pairs.size());
+    HalfLoss addClipped(List<TrainingSample> samples, TrainingSample padding, double[] sum) {
+        int rowsPerPass = run.batchSize();
+        int rows = Math.max(training.rows(), samples.size());
         double value = 0;
         double realness = 0;
-        for (int first = 0; first < rows; first += together) {
+        for (int first = 0; first < rows; first += rowsPerPass) {
             List<TrainingSample> pass = new ArrayList<>();
-            for (int row = first; row < first + together; row++) {
-                pass.add(row < pairs.size() ? pairs.get(row) : filling);
+            for (int row = first; row < first + rowsPerPass; row++) {
+                pass.add(row < samples.size() ? samples.get(row) : padding);
             }
             DiscriminatorInput input = DiscriminatorInput.real(run, pass);
             FloatTensor logits = network.forward(input.tensor());
             List<FloatTensor> gradients = new ArrayList<>();
-            for (int row = 0; row < together; row++) {
+            for (int row = 0; row < rowsPerPass; row++) {
                 FloatTensor own = logits.rows(row, row + 1);
                 DiscriminatorLoss.Result result =
                         loss.ofDiscriminator(own, input.masks().rows(row, row + 1), true);
                 gradients.add(result.gradient());
-                if (first + row < pairs.size()) {
-                    value += result.value() / pairs.size();
-                    realness += loss.realness(own) / pairs.size();
+                if (first + row < samples.size()) {
+                    value += result.value() / samples.size();
+                    realness += loss.realness(own) / samples.size();
                 }
             }
-            int counting = pairs.size() - first;
+            int counting = samples.size() - first;
             network.perSampleGradients(
                     FloatTensor.concatRows(gradients), (row, gradient) -> add(gradient, sum, row < counting));
         }
@@ -165,19 +165,19 @@ final class DpSgdStep {
 
     /** Computes the norm in fixed chunks, so the result does not depend on the number of threads. */
     private static double norm(float[] gradient) {
-        double[] squares = new double[(gradient.length + PART - 1) / PART];
+        double[] squares = new double[(gradient.length + CHUNK - 1) / CHUNK];
         ParallelFor.share(squares.length, gradient.length, (from, to) -> {
             for (int part = from; part < to; part++) {
-                int end = Math.min(gradient.length, (part + 1) * PART);
+                int end = Math.min(gradient.length, (part + 1) * CHUNK);
                 double even = 0;
                 double odd = 0;
-                for (int i = part * PART; i < end - 1; i += 2) {
+                for (int i = part * CHUNK; i < end - 1; i += 2) {
                     even += (double) gradient[i] * gradient[i];
                     odd += (double) gradient[i + 1] * gradient[i + 1];
                 }
                 int last = end - 1;
                 squares[part] =
-                        even + odd + ((end - part * PART) % 2 == 0 ? 0 : (double) gradient[last] * gradient[last]);
+                        even + odd + ((end - part * CHUNK) % 2 == 0 ? 0 : (double) gradient[last] * gradient[last]);
             }
         });
         return Math.sqrt(Arrays.stream(squares).sum());
@@ -188,12 +188,12 @@ final class DpSgdStep {
         float[] half = new float[sum.length];
         double deviation = training.noise();
         double grid = Math.scalb(1.0, Math.getExponent(deviation / GRID));
-        int parts = (sum.length + PART - 1) / PART;
+        int parts = (sum.length + CHUNK - 1) / CHUNK;
         ParallelFor.share(parts, WORK_OF_NOISE * sum.length, (first, end) -> {
-            double[] noise = new double[PART];
+            double[] noise = new double[CHUNK];
             for (int part = first; part < end; part++) {
-                int from = part * PART;
-                int length = Math.min(PART, sum.length - from);
+                int from = part * CHUNK;
+                int length = Math.min(CHUNK, sum.length - from);
                 GaussianNoise.fill(
                         account.keyedRandom().at("noise of a step " + part, history.bytes()), noise, 0, length);
                 for (int i = 0; i < length; i++) {

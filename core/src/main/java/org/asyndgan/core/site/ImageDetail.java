@@ -28,7 +28,7 @@ final class ImageDetail {
     private static final double MIN_DETAIL = 0.1 / 127.5;
 
     /** Pixels along the image's edge that have no weight, because a shifted copy lacks them. */
-    private static final int MARGIN = 3;
+    private static final int BORDER = 3;
 
     private final short[] regions;
     private final int[] regionSizes;
@@ -57,8 +57,8 @@ final class ImageDetail {
         double meanSquare = dot(unweighted, unweighted) / unweighted.length;
         if (meanSquare > MIN_DETAIL * MIN_DETAIL) {
             float[] energy = GreyGrid.blurred(product(unweighted, unweighted), SIDE, 3);
-            for (int y = MARGIN; y < SIDE - MARGIN; y++) {
-                for (int p = y * SIDE + MARGIN; p < (y + 1) * SIDE - MARGIN; p++) {
+            for (int y = BORDER; y < SIDE - BORDER; y++) {
+                for (int p = y * SIDE + BORDER; p < (y + 1) * SIDE - BORDER; p++) {
                     weights[p] = (float) Math.sqrt(Math.max(0, energy[p]) / (energy[p] + meanSquare));
                 }
             }

@@ -26,24 +26,24 @@ final class MaskMorph {
     }
 
     /** Morphs shared mask {@code number}, using the outline of case {@code caseIndex} cropped by {@code seed}. */
-    LabelMap mask(int number, int pair, long seed) {
+    LabelMap mask(int number, int caseIndex, long seed) {
         SplittableRandom random = random("mask", number);
-        LabelMap outline = dataset.mask(pair, seed);
+        LabelMap outline = dataset.mask(caseIndex, seed);
         return MaskRecombination.of(
                 outline,
-                () -> dataset.trainSize() < 2 ? outline : dataset.mask(other(pair, random), random.nextLong()),
+                () -> dataset.trainSize() < 2 ? outline : dataset.mask(other(caseIndex, random), random.nextLong()),
                 random);
     }
 
     /** Applies a random warp, independent of the mask's, to a real sample. */
-    TrainingSample warped(int number, TrainingSample pair) {
-        Warp warp = MaskRecombination.warp(pair.labels(), random("pair", number));
-        return new TrainingSample(warp.of(pair.image()), warp.of(pair.labels()));
+    TrainingSample warped(int number, TrainingSample sample) {
+        Warp warp = MaskRecombination.warp(sample.labels(), random("pair", number));
+        return new TrainingSample(warp.of(sample.image()), warp.of(sample.labels()));
     }
 
-    private int other(int pair, SplittableRandom random) {
+    private int other(int caseIndex, SplittableRandom random) {
         int other = random.nextInt(dataset.trainSize() - 1);
-        return other < pair ? other : other + 1;
+        return other < caseIndex ? other : other + 1;
     }
 
     private SplittableRandom random(String purpose, int number) {

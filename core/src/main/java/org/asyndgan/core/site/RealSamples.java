@@ -27,24 +27,24 @@ public interface RealSamples {
         List<String> ids = masks.ids();
         return step -> {
             RandomGenerator random = keyedRandom.at("real pairs", step);
-            List<TrainingSample> pairs = new ArrayList<>();
-            Set<Integer> drawn = new HashSet<>();
-            while (pairs.size() < run.batchSize()) {
+            List<TrainingSample> samples = new ArrayList<>();
+            Set<Integer> used = new HashSet<>();
+            while (samples.size() < run.batchSize()) {
                 int index = random.nextInt(ids.size());
-                if (drawn.add(index) || drawn.size() == ids.size()) {
-                    pairs.add(turned(run, masks, ids.get(index), new SplittableRandom(random.nextLong())));
+                if (used.add(index) || used.size() == ids.size()) {
+                    samples.add(turned(run, masks, ids.get(index), new SplittableRandom(random.nextLong())));
                 }
             }
-            return pairs;
+            return samples;
         };
     }
 
     /** Returns a mask's real sample in a random one of the run's orientations, augmented if enabled. */
     static TrainingSample turned(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
-        TrainingSample pair = masks.pair(
+        TrainingSample sample = masks.pair(
                 new MaskUse(mask, run.image().symmetry().sample(random).element()));
         return run.discriminator().augmented()
-                ? DiscriminatorAugmentation.sample(random, run.image().size()).pair(pair)
-                : pair;
+                ? DiscriminatorAugmentation.sample(random, run.image().size()).apply(sample)
+                : sample;
     }
 }

@@ -58,12 +58,12 @@ public final class SharedMasks {
         this.dataset = dataset;
         this.morph = source == MaskSource.MORPHED ? Optional.of(new MaskMorph(dataset, secret)) : Optional.empty();
         String purpose = source == MaskSource.MORPHED ? "asyndgan morphed mask" : "asyndgan mask";
-        for (int pair = 0; pair < dataset.trainSize(); pair++) {
+        for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
             for (int view = 0; view < viewsPerCase; view++) {
-                int number = pair * viewsPerCase + view;
+                int number = caseIndex * viewsPerCase + view;
                 views.put(
                         id(purpose, secret, number),
-                        new View(number, pair, seed.at(number).value()));
+                        new View(number, caseIndex, seed.at(number).value()));
             }
         }
     }
@@ -146,10 +146,10 @@ public final class SharedMasks {
     /** The mask ids of each training case, in data set order. */
     public List<List<String>> idsOfCases() {
         List<List<String>> ids = new ArrayList<>();
-        for (int pair = 0; pair < dataset.trainSize(); pair++) {
+        for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
             ids.add(new ArrayList<>());
         }
-        views.forEach((id, view) -> ids.get(view.pair()).add(id));
+        views.forEach((id, view) -> ids.get(view.caseIndex()).add(id));
         return ids;
     }
 
@@ -173,8 +173,8 @@ public final class SharedMasks {
     }
 
     private LabelMap mask(View view) {
-        return morph.map(own -> own.mask(view.number(), view.pair(), view.seed()))
-                .orElseGet(() -> dataset.mask(view.pair(), view.seed()));
+        return morph.map(own -> own.mask(view.number(), view.caseIndex(), view.seed()))
+                .orElseGet(() -> dataset.mask(view.caseIndex(), view.seed()));
     }
 
     /**
@@ -183,11 +183,11 @@ public final class SharedMasks {
      */
     public TrainingSample pair(MaskUse use) {
         View view = views.get(use.mask());
-        TrainingSample drawn = dataset.pair(view.pair(), view.seed());
-        TrainingSample pair = morph.map(own -> own.warped(view.number(), drawn)).orElse(drawn);
+        TrainingSample original = dataset.pair(view.caseIndex(), view.seed());
+        TrainingSample sample = morph.map(own -> own.warped(view.number(), original)).orElse(original);
         Dihedral symmetry = new Dihedral(use.flip());
-        return new TrainingSample(EightBit.rounded(symmetry.of(pair.image())), symmetry.of(pair.labels()));
+        return new TrainingSample(EightBit.rounded(symmetry.of(sample.image())), symmetry.of(sample.labels()));
     }
 
-    private record View(int number, int pair, long seed) {}
+    private record View(int number, int caseIndex, long seed) {}
 }

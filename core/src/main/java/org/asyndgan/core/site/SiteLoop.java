@@ -110,9 +110,9 @@ public final class SiteLoop {
         }
         boolean wasReplaying = isReplaying();
         SiteInbox.Delivery next = unread.remove();
-        if (next instanceof SiteInbox.Received drawn) {
-            if (wasReplaying || passesCopyCheck(drawn)) {
-                take(drawn);
+        if (next instanceof SiteInbox.Received received) {
+            if (wasReplaying || passesCopyCheck(received)) {
+                take(received);
             }
         } else if (next instanceof SiteInbox.Invalid invalid) {
             refuseAll(invalid, invalid.reason());
@@ -134,19 +134,19 @@ public final class SiteLoop {
      * <p>The batch is then refused, so that it cannot pause the site again. The pause is published first, so that a
      * crash cannot lose it, and the snapshot keeps a replay from training on the batch.
      */
-    private boolean passesCopyCheck(SiteInbox.Received drawn) {
-        if (copyCheck.isEmpty() || !discriminator.accepts(drawn.batch())) {
+    private boolean passesCopyCheck(SiteInbox.Received received) {
+        if (copyCheck.isEmpty() || !discriminator.accepts(received.batch())) {
             return true;
         }
         CopyCheck check = copyCheck.get();
         boolean isFirst = check.status() != CopyCheckStatus.ALARM;
-        Optional<CopyCheck.Alarm> alarm = check.check(drawn.batch());
+        Optional<CopyCheck.Alarm> alarm = check.check(received.batch());
         if (alarm.isPresent() && check.mode() == CopyCheck.Mode.PAUSE) {
             transitionTo(Participation.COPY_ALARM);
             observer.copyAlarm(alarm.get());
-            position = drawn.offset() + 1;
+            position = received.offset() + 1;
             send(new SiteRefusal(
-                    drawn.batch().id(), "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")"));
+                    received.batch().id(), "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")"));
             snapshot();
             return false;
         }
@@ -157,28 +157,28 @@ public final class SiteLoop {
         return true;
     }
 
-    private void take(SiteInbox.Received drawn) {
-        boolean wasAnswered = drawn.offset() < answered;
-        if (!discriminator.pay(drawn.batch(), wasAnswered)) {
+    private void take(SiteInbox.Received received) {
+        boolean wasAnswered = received.offset() < answered;
+        if (!discriminator.pay(received.batch(), wasAnswered)) {
             // Leave the batch unanswered, because the budget may be raised later.
             leave(Participation.BUDGET_SPENT);
             return;
         }
         long start = nanoTime.getAsLong();
-        SiteAnswer answer = answerOrLeave(drawn.batch());
+        SiteAnswer answer = answerOrLeave(received.batch());
         if (!wasAnswered && isRewound(answer)) {
             discriminator.skipTo(sent.count());
             snapshots.replace(position, discriminator.snapshot(position));
-            take(drawn);
+            take(received);
             return;
         }
-        position = drawn.offset() + 1;
+        position = received.offset() + 1;
         if (wasAnswered) {
             replayed++;
         } else if (answer instanceof SiteGradient untimed) {
             SiteGradient gradient = untimed.withComputeMillis((nanoTime.getAsLong() - start) / 1_000_000);
             outbox.answer(sendsRealScores ? gradient : gradient.withoutRealImages(), position);
-            observer.answered(drawn.batch(), gradient);
+            observer.answered(received.batch(), gradient);
             discriminator.learnAhead();
         } else if (answer instanceof SiteRefusal refusal) {
             send(refusal);

@@ -32,20 +32,20 @@ public record WarmUp(int steps, LongFunction<RandomGenerator> random) {
     /** Returns a distorted copy of each real sample of a step, rounded to 8 bits. */
     List<TrainingSample> distort(List<TrainingSample> real, long step) {
         RandomGenerator stream = random.apply(step);
-        return real.stream().map(pair -> distort(pair, stream)).toList();
+        return real.stream().map(sample -> distort(sample, stream)).toList();
     }
 
-    private static TrainingSample distort(TrainingSample pair, RandomGenerator random) {
+    private static TrainingSample distort(TrainingSample sample, RandomGenerator random) {
         double detail = random.nextDouble(MAX_DETAIL);
         double noise = random.nextDouble(MAX_NOISE);
         double[] shifts =
-                random.doubles(pair.image().dim(0), -MAX_SHIFT, MAX_SHIFT).toArray();
-        float[] values = pair.classMeans().toArray();
+                random.doubles(sample.image().dim(0), -MAX_SHIFT, MAX_SHIFT).toArray();
+        float[] values = sample.classMeans().toArray();
         for (int i = 0; i < values.length; i++) {
-            double flattened = values[i] + detail * (pair.image().at(i) - values[i]);
-            values[i] = (float) (flattened + shifts[i / pair.labels().size()] + noise * random.nextGaussian());
+            double flattened = values[i] + detail * (sample.image().at(i) - values[i]);
+            values[i] = (float) (flattened + shifts[i / sample.labels().size()] + noise * random.nextGaussian());
         }
         return new TrainingSample(
-                EightBit.rounded(FloatTensor.adopt(values, pair.image().shape())), pair.labels());
+                EightBit.rounded(FloatTensor.adopt(values, sample.image().shape())), sample.labels());
     }
 }

@@ -136,7 +136,7 @@ class DpSgdStepTest {
         int both = 0;
         RandomGenerator keyedRandom = new Seed(5).random();
         for (int step = 0; step < 2000; step++) {
-            List<TrainingSample> drawn = half.draw(keyedRandom);
+            List<TrainingSample> drawn = half.poissonSample(keyedRandom);
             assertThat(drawn.size()).isLessThanOrEqualTo(2);
             both += drawn.size() == 2 ? 1 : 0;
             drawn.forEach(pair -> counts.merge(pair.image(), 1, Integer::sum));
@@ -163,7 +163,7 @@ class DpSgdStepTest {
     private List<FloatTensor> drawn(int expected, long seed) {
         RunSettings run = RUN.with(Map.of("image.symmetry", "DIHEDRAL", "discriminator.augmented", true));
         return half(run, new LinearNetwork(3, 1, 0, 0, 0), training(UNITS, expected, 1))
-                .draw(new Seed(seed).random())
+                .poissonSample(new Seed(seed).random())
                 .stream()
                 .map(TrainingSample::image)
                 .toList();

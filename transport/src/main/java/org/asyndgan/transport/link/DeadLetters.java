@@ -33,7 +33,7 @@ public record DeadLetters(List<RunTail.Entry<DeadLetter>> entries, int invalid) 
      * @param run name of the run; empty for the latest run
      * @throws org.asyndgan.transport.TransportException ADG-130 if there is no such run
      */
-    public static DeadLetters latest(LinkSettings link, Optional<String> run, int most) {
+    public static DeadLetters latest(LinkSettings link, Optional<String> run, int limit) {
         Map<DeadLetter, RunTail.Entry<DeadLetter>> letters = new LinkedHashMap<>();
         AtomicInteger invalid = new AtomicInteger();
         try (var catalog = new RunCatalog(link);
@@ -44,7 +44,7 @@ public record DeadLetters(List<RunTail.Entry<DeadLetter>> entries, int invalid) 
             catalog.sitesOf(topics.run()).forEach(site -> all.add(topics.dead(site)));
             for (Topic<DeadLetter> topic : all) {
                 long end = reader.end(topic);
-                reader.scan(topic, Math.max(0, end - most), end, record -> {
+                reader.scan(topic, Math.max(0, end - limit), end, record -> {
                     Instant at = Instant.ofEpochMilli(record.timestamp());
                     registry.read(topic, record.value())
                             .valid()
@@ -56,6 +56,6 @@ public record DeadLetters(List<RunTail.Entry<DeadLetter>> entries, int invalid) 
         }
         var oldestFirst = letters.values().stream().sorted(Comparator.comparing(RunTail.Entry::at));
         return new DeadLetters(
-                oldestFirst.skip(Math.max(0, letters.size() - most)).toList(), invalid.get());
+                oldestFirst.skip(Math.max(0, letters.size() - limit)).toList(), invalid.get());
     }
 }

@@ -27,7 +27,7 @@ import org.asyndgan.transport.codec.Topic;
 public final class TopicProvisioner implements AutoCloseable {
 
     /** The controller accepts 10,000 metadata records per request, and a topic needs one per setting. */
-    private static final int TOPICS_A_REQUEST = 500;
+    private static final int TOPICS_PER_REQUEST = 500;
 
     /** Kafka's limit applies to a producer batch, which has headers and may hold several small records. */
     private static final int BATCH_OVERHEAD_BYTES = 512 << 10;
@@ -59,8 +59,8 @@ public final class TopicProvisioner implements AutoCloseable {
                 .filter(topic -> !existing.contains(topic.name()))
                 .map(TopicProvisioner::newTopic)
                 .toList();
-        for (int from = 0; from < missing.size(); from += TOPICS_A_REQUEST) {
-            create(missing.subList(from, Math.min(missing.size(), from + TOPICS_A_REQUEST)));
+        for (int from = 0; from < missing.size(); from += TOPICS_PER_REQUEST) {
+            create(missing.subList(from, Math.min(missing.size(), from + TOPICS_PER_REQUEST)));
         }
         check(List.copyOf(topics));
     }
