@@ -79,7 +79,7 @@ public final class RunFlags {
     /** Returns settings that workers can train with, or throws {@link IllegalArgumentException}. */
     public static RunSettings checked(RunSettings run) {
         run.requireNetworksFit();
-        SampleAugmentation unused = SampleAugmentation.parse(run.segmentation().augmentation());
+        SampleAugmentation.validate(run.segmentation().augmentation());
         return run;
     }
 

@@ -192,9 +192,12 @@ public final class CentralGenerator {
     }
 
     private <T> List<List<T>> inPasses(List<T> batches) {
-        int perPass = run.rowsPerPass() / run.batchSize();
-        return IntStream.iterate(0, from -> from < batches.size(), from -> from + perPass)
-                .mapToObj(from -> batches.subList(from, Math.min(batches.size(), from + perPass)))
+        return partition(batches, run.rowsPerPass() / run.batchSize());
+    }
+
+    static <T> List<List<T>> partition(List<T> list, int size) {
+        return IntStream.iterate(0, from -> from < list.size(), from -> from + size)
+                .mapToObj(from -> list.subList(from, Math.min(list.size(), from + size)))
                 .toList();
     }
 

@@ -1,5 +1,7 @@
 package org.asyndgan.core.generator;
 
+import static org.asyndgan.core.generator.CentralGenerator.partition;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -40,39 +42,51 @@ final class SyntheticDataset {
         this.sites = List.copyOf(generator.members().keySet());
     }
 
-    /**
-     * Generates the data set, one forward pass at a time, from the masks of all sites that have ever joined.
-     *
-     * <p>Each mask is used once before any is reused: first in its own site's style, then in the other sites' styles.
-     */
+    /** Generates the data set, one forward pass at a time, from the masks of all sites that have ever joined. */
     void samples(Consumer<List<SyntheticSample>> consumer) {
         SampleOrigin origin = origin();
         Seed seed = new Seed(run.seed()).at("release");
+        List<Chunk> chunks = plan();
+        int count = chunks.stream().mapToInt(chunk -> chunk.uses().size()).sum();
+        int index = 0;
+        for (Chunk chunk : chunks) {
+            List<LabelMap> labels = masks.labels(chunk.site(), chunk.uses());
+            List<SyntheticSample> samples = new ArrayList<>();
+            for (TrainingSample sample : generate(labels, chunk.style(), seed, index)) {
+                SplittableRandom random = seed.at("id").at(index).random();
+                String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
+                samples.add(new SyntheticSample(
+                        generator.version(), id, index++, count, sample.labels(), sample.image(), origin));
+            }
+            consumer.accept(samples);
+        }
+    }
+
+    /** Divides the samples among the sites in proportion to their masks. */
+    private List<Chunk> plan() {
         int allMasks = sites.stream().mapToInt(masks::count).sum();
         int count = run.generator().samples() == 0 ? allMasks : run.generator().samples();
-        // Each site's last pass has another size, and a network keeps the buffers of four sizes. They must fit into one
-        // full pass.
-        int rows = Math.max(1, run.rowsPerPass() / 4);
+        List<Chunk> chunks = new ArrayList<>();
         long masksSoFar = 0;
-        int index = 0;
         for (SiteId site : sites) {
-            int own = masks.count(site);
-            masksSoFar += own;
-            List<MaskUse> uses = masks.choose(new BatchId(site, 0), (int) (count * masksSoFar / allMasks) - index);
-            for (int from = 0, to; from < uses.size(); from = to) {
-                int round = from / own;
-                to = Math.min(Math.min(uses.size(), from + rows), (round + 1) * own);
-                SiteId style = sites.get((sites.indexOf(site) + round) % sites.size());
-                List<SyntheticSample> samples = new ArrayList<>();
-                for (TrainingSample sample : generate(masks.labels(site, uses.subList(from, to)), style, seed, index)) {
-                    SplittableRandom random = seed.at("id").at(index).random();
-                    String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
-                    samples.add(new SyntheticSample(
-                            generator.version(), id, index++, count, sample.labels(), sample.image(), origin));
-                }
-                consumer.accept(samples);
-            }
+            long start = count * masksSoFar / allMasks;
+            masksSoFar += masks.count(site);
+            chunks.addAll(chunksOf(site, (int) (count * masksSoFar / allMasks - start)));
         }
+        return chunks;
+    }
+
+    /** Uses each mask once per round: first in its own site's style, then in the style of each other site. */
+    private List<Chunk> chunksOf(SiteId site, int quota) {
+        // Passes differ in size, and a network keeps buffers for four sizes. Together they must fit one full pass.
+        int rows = Math.max(1, run.rowsPerPass() / 4);
+        List<List<MaskUse>> rounds = partition(masks.choose(new BatchId(site, 0), quota), masks.count(site));
+        List<Chunk> chunks = new ArrayList<>();
+        for (int round = 0; round < rounds.size(); round++) {
+            SiteId style = sites.get((sites.indexOf(site) + round) % sites.size());
+            partition(rounds.get(round), rows).forEach(uses -> chunks.add(new Chunk(site, style, uses)));
+        }
+        return chunks;
     }
 
     private SampleOrigin origin() {
@@ -127,4 +141,7 @@ final class SyntheticDataset {
                 .mapToObj(i -> new TrainingSample(images.rows(i, i + 1).reshape(shape), labels.get(i)))
                 .toList();
     }
+
+    /** The input of one forward pass: masks of {@code site}, generated in the style of {@code style}. */
+    private record Chunk(SiteId site, SiteId style, List<MaskUse> uses) {}
 }

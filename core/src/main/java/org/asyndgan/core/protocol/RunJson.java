@@ -10,6 +10,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +34,14 @@ final class RunJson {
             .build();
 
     private RunJson() {}
+
+    static RunSettings defaults() {
+        try (InputStream json = RunJson.class.getResourceAsStream("defaults.json")) {
+            return JSON.readValue(json, RunSettings.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     static Map<String, Object> parse(String json) {
         try {

@@ -44,24 +44,8 @@ public record RunSettings(
         DiscriminatorSettings discriminator,
         SegmentationSettings segmentation) {
 
-    /** The defaults; docs/experiments.md shows how they were chosen. */
-    public static final RunSettings DEFAULT = new RunSettings(
-            "run",
-            /* seed= */ 1,
-            FoldMode.ASYNC,
-            /* steps= */ 10_000,
-            /* batchSize= */ 1,
-            /* learningRate= */ 0.001,
-            AdversarialLoss.LEAST_SQUARES,
-            SiteWeighting.IMAGES,
-            /* quorum= */ 0,
-            /* deadline= */ 0,
-            /* maxStaleness= */ 64,
-            new ImageSettings(
-                    64, 1, List.of(0, 255), Fit.RESIZE, 0, IntensityScaling.PERCENTILE, Augmentation.MIRROR, 1),
-            new GeneratorSettings(16, 4, 0, Decoder.NEAREST_MASK, 3, 0.995, 0),
-            new DiscriminatorSettings(DiscriminatorKind.CLASSWISE_PATCH, 24, 2, 0.001, false),
-            new SegmentationSettings(1000, 16, 16, 3, 0.002, "strong"));
+    /** The defaults, from the resource {@code defaults.json}; docs/experiments.md shows how they were chosen. */
+    public static final RunSettings DEFAULT = RunJson.defaults();
 
     /** Fraction of the run after which the GAN's learning rates start to decay to 0, as in pix2pix. */
     private static final double DECAY_FROM = 0.5;
@@ -242,7 +226,9 @@ public record RunSettings(
         public ImageSettings {
             labels = List.copyOf(labels);
             requireRange("image.size", size, 1, 2048);
-            requireRange("image.channels", channels, 1, 3);
+            require(
+                    channels == 1 || channels == 3,
+                    "image.channels " + channels + " is not supported; use 1 for greyscale or 3 for RGB images");
             requireRange("The number of image.labels", labels.size(), 2, LabelMap.MAX_CLASSES);
             labels.forEach(label -> requireRange("image.labels", label, 0, 0xFFFFFF));
             require(Set.copyOf(labels).size() == labels.size(), "image.labels repeats a value; list each value once");

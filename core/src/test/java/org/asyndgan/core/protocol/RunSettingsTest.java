@@ -40,6 +40,7 @@ class RunSettingsTest {
             {"image": {"labels": [0, null]}}   | image.labels cannot be
             {"image": {"labels": [0, 0]}}      | image.labels repeats a value
             {"batchSize": 17, "image": {"size": 2048}} | A batch of 17 images of size 2048 is larger
+            {"image": {"channels": 2}}         | image.channels 2 is not supported; use 1 for greyscale or 3 for RGB
             {"steps": 1, "steps": 2}           | The run file is not valid JSON
             {} {}                              | The run file is not valid JSON
             []                                 | The run file is not a JSON object

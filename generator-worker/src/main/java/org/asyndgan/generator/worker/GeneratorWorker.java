@@ -134,7 +134,7 @@ public final class GeneratorWorker implements WorkerRole {
     private RunSettings newRun() {
         RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
         run.requireNetworksFit();
-        SampleAugmentation unused = SampleAugmentation.parse(run.segmentation().augmentation());
+        SampleAugmentation.validate(run.segmentation().augmentation());
         if (properties.initialWeights() != null) {
             try (Network network = CentralGenerator.network(run)) {
                 InitialWeights.lookedUpIn(worker.stateOf(run, NAME), WEIGHTS_FLAG, properties.initialWeights())
