@@ -50,7 +50,7 @@ public final class SnapshotFolder implements SnapshotStore {
             throw new SnapshotException(
                     ErrorCode.SNAPSHOT_UNREADABLE,
                     "None of the " + files.size() + " snapshots in " + folder
-                            + " can be read. Restore the folder from a backup, or move it away to restart the run from scratch.",
+                            + " can be read. Restore the folder from a backup, or move it away to start over.",
                     null);
         }
         return latest;

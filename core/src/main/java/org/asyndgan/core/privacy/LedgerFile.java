@@ -158,7 +158,7 @@ final class LedgerFile implements AutoCloseable {
         return new LedgerException(
                 ErrorCode.LEDGER_UNUSABLE,
                 "Line " + line + " of ledger " + path + " " + why
-                        + ", so the spent privacy budget is unknown. Restore it from a backup that is not older than the"
+                        + ", so the spent budget is unknown. Restore it from a backup that is not older than the"
                         + " last run.",
                 null);
     }

@@ -24,8 +24,8 @@ public record PrivacyStatement(
 
     public PrivacyStatement {
         if (units < 1 || !(epsilon > 0) || !(delta > 0 && delta < 1) || !(noise > 0) || !(spent >= 0)) {
-            throw new IllegalArgumentException("Invalid privacy statement: epsilon " + epsilon + ", delta " + delta + ", noise " + noise
-                    + " and epsilon spent " + spent + " for " + units + " units");
+            throw new IllegalArgumentException("Invalid privacy statement: epsilon " + epsilon + ", delta " + delta
+                    + ", noise " + noise + " and epsilon spent " + spent + " for " + units + " units");
         }
         if (!(rate > 0 && rate <= 1)) {
             throw new IllegalArgumentException("Sampling rate " + rate + " must be above 0 and at most 1");

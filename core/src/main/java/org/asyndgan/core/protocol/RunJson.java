@@ -70,7 +70,7 @@ final class RunJson {
         changes.forEach((path, value) -> {
             if (!known.containsKey(path)) {
                 throw new IllegalArgumentException(
-                        "A run has no setting '" + printable(path) + "'; `asyndgan generator --help` lists all settings");
+                        "A run has no setting '" + printable(path) + "'; `asyndgan generator --help` lists them");
             }
             int dot = path.indexOf('.');
             ObjectNode group = dot < 0 ? tree : (ObjectNode) tree.get(path.substring(0, dot));

@@ -189,7 +189,7 @@ public record RunSettings(
         require(
                 segments || size >> discriminator.layers() >= 4,
                 "image.size " + size + " is too small for " + discriminator.layers() + " discriminator.layers, each of"
-                        + " which halves it; use fewer layers, or a size of " + (4 << discriminator.layers()) + " or more");
+                        + " which halves it; use fewer, or a size of " + (4 << discriminator.layers()) + " or more");
     }
 
     private static void requireRange(String path, Number value, long min, long max) {

@@ -26,7 +26,7 @@ public record SyntheticSample(
 
     public SyntheticSample {
         if (index < 0 || index >= count) {
-            throw new IllegalArgumentException("Sample " + index + " is out of range for a data set of " + count + " samples");
+            throw new IllegalArgumentException("Sample " + index + " is out of range for data set size " + count);
         }
     }
 

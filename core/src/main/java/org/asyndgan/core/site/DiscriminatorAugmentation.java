@@ -24,8 +24,8 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     private static final double MIN_EPOCHS = 40;
 
     private static final int SHIFT_OF_SIDE = 8;
-    private static final double ORIENTATION_PROBABILITY = 0.4;
-    private static final double GAIN_PROBABILITY = 0.5;
+    private static final double ORIENT_RATE = 0.4;
+    private static final double GAIN_RATE = 0.5;
     private static final double MAX_LOG_GAIN = 0.4;
     private static final float BLACK = -1;
 
@@ -38,8 +38,8 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
         int maxShift = side / SHIFT_OF_SIDE;
         int down = Math.floorMod(random.nextInt(-maxShift, maxShift + 1), side);
         int right = Math.floorMod(random.nextInt(-maxShift, maxShift + 1), side);
-        Dihedral turn = random.nextDouble() < ORIENTATION_PROBABILITY ? new Dihedral(random.nextInt(8)) : Dihedral.IDENTITY;
-        double gain = random.nextDouble() < GAIN_PROBABILITY ? Math.exp(MAX_LOG_GAIN * (2 * random.nextDouble() - 1)) : 1;
+        Dihedral turn = random.nextDouble() < ORIENT_RATE ? new Dihedral(random.nextInt(8)) : Dihedral.IDENTITY;
+        double gain = random.nextDouble() < GAIN_RATE ? Math.exp(MAX_LOG_GAIN * (2 * random.nextDouble() - 1)) : 1;
         return new DiscriminatorAugmentation(turn, down, right, (float) gain);
     }
 

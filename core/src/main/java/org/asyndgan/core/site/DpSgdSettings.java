@@ -50,7 +50,7 @@ public record DpSgdSettings(
         int expected = Math.min(batch, units.size());
         double noise = new PrivacyPlan((double) expected / units.size(), epsilon, delta)
                 .noiseFor(steps)
-                .orElseThrow(() -> new IllegalArgumentException("No noise level keeps " + steps + " steps within epsilon "
+                .orElseThrow(() -> new IllegalArgumentException("No noise keeps " + steps + " steps within epsilon "
                         + epsilon + "; plan with ./asyndgan privacy plan"));
         String unit = patients.isEmpty() ? "image" : "patient";
         return new DpSgdSettings(unit, List.copyOf(units.values()), expected, noise, epsilon, delta);

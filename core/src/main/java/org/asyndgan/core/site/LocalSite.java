@@ -52,9 +52,9 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
         SharedMasks masks = SharedMasks.of(run, dataset, source, secret);
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
         KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
-        RealSamples samples = RealSamples.of(run, masks, keyedRandom);
+        RealSamples real = RealSamples.of(run, masks, keyedRandom);
         WarmUp warmUp = new WarmUp(WarmUp.STEPS, step -> keyedRandom.at("distortion", step));
-        return new LocalSite(masks, network, new SiteDiscriminator(run, network, adam, masks, samples, warmUp, account));
+        return new LocalSite(masks, network, new SiteDiscriminator(run, network, adam, masks, real, warmUp, account));
     }
 
     /**

@@ -28,7 +28,7 @@ record AnswerCodec(PixelCodec pixels, SiteId site) implements Codec<PositionedAn
         BatchId batch = new BatchId(site, message.getSequence());
         GradientField gradient = message.getGradient();
         Fields.require(
-                (gradient == null) != (message.getRefusal() == null), "an answer must be either a gradient or a refusal");
+                (gradient == null) != (message.getRefusal() == null), "an answer must be a gradient or a refusal");
         SiteAnswer answer = gradient == null
                 ? new SiteRefusal(batch, Fields.line(message.getRefusal()))
                 : new SiteGradient(

@@ -238,7 +238,7 @@ public final class SchemaRegistry implements AutoCloseable {
         return failure(
                 ErrorCode.SCHEMA_NOT_REGISTERED,
                 "does not know this program's " + kind.schema().getName()
-                        + ". Use the same version as the generator, and ask the operator to run provision again with it.",
+                        + ". Use the same version as the generator, and ask the operator to rerun provision with it.",
                 null);
     }
 

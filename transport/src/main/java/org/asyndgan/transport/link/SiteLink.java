@@ -86,7 +86,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
                         ErrorCode.OTHER_MASKS_SHARED,
                         "Site " + site + " has lost or changed masks that it has shared in run "
                                 + topics.run().name()
-                                + ", so it cannot evaluate the images generated from them. Restore its images and its state"
+                                + ", so it cannot evaluate images generated from them. Restore its images and state"
                                 + " folder, or let it join a new run.",
                         null);
             }

@@ -135,7 +135,7 @@ public final class TopicProvisioner implements AutoCloseable {
             throw new TransportException(
                     ErrorCode.TOPIC_UNSUITABLE,
                     "Topic " + topic + " has " + has + " where " + needed
-                            + " is needed. Correct the setting with kafka-configs.sh --alter, or choose another name for the run.",
+                            + " is needed. Correct it with kafka-configs.sh --alter, or choose another run name.",
                     null);
         }
     }

@@ -88,7 +88,7 @@ public final class TopicWatch implements AutoCloseable {
                 ErrorCode.TOPIC_MISSING,
                 "Topic " + topic
                         + " was deleted, or never belonged to the run. If its name is right, its records are lost"
-                        + " and the run cannot continue: export the generator and start a new run with --initial-weights.",
+                        + " and the run cannot continue: export the generator and start a run with --initial-weights.",
                 null);
     }
 

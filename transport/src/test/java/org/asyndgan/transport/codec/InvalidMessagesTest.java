@@ -121,7 +121,7 @@ class InvalidMessagesTest {
                         null));
 
         sample.refuses("image.shape", List.of(1, 8, 32), "the run [1, 16, 16]");
-        sample.refuses("index", 4, "Sample 4 is out of range for a data set of 4");
+        sample.refuses("index", 4, "Sample 4 is out of range for data set size 4");
         sample.refuses("sites", 0, "0 sites");
     }
 

@@ -107,7 +107,7 @@ class DeletedRecordsIT {
         Topic<?> topic = run.topics.synthetic(MERCY);
         String message = "Topic " + topic
                 + " was deleted, or never belonged to the run. If its name is right, its records are lost"
-                + " and the run cannot continue: export the generator and start a new run with --initial-weights. (ADG-106)";
+                + " and the run cannot continue: export the generator and start a run with --initial-weights. (ADG-106)";
 
         run.deleteTopic(topic);
 
