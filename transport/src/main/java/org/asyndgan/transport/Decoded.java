@@ -3,11 +3,7 @@ package org.asyndgan.transport;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The result of decoding an untrusted record.
- *
- * @param <T> the type of its topic's values
- */
+/** The result of decoding an untrusted record. */
 public sealed interface Decoded<T> {
 
     /** Applies the first function to a valid value, or the second to the reason for rejection. */

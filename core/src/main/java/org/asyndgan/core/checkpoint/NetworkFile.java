@@ -37,7 +37,6 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
      * Writes the file atomically.
      *
      * @param network {@code generator}, {@code discriminator} or {@code segmentation}
-     * @param more additional metadata
      */
     public static void write(
             Path file, String network, RunSettings run, Parameters parameters, Map<String, String> more)

@@ -33,7 +33,6 @@ public record Snapshot<S>(S state, Map<String, Supplier<float[]>> tensors) {
         return new Snapshot<>(state, Map.of());
     }
 
-    /** A copy with one more tensor. */
     public Snapshot<S> with(String name, Supplier<float[]> tensor) {
         Map<String, Supplier<float[]>> more = new TreeMap<>(tensors);
         more.put(name, tensor);

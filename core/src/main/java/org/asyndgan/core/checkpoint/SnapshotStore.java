@@ -5,7 +5,6 @@ import java.util.Optional;
 /** Keeps the snapshots of one worker. */
 public interface SnapshotStore {
 
-    /** Discards all snapshots. */
     SnapshotStore NONE = new SnapshotStore() {
 
         @Override

@@ -33,7 +33,6 @@ public record TrainingIdentity(RunSettings run, Map<String, String> entries) {
         return new TrainingIdentity(run, Map.of(ROLE, role, ENGINE, Engine.fingerprint()));
     }
 
-    /** A copy with one more entry. */
     public TrainingIdentity with(String name, Object value) {
         Map<String, String> more = new TreeMap<>(entries);
         more.put(name, String.valueOf(value));

@@ -78,7 +78,6 @@ public final class CentralGenerator {
         this.average = versions.current().copy();
     }
 
-    /** Creates a generator that is trained with Adam. */
     public static CentralGenerator of(RunSettings run, Network network) {
         return of(run, network, Optional.empty());
     }

@@ -15,7 +15,6 @@ import org.asyndgan.core.protocol.SiteId;
  * Accounts forevery answer of a run, using only the retained part of its log.
  *
  * @param answers answers that the generator has read
- * @param folds answers folded
  * @param refused answers dropped, each with its reason in the journal
  * @param duplicates additional answers to a batch that was already answered
  * @param foldedTwice batches folded more than once; must be 0

@@ -11,7 +11,6 @@ import org.asyndgan.core.protocol.SiteId;
  * <p>Two sites may have similar masks but different images. Without the code the generator can produce only one style.
  * The code multiplies the mask's channels, because instance normalisation would remove a constant channel.
  *
- * @param seed the run's seed
  * @param channels embedding length E; 0 disables the code
  */
 public record SiteCode(Seed seed, int channels) {

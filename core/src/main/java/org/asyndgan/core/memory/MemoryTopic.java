@@ -27,7 +27,6 @@ public final class MemoryTopic<T> {
         return start + records.size();
     }
 
-    /** The retained records. */
     public List<T> all() {
         return List.copyOf(records);
     }

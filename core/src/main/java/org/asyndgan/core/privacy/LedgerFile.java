@@ -40,7 +40,6 @@ final class LedgerFile implements AutoCloseable {
         this.hash = hash;
     }
 
-    /** Whether a folder holds a ledger. */
     static boolean isIn(Path folder) {
         return Files.exists(folder.resolve(NAME));
     }

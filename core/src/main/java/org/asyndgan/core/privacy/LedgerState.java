@@ -28,7 +28,6 @@ public final class LedgerState {
 
     LedgerState() {}
 
-    /** Whether a folder holds a ledger. */
     public static boolean isIn(Path folder) {
         return LedgerFile.isIn(folder);
     }
@@ -139,12 +138,7 @@ public final class LedgerState {
         return key;
     }
 
-    /**
-     * The steps with the same parameters that were charged to one run.
-     *
-     * @param run name of the run
-     * @param steps at least 0
-     */
+    /** The steps with the same parameters that were charged to one run. */
     public record Charge(String run, SubsampledGaussian step, long steps) {}
 
     private record Line(String run, SubsampledGaussian step) {}

@@ -22,7 +22,6 @@ public final class RenyiBudget {
     /** log k! */
     private static final double[] LOG_FACTORIAL = logFactorials();
 
-    /** Nothing spent. */
     public static final RenyiBudget NONE = new RenyiBudget(new double[MAX_ORDER - MIN_ORDER + 1]);
 
     private final double[] divergences;

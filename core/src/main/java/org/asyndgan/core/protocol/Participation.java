@@ -24,7 +24,6 @@ public record Participation(ParticipationState state, String reason) {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");
     }
 
-    /** The state of a site that has abandoned the run with this error. */
     public static Participation failed(ErrorCode code) {
         return new Participation(ParticipationState.FAILED, "gave up the run (" + code + ")");
     }

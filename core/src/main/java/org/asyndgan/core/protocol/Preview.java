@@ -9,7 +9,6 @@ import org.asyndgan.imaging.image.LabelMap;
  * @param generatedBy the weights that generated it
  * @param probe number of the mask among the probes, 0 … {@value #MAX_COUNT} - 1
  * @param site the site that shared the mask
- * @param labels the mask
  * @param image in [-1, 1], shape [C, H, W]
  */
 public record Preview(GeneratorVersion generatedBy, int probe, SiteId site, LabelMap labels, FloatTensor image) {

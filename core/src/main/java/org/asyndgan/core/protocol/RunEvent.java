@@ -13,7 +13,6 @@ import java.util.TreeMap;
  * @param type such as {@code stepped}; the telemetry class of each worker lists its own
  * @param step the generator step that the event belongs to
  * @param values numbers by name, such as {@code adversarialLoss.mercy}
- * @param texts strings by name
  */
 public record RunEvent(
         String source, Instant at, String type, long step, Map<String, Double> values, Map<String, String> texts) {

@@ -6,7 +6,6 @@ import org.asyndgan.base.ErrorCode;
 /**
  * The provenance of a synthetic data set, for its data card.
  *
- * @param seed the run's seed
  * @param sites number of sites that the generator was trained with, at least 1
  * @param morphed true if all sites shared morphed masks
  * @param sitesWithoutAlarm whose copy check was on throughout the run and raised no alarm

@@ -5,10 +5,8 @@ import org.asyndgan.base.FloatTensor;
 /**
  * A site's answer to one {@link SyntheticBatch}.
  *
- * @param batch the batch answered
  * @param generatedBy the weights that generated it
  * @param gradient ∂L_j/∂ŷ, with the loss averaged over B and the patches; shape [B, C, H, W]
- * @param report the site's losses and scores
  */
 public record SiteGradient(BatchId batch, GeneratorVersion generatedBy, FloatTensor gradient, SiteReport report)
         implements SiteAnswer {

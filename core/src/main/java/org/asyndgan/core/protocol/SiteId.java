@@ -15,7 +15,6 @@ public record SiteId(String slug) implements Comparable<SiteId> {
         }
     }
 
-    /** Whether a string is a valid site name. */
     public static boolean isSlug(String text) {
         return SiteName.isAllowed(text);
     }

@@ -7,7 +7,6 @@ import java.util.Optional;
  *
  * @param session random, new at each start of the site's worker
  * @param images n_j, real training images at the site; 1 … {@code masks}, or 0 in a {@link #stateOnly} manifest
- * @param masks number of masks that it has shared
  * @param morphed true if no shared mask is a patient's own
  * @param copyCheck its status since the site last joined
  * @param privacy the differential privacy of its discriminator, if any

@@ -22,7 +22,6 @@ import org.asyndgan.imaging.image.Warp;
  */
 public record SampleAugmentation(Map<Kind, Change> changes) {
 
-    /** No augmentation. */
     public static final SampleAugmentation NONE = new SampleAugmentation(Map.of());
 
     /** All kinds, with nnU-Net's probabilities except for shift and elastic deformation. */

@@ -24,7 +24,6 @@ public final class SampleCollector {
         return isWhole() ? Optional.of(List.copyOf(samples.values())) : Optional.empty();
     }
 
-    /** Whether all samples have arrived. */
     public boolean isWhole() {
         return expected > 0 && samples.size() == expected;
     }

@@ -11,7 +11,6 @@ import org.asyndgan.imaging.dataset.TrainingSample;
  * The held-out real samples that all U-Nets of a comparison are scored on.
  *
  * @param sites the samples by site name; at least one
- * @param classes the classes of the masks
  * @param leastObject minimum object size in pixels for the object-level metrics
  */
 public record TestSet(Map<String, List<TrainingSample>> sites, ClassTable classes, int leastObject) {

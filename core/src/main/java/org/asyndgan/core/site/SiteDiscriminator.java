@@ -238,7 +238,6 @@ public final class SiteDiscriminator {
         return answers;
     }
 
-    /** Checksum of D's weights. */
     public long checksum() {
         return network.parameters().checksum();
     }

@@ -8,7 +8,6 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 /** Receives a site's progress, for logs, metrics and events. */
 public interface SiteObserver extends SnapshotSchedule.Observer {
 
-    /** Ignores all notifications. */
     SiteObserver NONE = new SiteObserver() {};
 
     /** The site's state is changing. Called before masks or manifest are sent, so it can be logged first. */

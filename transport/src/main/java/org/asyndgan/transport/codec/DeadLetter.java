@@ -4,9 +4,5 @@ import java.util.Optional;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.SiteId;
 
-/**
- * The location of a rejected record and the reason for rejecting it.
- *
- * @param site the site that it concerns, if any
- */
+/** The location of a rejected record and the reason for rejecting it. */
 public record DeadLetter(String topic, long offset, Optional<SiteId> site, Rejection why) {}

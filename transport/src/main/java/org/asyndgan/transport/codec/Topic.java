@@ -6,11 +6,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.transport.Decoded;
 
-/**
- * A Kafka topic with the codec of its values. Topics with the same name are equal. Thread-safe.
- *
- * @param <T> the type of its values
- */
+/** A Kafka topic with the codec of its values. Topics with the same name are equal. Thread-safe. */
 public final class Topic<T> {
 
     /** Room for the schema's id, and the numbers and short texts of any message. */

@@ -80,7 +80,6 @@ public final class RunTail<T> implements AutoCloseable {
                 .toList();
     }
 
-    /** The values of {@link #pollEntries}. */
     public List<T> poll() {
         return pollEntries().stream().map(Entry::value).toList();
     }
