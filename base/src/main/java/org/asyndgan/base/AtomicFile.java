@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Atomic, durable file writes: a reader sees the old or the new content, even after a crash. */
 public final class AtomicFile {
 
-    private static final String UNFINISHED = ".new";
+    private static final String TEMPORARY_SUFFIX = ".new";
 
     private AtomicFile() {}
 
@@ -28,14 +28,14 @@ public final class AtomicFile {
      */
     public static void write(Path target, Writing writing) throws IOException {
         Path folder = target.toAbsolutePath().getParent();
-        Path fresh = target.resolveSibling(target.getFileName() + UNFINISHED);
+        Path temporary = target.resolveSibling(target.getFileName() + TEMPORARY_SUFFIX);
         Files.createDirectories(folder);
         try {
-            writing.to(fresh);
-            force(fresh, StandardOpenOption.WRITE);
-            Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            writing.to(temporary);
+            force(temporary, StandardOpenOption.WRITE);
+            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException | RuntimeException e) {
-            remove(fresh, e);
+            remove(temporary, e);
             throw e;
         }
         try {
@@ -45,9 +45,9 @@ public final class AtomicFile {
         }
     }
 
-    private static void remove(Path fresh, Exception failed) {
+    private static void remove(Path temporary, Exception failed) {
         try {
-            Files.deleteIfExists(fresh);
+            Files.deleteIfExists(temporary);
         } catch (IOException e) {
             failed.addSuppressed(e);
         }
@@ -59,9 +59,9 @@ public final class AtomicFile {
             return;
         }
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path left :
-                    files.filter(file -> file.toString().endsWith(UNFINISHED)).toList()) {
-                Files.deleteIfExists(left);
+            for (Path leftover :
+                    files.filter(file -> file.toString().endsWith(TEMPORARY_SUFFIX)).toList()) {
+                Files.deleteIfExists(leftover);
             }
         }
     }

@@ -22,7 +22,7 @@ public class CodedException extends RuntimeException {
     /**
      * Creates an exception.
      *
-     * @param message whole sentences; the code is added to them in brackets
+     * @param message one or more sentences; the code is appended in parentheses
      * @param cause null if there is none
      */
     public CodedException(ErrorCode code, String message, Throwable cause) {

@@ -159,7 +159,7 @@ public enum ErrorCode {
         this.number = number;
     }
 
-    /** Appends this code in brackets to a message. */
+    /** Appends this code to a message, in parentheses. */
     public String appendTo(String message) {
         return message + " (" + this + ")";
     }

@@ -30,8 +30,8 @@ public final class FileErrors {
             return "Not a directory";
         } else if (failure instanceof DirectoryNotEmptyException) {
             return "The folder is not empty";
-        } else if (failure instanceof FileSystemException refused && refused.getReason() != null) {
-            return refused.getReason();
+        } else if (failure instanceof FileSystemException fileSystem && fileSystem.getReason() != null) {
+            return fileSystem.getReason();
         }
         return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }

@@ -43,7 +43,7 @@ public final class FloatTensor {
         long product = 1;
         for (int size : shape) {
             if (size < 0) {
-                throw new IllegalArgumentException("A shape has no negative size: " + Arrays.toString(shape));
+                throw new IllegalArgumentException("A shape must not have a negative size: " + Arrays.toString(shape));
             }
             product = Math.multiplyExact(product, size);
         }
@@ -81,7 +81,7 @@ public final class FloatTensor {
         return values.clone();
     }
 
-    /** Copies {@code length} values from a row-major position on into an array. */
+    /** Copies {@code length} values into an array, starting at a row-major position. */
     public void copyTo(int position, float[] target, int targetPosition, int length) {
         System.arraycopy(values, position, target, targetPosition, length);
     }
@@ -107,13 +107,13 @@ public final class FloatTensor {
             first = first == null ? part : first;
             if (!Arrays.equals(part.shape, 1, part.rank(), first.shape, 1, first.rank())) {
                 throw new IllegalArgumentException(
-                        "Cannot join " + part + " to " + first + " along axis 0: the other axes differ");
+                        "Cannot concatenate " + part + " to " + first + " along axis 0: the other axes differ");
             }
             rows += part.shape[0];
             size += part.values.length;
         }
         if (first == null) {
-            throw new IllegalArgumentException("There is no tensor to join");
+            throw new IllegalArgumentException("Cannot concatenate an empty list of tensors");
         }
         float[] joined = new float[size];
         int at = 0;
@@ -130,7 +130,7 @@ public final class FloatTensor {
     public static FloatTensor concatChannels(FloatTensor a, FloatTensor b) {
         if (a.shape[0] != b.shape[0] || !Arrays.equals(a.shape, 2, a.rank(), b.shape, 2, b.rank())) {
             throw new IllegalArgumentException(
-                    "Cannot join " + a + " and " + b + " along axis 1: the other axes differ");
+                    "Cannot concatenate " + a + " and " + b + " along axis 1: the other axes differ");
         }
         int rows = a.shape[0];
         int sizeA = a.values.length / Math.max(1, rows);
@@ -194,7 +194,7 @@ public final class FloatTensor {
         return true;
     }
 
-    /** Equal shape and equal bits. */
+    /** Compares shapes and values bitwise. */
     @Override
     public boolean equals(Object other) {
         return other instanceof FloatTensor that
@@ -207,7 +207,7 @@ public final class FloatTensor {
         return 31 * Arrays.hashCode(shape) + Arrays.hashCode(values);
     }
 
-    /** The shape alone, such as {@code float32[8, 1, 64, 64]}. */
+    /** Returns only the shape, such as {@code float32[8, 1, 64, 64]}. */
     @Override
     public String toString() {
         return "float32" + Arrays.toString(shape);

@@ -30,8 +30,8 @@ public final class FolderTree {
         } catch (IOException | RuntimeException e) {
             try {
                 remove(partial);
-            } catch (IOException kept) {
-                e.addSuppressed(kept);
+            } catch (IOException suppressed) {
+                e.addSuppressed(suppressed);
             }
             throw e;
         }

@@ -10,19 +10,19 @@ public final class JvmErrors {
 
     private JvmErrors() {}
 
-    /** A message with an error code if memory ran out or a native library failed to load. */
+    /** Returns a message with an error code if memory ran out or a native library failed to load. */
     public static Optional<String> sentence(Throwable thrown) {
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {
-                return Optional.of("Memory ran out (" + cause.getMessage() + "). Give Java more with"
-                        + " JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images; a worker's state is that of its"
-                        + " last snapshot. (" + ErrorCode.OUT_OF_MEMORY + ")");
+                return Optional.of("Out of memory (" + cause.getMessage() + "). Raise the heap limit with"
+                        + " JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images. A worker resumes from its last"
+                        + " snapshot. (" + ErrorCode.OUT_OF_MEMORY + ")");
             }
             if (cause instanceof UnsatisfiedLinkError) {
                 return Optional.of("A native library cannot be loaded (" + cause.getMessage()
-                        + "). Libraries are unpacked into the temporary folder and into ~/.javacpp; if those are full or"
-                        + " forbid programs (noexec), name others with JDK_JAVA_OPTIONS=\"-Djava.io.tmpdir=DIR"
+                        + "). Libraries are unpacked into the temporary folder and into ~/.javacpp; if those are full"
+                        + " or mounted noexec, choose others with JDK_JAVA_OPTIONS=\"-Djava.io.tmpdir=DIR"
                         + " -Dorg.bytedeco.javacpp.cachedir=DIR\". (" + ErrorCode.NATIVE_LIBRARY_NOT_LOADED + ")");
             }
         }

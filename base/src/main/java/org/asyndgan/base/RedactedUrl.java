@@ -17,9 +17,9 @@ public final class RedactedUrl {
      * Removes user names and passwords.
      *
      * @param urls comma-separated URLs, or any text that contains URLs
-     * @param instead the replacement, such as {@code ***@}
+     * @param replacement the replacement, such as {@code ***@}
      */
-    public static String withoutUser(String urls, String instead) {
-        return USER.matcher(urls).replaceAll("//" + instead);
+    public static String withoutUser(String urls, String replacement) {
+        return USER.matcher(urls).replaceAll("//" + replacement);
     }
 }

@@ -1,7 +1,8 @@
 /**
  * Types that all modules share. Depends only on the JDK.
  *
- * <p>Values: {@code FloatTensor} and {@code Seed}. Atomic writes: {@code AtomicFile} and {@code FolderTree}. Error
- * messages: {@code CodedException}, {@code FileErrors}, {@code JvmErrors} and {@code RedactedUrl}.
+ * <p>Values: {@code FloatTensor}, {@code Seed} and {@code Sha256}. Atomic writes: {@code AtomicFile} and
+ * {@code FolderTree}. Error messages: {@code CodedException}, {@code FileErrors}, {@code JvmErrors} and
+ * {@code RedactedUrl}.
  */
 package org.asyndgan.base;

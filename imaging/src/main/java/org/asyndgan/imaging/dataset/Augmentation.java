@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.asyndgan.imaging.image.Dihedral;
 
-/** The flips and rotations that augment training pairs, drawn uniformly. */
+/** The flips and rotations that augment training samples, chosen uniformly at random. */
 public enum Augmentation {
     NONE(Dihedral.IDENTITY),
     /** Horizontal flip: for anatomy, which has a fixed up direction. */
@@ -44,10 +44,10 @@ public enum Augmentation {
     /** A description for reports. */
     public String words() {
         return switch (this) {
-            case NONE -> "as they are";
-            case MIRROR -> "mirrored, not turned";
-            case FLIPS -> "mirrored and upside down, not turned by a quarter";
-            case DIHEDRAL -> "mirrored and turned";
+            case NONE -> "none";
+            case MIRROR -> "horizontal flips";
+            case FLIPS -> "horizontal and vertical flips";
+            case DIHEDRAL -> "flips and rotations";
         };
     }
 

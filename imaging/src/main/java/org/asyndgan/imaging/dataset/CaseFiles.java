@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * The paths of one image and its label.
  *
- * @param name base name that both files share; stays at the site
- * @param metadata further columns of the manifest by header, such as {@code patient}; empty without one
+ * @param name the base name of both files; it never leaves the site
+ * @param metadata the other manifest columns by name, such as {@code patient}; empty without a manifest
  */
 public record CaseFiles(String name, Path image, Path label, Split split, Map<String, String> metadata) {
 

@@ -5,22 +5,22 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Resize;
 
 /**
- * Estimates the heap bytes of a site's pairs from the image headers.
+ * Estimates the heap bytes of a site's cases from the image headers.
  *
- * @param kept all pairs at working size: 2 bytes a sample and 1 a label
- * @param reading the largest pair while it is read: its file's samples twice, and 8 bytes a pixel for its labels and
- *     their objects
- * @param heldOut validation and test pairs as network input: 4 bytes a sample and 1 a label
+ * @param kept all cases at working size: 2 bytes per image value and 1 per label pixel
+ * @param reading the largest case while it is read: twice the decoded image, plus 8 bytes per pixel for its labels and
+ *     their connected components
+ * @param heldOut validation and test cases as network input: 4 bytes per image value and 1 per label pixel
  */
 public record CaseMemory(long kept, long reading, long heldOut) {
 
-    /** @throws DatasetException ADG-206 if a file is no image */
+    /** Reads the image headers; fails with ADG-206 if a file is not a valid image. */
     public static CaseMemory of(SiteFolder folder, DatasetSettings settings) {
         long kept = 0;
         long reading = 0;
         long heldOut = 0;
-        for (CaseFiles pair : folder.pairs()) {
-            ImageHeader header = ImageFile.header(pair.image());
+        for (CaseFiles files : folder.pairs()) {
+            ImageHeader header = ImageFile.header(files.image());
             Resize working = settings.shorterSide() > 0
                     ? Resize.shorterSide(header.height(), header.width(), settings.shorterSide())
                     : new Resize(header.height(), header.width());
@@ -31,14 +31,14 @@ public record CaseMemory(long kept, long reading, long heldOut) {
                     ? 1
                     : Crop.grid(working.height(), working.width(), settings.imageSize())
                             .size();
-            if (pair.split() != Split.TRAIN) {
+            if (files.split() != Split.TRAIN) {
                 heldOut += windows * ofOnePair(settings);
             }
         }
         return new CaseMemory(kept, reading, heldOut);
     }
 
-    /** Bytes of one pair as the networks see it. */
+    /** The size of one sample as network input, in bytes. */
     public static long ofOnePair(DatasetSettings settings) {
         return (long) settings.imageSize() * settings.imageSize() * (4L * channels(settings) + 1);
     }

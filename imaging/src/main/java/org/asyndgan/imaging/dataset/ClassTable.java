@@ -24,17 +24,18 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         values = List.copyOf(values);
         names = Map.copyOf(names);
         if (values.size() < 2 || values.size() > LabelMap.MAX_CLASSES) {
-            throw new IllegalArgumentException("A class table has 2 to " + LabelMap.MAX_CLASSES
-                    + " values, the background included, not " + values.size());
+            throw new IllegalArgumentException("A class table must have 2 to " + LabelMap.MAX_CLASSES
+                    + " values, including the background, not " + values.size());
         }
         if (values.get(0) != 0) {
             throw new IllegalArgumentException(
-                    "The first value of a class table is 0, the background, not " + values.get(0));
+                    "The first value of a class table must be 0, the background, not " + values.get(0));
         }
         for (int k = 1; k < values.size(); k++) {
             if (values.get(k) <= values.get(k - 1)) {
                 throw new IllegalArgumentException(
-                        "The values of a class table ascend, but " + values.get(k) + " follows " + values.get(k - 1));
+                        "The values of a class table must be ascending, but " + values.get(k) + " follows "
+                                + values.get(k - 1));
             }
         }
     }
@@ -50,7 +51,7 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         return new ClassTable(List.copyOf(all));
     }
 
-    /** K, the background included. */
+    /** The number of classes K, including the background. */
     public int classes() {
         return values.size();
     }
@@ -83,9 +84,9 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
     }
 
     /**
-     * The classes of a label file's pixels.
+     * Converts the values of a label file to class indices.
      *
-     * @param file its name, for the message
+     * @param file the file name, for error messages
      * @throws DatasetException ADG-207 if a value is not in the table
      */
     public LabelMap read(RawImage label, String file) {
@@ -102,7 +103,7 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
             if (found < 0) {
                 throw new DatasetException(
                         ErrorCode.UNKNOWN_LABEL_VALUE,
-                        "Label " + file + " holds the value " + label.at(p)
+                        "Label " + file + " contains the value " + label.at(p)
                                 + ", which is not among the run's label values "
                                 + this + ". Every value is a class: use the same values at every site, or list them all"
                                 + " in --image-labels.");

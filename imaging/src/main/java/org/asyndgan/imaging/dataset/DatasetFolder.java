@@ -21,7 +21,7 @@ import org.asyndgan.base.ErrorCode;
  * <p>A {@code manifest.csv} with a site column lists the sites. Without it, every subfolder that has {@code images} or
  * {@code labels}, or the nnU-Net v2 layout, is a site. The root itself may be the only site.
  *
- * @param sites in the order of names
+ * @param sites sorted by name
  * @param leftAside names of the subfolders that are not sites
  */
 public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> leftAside) {
@@ -36,16 +36,16 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
     }
 
     /**
-     * Finds the sites and their pairs; opens no image.
+     * Finds the sites and their cases without opening any image.
      *
-     * @throws DatasetException ADG-201 to 204 or 211 to 213 if folders, files or manifest do not fit, ADG-218 if a
-     *     folder's name cannot name a site
+     * @throws DatasetException ADG-201 to 204 or 211 to 213 if the folders, files or manifest are invalid, ADG-218 if a
+     *     folder name is not a valid site name
      */
     public static DatasetFolder open(Path root) {
         return open(root, HeldOut.FIFTH);
     }
 
-    /** As {@link #open(Path)}, with other test pairs where no manifest names them. */
+    /** Like {@link #open(Path)}, but {@code heldOut} selects the test cases if no manifest does. */
     public static DatasetFolder open(Path root, HeldOut heldOut) {
         requireFolder(root);
         if (isSite(root)) {
@@ -55,8 +55,8 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
         if (manifest.isPresent() && !manifest.get().has("site")) {
             throw new DatasetException(
                     ErrorCode.MANIFEST_INVALID,
-                    "Manifest " + manifest.get().path() + " has no column site, but stands above the sites' folders."
-                            + " Add the column, or put a manifest into each site's folder.");
+                    "Manifest " + manifest.get().path() + " is in the parent of the site folders but has no site"
+                            + " column. Add the column, or put a manifest into each site's folder.");
         }
         List<String> names = manifest.isPresent()
                 ? List.copyOf(new TreeSet<>(manifest.get().bySite().keySet()))
@@ -64,8 +64,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
         if (names.isEmpty()) {
             throw new DatasetException(
                     ErrorCode.NO_SITES,
-                    "Folder " + root + " holds no site. Each site is a folder with the folders images and labels in"
-                            + " it.");
+                    "Folder " + root + " contains no site. A site is a folder with the subfolders images and labels.");
         }
         if (manifest.isEmpty()) {
             requireNoSplitFolders(root, names);
@@ -88,7 +87,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
                     ErrorCode.NO_SITES,
                     "The folders " + names + " in " + root
                             + " are splits of one data set, not sites: each would be"
-                            + " trained on. Put their images into one site's folder, and a manifest.csv beside them with the"
+                            + " trained on. Move their images into one site folder and add a manifest.csv with the"
                             + " columns file and split.");
         }
     }
@@ -110,7 +109,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
         if (!SiteName.isAllowed(name)) {
             throw new DatasetException(
                     ErrorCode.SITE_NAME_INVALID,
-                    SiteName.refusal(name) + ". Rename its folder in " + root + ", and its lines in a manifest.");
+                    SiteName.refusal(name) + ". Rename its folder in " + root + " and update the manifest, if any.");
         }
     }
 
@@ -125,14 +124,14 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
     /**
      * A copy that applies a label mapping.
      *
-     * @throws DatasetException ADG-219 if the rules name a site that is not here
+     * @throws DatasetException ADG-219 if a rule names an unknown site
      */
     public DatasetFolder with(LabelMapping mapping) {
         for (String site : mapping.sites()) {
             if (sites.stream().noneMatch(folder -> folder.name().equals(site))) {
                 throw new DatasetException(
                         ErrorCode.LABEL_MAP_UNKNOWN_SITE,
-                        "The rules for label values name the site " + site + ", but " + root + " has only "
+                        "The label mapping names the site " + site + ", but " + root + " has only "
                                 + sites.stream().map(SiteFolder::name).collect(Collectors.joining(", "))
                                 + ". Use the site's folder name in --label-map.");
             }
@@ -182,7 +181,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
             if (Files.isDirectory(folder.resolve(written)) && !Files.isDirectory(folder.resolve(wanted))) {
                 throw new DatasetException(
                         ErrorCode.NO_SITES,
-                        "Folder " + folder + " has a folder " + written + " where one named " + wanted
+                        "Folder " + folder + " has a folder " + written + " but " + wanted
                                 + " is expected. Rename it.");
             }
         }
@@ -197,18 +196,18 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
         if (!Files.isDirectory(folder)) {
             throw new DatasetException(
                     ErrorCode.DATA_FOLDER_MISSING,
-                    "There is no folder " + folder + ". Name a folder with images and labels in it, or one with"
-                            + " several such folders, one a site.");
+                    "There is no folder " + folder + ". Specify a folder with the subfolders images and labels, or a"
+                            + " parent folder with one such folder per site.");
         }
     }
 
-    /** The sites that train, each {@linkplain SiteFolder#forTuning with training pairs in place of its test pairs}. */
+    /** The training sites, each with its {@linkplain SiteFolder#forTuning tuning split}. */
     public DatasetFolder forTuning() {
         return new DatasetFolder(
                 root, trainingSites().stream().map(SiteFolder::forTuning).toList(), leftAside);
     }
 
-    /** The sites that have training pairs. */
+    /** The sites that have training cases. */
     public List<SiteFolder> trainingSites() {
         return sites.stream().filter(site -> !site.pairs(Split.TRAIN).isEmpty()).toList();
     }

@@ -18,12 +18,12 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
 /**
- * The {@code dataset.json} of a data set in the layout of nnU-Net v2; other fields that it may have are not read.
+ * The {@code dataset.json} of an nnU-Net v2 data set. Unknown fields are ignored.
  *
- * @param channelNames by the number of the channel, from 0
- * @param labels the value in label files of each class, by its name; {@code background} is 0
+ * @param channelNames channel names by index, from 0
+ * @param labels label values by class name; {@code background} is 0
  * @param numTraining number of training cases
- * @param fileEnding of images and label files, such as {@code .png}
+ * @param fileEnding the extension of image and label files, such as {@code .png}
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record DatasetJson(
@@ -55,9 +55,9 @@ public record DatasetJson(
     }
 
     /**
-     * Reads the file of a data set's folder.
+     * Reads a folder's {@code dataset.json}.
      *
-     * @throws DatasetException ADG-221 if it cannot be read, or is not what nnU-Net v2 takes
+     * @throws DatasetException ADG-221 if it is unreadable or not valid for nnU-Net v2
      */
     public static DatasetJson in(Path folder) {
         Path file = folder.resolve(FILE_NAME);
@@ -67,7 +67,7 @@ public record DatasetJson(
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID,
                     file + " is not an nnU-Net v2 dataset.json: " + e.getOriginalMessage()
-                            + ". It needs channel_names, labels (one whole number a name), numTraining and file_ending.",
+                            + ". It needs channel_names, labels (one integer per name), numTraining and file_ending.",
                     e);
         } catch (IOException e) {
             throw new DatasetException(

@@ -3,13 +3,13 @@ package org.asyndgan.imaging.dataset;
 /**
  * Preprocessing and augmentation of images.
  *
- * @param imageSize N: the network sees squares of N x N pixels, at least 8
- * @param fit how an image becomes such a square
- * @param loadSize with {@link Fit#CROP}, the length in pixels to which an image's shorter side is scaled before a
- *     window is cut; 0 keeps the file's resolution. With {@link Fit#RESIZE} always 0
- * @param channels 1 (grey) or 3 (colour); {@link #AUTO_CHANNELS} takes 3 if any image is in colour
- * @param intensityScaling of the images, to [-1, 1]
- * @param augmentation of training pairs
+ * @param imageSize N: the network input is N x N pixels; at least 8
+ * @param fit how an image is resized or cropped to that size
+ * @param loadSize with {@link Fit#CROP}, the shorter side is scaled to this length in pixels before cropping; 0 keeps
+ *     the native resolution. Always 0 with {@link Fit#RESIZE}
+ * @param channels 1 (grey) or 3 (colour); {@link #AUTO_CHANNELS} selects 3 if any image is in colour
+ * @param intensityScaling how intensities are normalised to [-1, 1]
+ * @param augmentation the flips and rotations of training samples
  */
 public record DatasetSettings(
         int imageSize,
@@ -19,7 +19,7 @@ public record DatasetSettings(
         IntensityScaling intensityScaling,
         Augmentation augmentation) {
 
-    /** As many channels as the images need. */
+    /** Infers the number of channels from the images. */
     public static final int AUTO_CHANNELS = 0;
 
     public DatasetSettings {
@@ -34,21 +34,21 @@ public record DatasetSettings(
         if (fit == Fit.CROP && loadSize != 0 && loadSize < imageSize) {
             throw new IllegalArgumentException("Images scaled to a load size of " + loadSize
                     + " pixels are smaller than the image size, " + imageSize + "; set --image-load-size to "
-                    + imageSize + " or more, or to 0 for the files' own resolution");
+                    + imageSize + " or more, or to 0 for the native resolution");
         }
         if (channels != AUTO_CHANNELS && channels != 1 && channels != 3) {
             throw new IllegalArgumentException(
-                    "Images have 1 or 3 channels, not " + channels + "; set 1, 3, or 0 to let the images decide");
+                    "Images must have 1 or 3 channels, not " + channels + "; set --image-channels to 1 or 3");
         }
     }
 
-    /** Whole images scaled to {@code imageSize}, percentile intensities, all eight symmetries. */
+    /** Resizes whole images to {@code imageSize}, with percentile normalisation and all eight symmetries. */
     public static DatasetSettings resized(int imageSize) {
         return new DatasetSettings(
                 imageSize, Fit.RESIZE, 0, AUTO_CHANNELS, IntensityScaling.PERCENTILE, Augmentation.DIHEDRAL);
     }
 
-    /** The length an image's shorter side is scaled to; 0 where the file's resolution is kept. */
+    /** The target length of an image's shorter side; 0 keeps the native resolution. */
     int shorterSide() {
         return fit == Fit.RESIZE ? imageSize : loadSize;
     }

@@ -1,15 +1,15 @@
 package org.asyndgan.imaging.dataset;
 
-/** Selects the test pairs if no manifest defines the split. */
+/** Selects the test cases if no manifest defines the split. */
 public enum HeldOut {
-    /** Every fifth pair by name, or all pairs of every fifth patient. */
+    /** Every fifth case by name, or all cases of every fifth patient. */
     FIFTH,
-    /** All pairs: the folder is a test set. */
+    /** All cases: the folder is a test set. */
     ALL;
 
     static final int EVERY = 5;
 
-    /** @param position of the pair, or of its patient, from 0 */
+    /** Returns the split of the case or patient at a zero-based position. */
     Split of(int position) {
         return this == ALL || position % EVERY == EVERY - 1 ? Split.TEST : Split.TRAIN;
     }

@@ -13,17 +13,17 @@ final class ImageFile {
 
     private ImageFile() {}
 
-    /** @throws DatasetException ADG-206 if the file is damaged or its format is unsupported */
+    /** Decodes a file; fails with ADG-206 if it is damaged or its format is unsupported. */
     static StoredImage read(Path file) {
-        return told(file, ImageDecoder::read);
+        return decode(file, ImageDecoder::read);
     }
 
-    /** @throws DatasetException ADG-206 if the file is no image */
+    /** Reads only the header; fails with ADG-206 if the file is not a valid image. */
     static ImageHeader header(Path file) {
-        return told(file, ImageDecoder::header);
+        return decode(file, ImageDecoder::header);
     }
 
-    private static <T> T told(Path file, Function<Path, T> reading) {
+    private static <T> T decode(Path file, Function<Path, T> reading) {
         try {
             return reading.apply(file);
         } catch (UnreadableException e) {

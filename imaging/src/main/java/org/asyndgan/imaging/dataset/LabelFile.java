@@ -21,7 +21,7 @@ public final class LabelFile {
      * @throws UncheckedIOException if it cannot be written
      */
     public static void write(Path file, LabelMap labels, ClassTable classes) {
-        // One depth for all masks of a table, whichever classes the image has.
+        // Use the same bit depth for all masks of a table, whichever classes they contain.
         boolean isWide = classes.values().get(classes.classes() - 1) > MAX_BYTE;
         PngFile.write(file, classes.valuesOf(labels), 1, labels.height(), labels.width(), isWide);
     }

@@ -26,17 +26,17 @@ public record LabelMapping(List<Rule> rules) {
     }
 
     /**
-     * Reads rules such as {@code 255=1}, {@code mercy:255=1} for one site alone, or {@code 1-65535=1} for a range.
+     * Parses rules such as {@code 255=1}, {@code mercy:255=1} for one site, or {@code 1-65535=1} for a range.
      *
-     * @throws IllegalArgumentException if one of them is no such rule
+     * @throws IllegalArgumentException if a rule is malformed
      */
     public static LabelMapping parse(List<String> texts) {
         List<Rule> rules = new ArrayList<>();
         for (String text : texts) {
             Matcher parts = RULE.matcher(text.strip());
             if (!parts.matches()) {
-                throw new IllegalArgumentException("\"" + text + "\" is not a --label-map rule; write VALUE=CLASS,"
-                        + " such as 255=1, FROM-TO=CLASS for a range, and SITE: before it for one site alone");
+                throw new IllegalArgumentException("\"" + text + "\" is not a valid --label-map rule; use VALUE=CLASS,"
+                        + " such as 255=1, FROM-TO=CLASS for a range, and the prefix SITE: for a single site");
             }
             int from = Integer.parseInt(parts.group(2));
             rules.add(new Rule(
@@ -56,7 +56,7 @@ public record LabelMapping(List<Rule> rules) {
                 .toList());
     }
 
-    /** The sites that have rules of their own. */
+    /** The sites that have site-specific rules. */
     List<String> sites() {
         return rules.stream()
                 .map(Rule::site)
@@ -94,7 +94,7 @@ public record LabelMapping(List<Rule> rules) {
         return value;
     }
 
-    /** The rules as they are written on a command line. */
+    /** Returns the rules in command-line syntax. */
     @Override
     public String toString() {
         return rules.stream().map(Rule::toString).collect(Collectors.joining(","));
@@ -110,7 +110,7 @@ public record LabelMapping(List<Rule> rules) {
         public Rule {
             if (from > to || to > MAX_VALUE || becomes > MAX_VALUE) {
                 throw new IllegalArgumentException(
-                        "A rule for label values goes from a smaller value to a larger, all of" + " 0 to " + MAX_VALUE
+                        "A label mapping rule needs an ascending range and values from 0 to " + MAX_VALUE
                                 + ", not " + from + "-" + to + "=" + becomes);
             }
         }

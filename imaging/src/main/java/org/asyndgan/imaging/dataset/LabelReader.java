@@ -29,18 +29,18 @@ public final class LabelReader {
     /**
      * Reads the headers of all label files.
      *
-     * @throws DatasetException ADG-206 if one is no image
+     * @throws DatasetException ADG-206 if one is not a valid image
      */
     public static LabelReader of(SiteFolder site) {
         Optional<Reference> longest = Optional.empty();
-        for (CaseFiles pair : site.pairs()) {
-            ImageHeader header = ImageFile.header(pair.label());
+        for (CaseFiles files : site.pairs()) {
+            ImageHeader header = ImageFile.header(files.label());
             Optional<Palette> coloured = header.palette().filter(Palette::isColoured);
             // Some tools store only the colours that a file uses, so take the fullest palette.
             if (coloured.isPresent()
                     && longest.map(known -> known.palette().colours()).orElse(0)
                             < coloured.get().colours()) {
-                longest = Optional.of(new Reference(pair.label(), coloured.get()));
+                longest = Optional.of(new Reference(files.label(), coloured.get()));
             }
         }
         return new LabelReader(site.labelMapping(), longest);
@@ -70,15 +70,15 @@ public final class LabelReader {
             throw new DatasetException(
                     ErrorCode.LABEL_NOT_INTEGER,
                     "Label " + file
-                            + " holds floating-point numbers. A label holds one whole number a pixel, its class:"
-                            + " save it with 8 or 16 bits a sample.");
+                            + " has floating-point values. Labels need one integer class per pixel: save it with 8 or"
+                            + " 16 bits per sample.");
         }
         requireHarmlessAlpha(label, file);
         RawImage numbers = label.numbers(isByIndex());
         if (numbers.channels() != 1) {
             throw new DatasetException(
                     ErrorCode.LABEL_NOT_INTEGER,
-                    "Label " + file + " is in colour. A label holds one number a pixel, its class: save it as grey or"
+                    "Label " + file + " is in colour. Labels need one integer class per pixel: save it as greyscale or"
                             + " with a palette.");
         }
         label.palette().ifPresent(palette -> requireSamePalette(palette, numbers, file));
@@ -110,8 +110,8 @@ public final class LabelReader {
                         ErrorCode.PALETTE_MISMATCH,
                         "Label " + file + " shows index " + index + " of its palette as " + palette.colour(index)
                                 + ", but " + reference.get().file() + " shows it as " + first.colour(index)
-                                + ". An index is a class and must mean the same in all files: save the site's labels with"
-                                + " one palette, or as grey.");
+                                + ". An index is a class and must mean the same in all files: save the site's labels"
+                                + " with one palette, or as grey.");
             }
         }
     }

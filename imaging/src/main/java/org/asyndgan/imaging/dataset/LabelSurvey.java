@@ -154,7 +154,7 @@ public final class LabelSurvey {
         return values.contains(1) && values.contains(255) && marks() == 2 && !hasOneBesideLargest;
     }
 
-    /** Values that look like the edges of a scaled mask; none if they are few. */
+    /** Values that look like the interpolated edges of a resized mask; empty if there are only a few. */
     public List<Integer> softValues() {
         List<Integer> soft = new ArrayList<>();
         softness.forEach((value, counts) -> {

@@ -9,8 +9,8 @@ import org.asyndgan.imaging.image.RawImage;
 /**
  * A decoded image and label at native resolution.
  *
- * @param image of 1 or 3 channels
- * @param label of 1 channel and the image's size; its values are not yet classes
+ * @param image 1 or 3 channels
+ * @param label 1 channel, the same size as the image; raw label values, not class indices
  */
 public record LoadedCase(CaseFiles file, RawImage image, RawImage label, Traits traits) {
 
@@ -23,7 +23,7 @@ public record LoadedCase(CaseFiles file, RawImage image, RawImage label, Traits 
      */
     public record Traits(boolean isTurned, boolean isFloat, boolean isWhiteZero) {}
 
-    /** @throws DatasetException ADG-205 if the sizes differ; ADG-206 or 215 to 217 if a file is invalid */
+    /** Decodes both files; fails with ADG-205 if their sizes differ, or ADG-206 or 215 to 217 if one is invalid. */
     public static LoadedCase read(CaseFiles file, LabelReader labels) {
         requireSameSize(file);
         StoredImage storedImage = ImageFile.read(file.image());
@@ -52,7 +52,7 @@ public record LoadedCase(CaseFiles file, RawImage image, RawImage label, Traits 
     private static String turned(Orientation orientation) {
         return orientation == Orientation.UPRIGHT
                 ? ""
-                : " when turned as its EXIF orientation " + orientation.tag() + " says";
+                : " after applying EXIF orientation " + orientation.tag();
     }
 
     public static String size(RawImage image) {

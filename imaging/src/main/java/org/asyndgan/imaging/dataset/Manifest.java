@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
 
 /**
- * A {@code manifest.csv}: UTF-8, a header line, commas, double quotes where needed.
+ * A {@code manifest.csv}: RFC 4180 in UTF-8, with a header line.
  *
  * <p>The columns are {@code file}, {@code site}, {@code split} and {@code patient}, in any order. {@code fold} may
  * replace {@code split}; {@code patient_id}, {@code subject} or {@code case} may replace {@code patient}. Other columns
@@ -30,12 +30,12 @@ final class Manifest {
     private static final List<String> FILE_NAMES = List.of(FILE_NAME, "Manifest.csv", "MANIFEST.csv", "MANIFEST.CSV");
 
     private static final String PATIENT = "patient";
-    private static final List<String> PATIENT_TOO =
+    private static final List<String> PATIENT_ALIASES =
             List.of("patient_id", "patientid", "subject", "subject_id", "participant_id", "case", "case_id");
     private static final Pattern PADDING = Pattern.compile("^\\s+|\\s+$", Pattern.UNICODE_CHARACTER_CLASS);
     private static final String SPLIT = "split";
     private static final String FOLD = "fold";
-    private static final List<String> MEANT = List.of("file", "site", SPLIT, PATIENT, FOLD, "");
+    private static final List<String> KNOWN_COLUMNS = List.of("file", "site", SPLIT, PATIENT, FOLD, "");
 
     private final Path path;
     private final List<String> header;
@@ -75,8 +75,8 @@ final class Manifest {
         if (!header.contains("file")) {
             throw new DatasetException(
                     ErrorCode.MANIFEST_INVALID,
-                    "Manifest " + path + " has no column file in its first line." + otherSeparator(lines)
-                            + " Its columns are file, site, split and patient, separated by commas.");
+                    "Manifest " + path + " has no file column in its header." + otherSeparator(lines)
+                            + " The supported columns are file, site, split and patient, separated by commas.");
         }
         List<Row> rows = new ArrayList<>();
         for (int i = 1; i < lines.size(); i++) {
@@ -93,7 +93,7 @@ final class Manifest {
         } catch (CharacterCodingException e) {
             throw new DatasetException(
                     ErrorCode.MANIFEST_INVALID,
-                    "Manifest " + path + " is not written in UTF-8. Save it as \"CSV UTF-8\", as spreadsheets call it,"
+                    "Manifest " + path + " is not encoded in UTF-8. Save it as \"CSV UTF-8\" in your spreadsheet,"
                             + " or convert it with iconv -f WINDOWS-1252 -t UTF-8.",
                     e);
         } catch (IOException e) {
@@ -116,12 +116,12 @@ final class Manifest {
                 .map(field -> field.toLowerCase(Locale.ROOT))
                 .toList());
         if (!names.contains(PATIENT)) {
-            PATIENT_TOO.stream()
+            PATIENT_ALIASES.stream()
                     .filter(names::contains)
                     .findFirst()
                     .ifPresent(name -> names.set(names.indexOf(name), PATIENT));
         }
-        for (String name : MEANT) {
+        for (String name : KNOWN_COLUMNS) {
             if (!name.isEmpty() && names.indexOf(name) != names.lastIndexOf(name)) {
                 throw new DatasetException(
                         ErrorCode.MANIFEST_INVALID,
@@ -137,8 +137,8 @@ final class Manifest {
         if (fields.size() != header.size()) {
             throw new DatasetException(
                     ErrorCode.MANIFEST_INVALID,
-                    "Line " + line + " of manifest " + path + " has " + fields.size() + " fields, but the first line"
-                            + " names " + header.size() + " columns. Put a field with commas between double quotes.");
+                    "Line " + line + " of manifest " + path + " has " + fields.size() + " fields, but the header has "
+                            + header.size() + " columns. Enclose fields that contain commas in double quotes.");
         }
         Map<String, String> byName = new HashMap<>();
         for (int i = 0; i < fields.size(); i++) {
@@ -186,7 +186,7 @@ final class Manifest {
         return header.contains(column);
     }
 
-    /** The rows in the order of the file, by site; all under one empty name if there is no such column. */
+    /** The rows by site, in file order. Without a site column, the only key is the empty string. */
     Map<String, List<Row>> bySite() {
         Map<String, List<Row>> sites = new LinkedHashMap<>();
         for (Row row : rows) {
@@ -197,7 +197,7 @@ final class Manifest {
     }
 
     List<String> unusedColumns() {
-        return header.stream().filter(name -> !MEANT.contains(name)).toList();
+        return header.stream().filter(name -> !KNOWN_COLUMNS.contains(name)).toList();
     }
 
     /** Normalises a name to Unicode NFC. */
@@ -206,9 +206,9 @@ final class Manifest {
     }
 
     /**
-     * The split of a row, empty if the manifest does not say any.
+     * The split of a row; empty if the manifest defines none.
      *
-     * <p>Without a column split, the pairs of the first fold are for testing and those of the others for training.
+     * <p>Without a {@code split} column, the first cross-validation fold is the test set.
      */
     Optional<Split> split(Row row) {
         if (has(SPLIT)) {
@@ -225,7 +225,7 @@ final class Manifest {
                                 : Split.TRAIN);
     }
 
-    /** Compares the numbers of folds as numbers, and names of folds as names. */
+    /** Orders by length, then alphabetically, so that fold numbers sort numerically. */
     private static boolean isBefore(String fold, String other) {
         int byLength = Integer.compare(fold.length(), other.length());
         return byLength == 0 ? fold.compareTo(other) <= 0 : byLength < 0;
@@ -235,13 +235,13 @@ final class Manifest {
         return new DatasetException(
                 ErrorCode.MANIFEST_INVALID,
                 "Line " + row.line() + " of manifest " + path + " has the split \"" + text
-                        + "\". Write train, validation or test, or a word that begins with train, val or test.");
+                        + "\". Use train, validation or test, or a word that starts with train, val or test.");
     }
 
     /**
-     * One line.
+     * One row of the manifest.
      *
-     * @param line its number, the header being 1
+     * @param line its line number; the header is line 1
      */
     record Row(int line, Map<String, String> fields) {
 

@@ -48,7 +48,7 @@ public final class NnUnet {
     }
 
     /**
-     * The case id that pairs an image with its label: the base name without nnU-Net's channel suffix.
+     * The case id that matches an image to its label: the base name without nnU-Net's channel suffix.
      *
      * @param base name of the image without its extension
      * @throws DatasetException ADG-222 if it is not the first channel
@@ -62,8 +62,8 @@ public final class NnUnet {
             throw new DatasetException(
                     ErrorCode.SEVERAL_CHANNEL_FILES,
                     "Image " + image + " is an additional channel of case " + channel.group(1)
-                            + ", but only one file per case is supported, grey or RGB. Keep the channel that matters most, as "
-                            + channel.group(1) + "_0000.");
+                            + ", but only one file per case is supported, grey or RGB. Keep the channel that matters"
+                            + " most, as " + channel.group(1) + "_0000.");
         }
         return channel.group(1);
     }

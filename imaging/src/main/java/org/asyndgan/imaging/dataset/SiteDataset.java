@@ -14,9 +14,9 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * One site's real pairs in memory, at working size: resized but not yet cropped.
+ * One site's real cases in memory, at working size: resized but not yet cropped.
  *
- * <p>Images have 16 bits per sample. Immutable and thread-safe. A draw depends only on its index and seed.
+ * <p>Images have 16 bits per value. Immutable and thread-safe. A sample depends only on its index and seed.
  */
 public final class SiteDataset {
 
@@ -43,57 +43,57 @@ public final class SiteDataset {
     }
 
     /**
-     * Reads every pair of a site.
+     * Reads every case of a site.
      *
-     * @param classes agreed by all sites of the run
-     * @param settings with {@link DatasetSettings#AUTO_CHANNELS}, this site's images alone decide
-     * @throws DatasetException ADG-205 to 207, 209, 210 or 215 to 217 if a file does not fit
+     * @param classes the class table that all sites of the run share
+     * @param settings {@link DatasetSettings#AUTO_CHANNELS} is resolved from this site's images only
+     * @throws DatasetException ADG-205 to 207, 209, 210 or 215 to 217 if a file is invalid
      */
     public static SiteDataset load(SiteFolder folder, ClassTable classes, DatasetSettings settings) {
-        return load(folder, classes, settings, pair -> {});
+        return load(folder, classes, settings, loaded -> {});
     }
 
-    /** Also passes each pair to an observer before it is resized. */
+    /** Also passes each case to an observer before it is resized. */
     public static SiteDataset load(
             SiteFolder folder, ClassTable classes, DatasetSettings settings, Consumer<LoadedCase> observer) {
         DatasetSettings resolved = settings.channels() == DatasetSettings.AUTO_CHANNELS
                 ? settings.withChannels(channels(folder))
                 : settings;
         LabelReader reading = LabelReader.of(folder);
-        Map<Split, List<WorkingCase>> pairs = new EnumMap<>(Split.class);
+        Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
         for (CaseFiles file : folder.pairs()) {
-            // One pair at a time is held at its file's size.
-            LoadedCase pair = LoadedCase.read(file, reading);
-            observer.accept(pair);
-            pairs.computeIfAbsent(file.split(), split -> new ArrayList<>())
-                    .add(WorkingCase.of(pair, classes, resolved));
+            // Only one case at a time is in memory at native resolution.
+            LoadedCase loaded = LoadedCase.read(file, reading);
+            observer.accept(loaded);
+            cases.computeIfAbsent(file.split(), split -> new ArrayList<>())
+                    .add(WorkingCase.of(loaded, classes, resolved));
         }
         return new SiteDataset(
                 folder.name(),
                 classes,
                 resolved,
-                List.copyOf(pairs.getOrDefault(Split.TRAIN, List.of())),
-                List.copyOf(pairs.getOrDefault(Split.VALIDATION, List.of())),
-                List.copyOf(pairs.getOrDefault(Split.TEST, List.of())));
+                List.copyOf(cases.getOrDefault(Split.TRAIN, List.of())),
+                List.copyOf(cases.getOrDefault(Split.VALIDATION, List.of())),
+                List.copyOf(cases.getOrDefault(Split.TEST, List.of())));
     }
 
     /**
-     * A site of pairs that do not come from files, such as a simulation's.
+     * Creates a data set from in-memory samples, for example in a simulation.
      *
-     * @param settings with the number of channels decided; the pairs are square, of its image size
-     * @param train pairs of these classes and channels
+     * @param settings with an explicit number of channels
+     * @param train samples that match the classes, channels and image size
      */
     public static SiteDataset of(
             String name, ClassTable classes, DatasetSettings settings, List<TrainingSample> train) {
-        for (TrainingSample pair : train) {
-            boolean fits = pair.image().dim(0) == settings.channels()
-                    && pair.labels().classes() == classes.classes()
-                    && pair.labels().height() == settings.imageSize()
-                    && pair.labels().width() == settings.imageSize();
+        for (TrainingSample sample : train) {
+            boolean fits = sample.image().dim(0) == settings.channels()
+                    && sample.labels().classes() == classes.classes()
+                    && sample.labels().height() == settings.imageSize()
+                    && sample.labels().width() == settings.imageSize();
             if (!fits) {
-                throw new IllegalArgumentException("A pair of " + pair.image() + " and " + pair.labels()
-                        + " does not fit site " + name + ", whose images have " + settings.channels() + " channels, "
-                        + settings.imageSize() + " pixels a side and " + classes.classes() + " classes");
+                throw new IllegalArgumentException("A sample of " + sample.image() + " and " + sample.labels()
+                        + " does not match site " + name + ", whose images have " + settings.channels() + " channels, "
+                        + settings.imageSize() + " pixels per side and " + classes.classes() + " classes");
             }
         }
         return new SiteDataset(
@@ -101,7 +101,7 @@ public final class SiteDataset {
                 classes,
                 settings,
                 train.stream()
-                        .map(pair -> new WorkingCase(pair.image(), pair.labels()))
+                        .map(sample -> new WorkingCase(sample.image(), sample.labels()))
                         .toList(),
                 List.of(),
                 List.of());
@@ -110,7 +110,7 @@ public final class SiteDataset {
     /**
      * Pools several sites into one, as the centralised baseline of an experiment.
      *
-     * @param sites at least one; all of one class table and one number of channels
+     * @param sites at least one; all with the same class table and settings
      */
     public static SiteDataset pooled(String name, List<SiteDataset> sites) {
         SiteDataset first = sites.get(0);
@@ -147,7 +147,7 @@ public final class SiteDataset {
         return classes;
     }
 
-    /** The settings, with the number of channels decided. */
+    /** The settings, with the number of channels resolved. */
     public DatasetSettings settings() {
         return settings;
     }
@@ -156,62 +156,62 @@ public final class SiteDataset {
         return train.size();
     }
 
-    /** Number of test images; with {@link Fit#CROP} each gives several {@link #testSamples()}. */
+    /** The number of test images; with {@link Fit#CROP} each yields several {@link #testSamples()}. */
     public int testSize() {
         return test.size();
     }
 
     /**
-     * A training pair with a seeded random crop and symmetry.
+     * Returns a training sample with a seeded random crop and symmetry.
      *
      * @param index 0 … {@link #trainSize()} - 1
      * @return image [C, N, N] in [-1, 1] and its labels
      */
     public TrainingSample pair(int index, long seed) {
-        WorkingCase pair = train.get(index);
-        View view = view(pair, index, seed);
+        WorkingCase working = train.get(index);
+        View view = view(working, index, seed);
         return new TrainingSample(
-                view.symmetry.of(pair.image(view.window)), view.symmetry.of(view.window.of(pair.labels())));
+                view.symmetry.of(working.image(view.window)), view.symmetry.of(view.window.of(working.labels())));
     }
 
-    /** The labels alone of {@link #pair}, for the same index and seed. */
+    /** Returns only the labels of {@link #pair}, for the same index and seed. */
     public LabelMap mask(int index, long seed) {
-        WorkingCase pair = train.get(index);
-        View view = view(pair, index, seed);
-        return view.symmetry.of(view.window.of(pair.labels()));
+        WorkingCase working = train.get(index);
+        View view = view(working, index, seed);
+        return view.symmetry.of(view.window.of(working.labels()));
     }
 
-    /** The test pairs, not augmented: centre crops with {@link Fit#RESIZE}, tiles with {@link Fit#CROP}. */
+    /** The test samples, not augmented: centre crops with {@link Fit#RESIZE}, tiles with {@link Fit#CROP}. */
     public List<TrainingSample> testSamples() {
         return cut(test);
     }
 
-    /** The validation pairs, cropped like {@link #testSamples()}. */
+    /** The validation samples, cropped like {@link #testSamples()}. */
     public List<TrainingSample> validationSamples() {
         return cut(validation);
     }
 
     private List<TrainingSample> cut(List<WorkingCase> whole) {
-        List<TrainingSample> pairs = new ArrayList<>();
-        for (WorkingCase pair : whole) {
-            for (Crop window : windows(pair)) {
-                pairs.add(new TrainingSample(pair.image(window), window.of(pair.labels())));
+        List<TrainingSample> samples = new ArrayList<>();
+        for (WorkingCase working : whole) {
+            for (Crop window : windows(working)) {
+                samples.add(new TrainingSample(working.image(window), window.of(working.labels())));
             }
         }
-        return List.copyOf(pairs);
+        return List.copyOf(samples);
     }
 
-    private List<Crop> windows(WorkingCase pair) {
-        int height = pair.labels().height();
-        int width = pair.labels().width();
+    private List<Crop> windows(WorkingCase working) {
+        int height = working.labels().height();
+        int width = working.labels().width();
         return settings.fit() == Fit.RESIZE
                 ? List.of(Crop.centre(height, width, settings.imageSize()))
                 : Crop.grid(height, width, settings.imageSize());
     }
 
-    private View view(WorkingCase pair, int index, long seed) {
+    private View view(WorkingCase working, int index, long seed) {
         SplittableRandom random = new SplittableRandom(mixed(seed + mixed(index + 1L)));
-        Crop window = Crop.random(pair.labels().height(), pair.labels().width(), settings.imageSize(), random);
+        Crop window = Crop.random(working.labels().height(), working.labels().width(), settings.imageSize(), random);
         return new View(window, settings.augmentation().sample(random));
     }
 
@@ -223,11 +223,11 @@ public final class SiteDataset {
         return z ^ (z >>> 31);
     }
 
-    /** Hexadecimal SHA-256 of all training pairs at working size; it never leaves the site. */
+    /** Hexadecimal SHA-256 of all training samples at working size; it never leaves the site. */
     public String fingerprint() {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            train.forEach(pair -> pair.addTo(digest));
+            train.forEach(working -> working.addTo(digest));
             return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every Java runtime has SHA-256", e);
@@ -236,7 +236,7 @@ public final class SiteDataset {
 
     @Override
     public String toString() {
-        return "site " + site + ": " + train.size() + " training and " + test.size() + " test pairs";
+        return "site " + site + ": " + train.size() + " training and " + test.size() + " test cases";
     }
 
     private record View(Crop window, Dihedral symmetry) {}

@@ -19,8 +19,8 @@ import org.asyndgan.base.ErrorCode;
  * <p>A {@code manifest.csv} in the folder or its parent selects the images and defines the split. Otherwise nnU-Net's
  * test folders or {@link HeldOut} define it.
  *
- * @param name of the site: the folder's name
- * @param pairs in the order of base names
+ * @param name the site name, taken from the folder
+ * @param pairs the cases, sorted by base name
  * @param classes label values by class name, from {@code dataset.json} if there is one
  */
 public record SiteFolder(
@@ -32,8 +32,8 @@ public record SiteFolder(
 
     private static final Set<String> EXTENSIONS = Set.of("png", "tif", "tiff", "jpg", "jpeg");
 
-    /** The index, among every five, that is held out for tuning; 2 lets a site with three patients hold one out. */
-    private static final int STAND_IN = 2;
+    /** The index within each group of five that is held out for tuning; 2 works for a site with three patients. */
+    private static final int TUNING_INDEX = 2;
 
     public SiteFolder {
         pairs = List.copyOf(pairs);
@@ -41,9 +41,9 @@ public record SiteFolder(
     }
 
     /**
-     * Finds the pairs of a site; opens no image.
+     * Finds the cases of a site without opening any image.
      *
-     * @throws DatasetException ADG-201 to 204 or 211 to 213 if folders, files or manifest do not fit
+     * @throws DatasetException ADG-201 to 204 or 211 to 213 if the folders, files or manifest are invalid
      */
     public static SiteFolder open(Path folder) {
         return open(folder, HeldOut.FIFTH);
@@ -56,7 +56,7 @@ public record SiteFolder(
             throw new DatasetException(
                     ErrorCode.DATA_FOLDER_MISSING,
                     "Folder " + folder
-                            + " is the file system root, not a site folder. Name the folder that holds the"
+                            + " is the file system root, not a site folder. Specify the folder that contains the"
                             + " site's images and labels.");
         }
         String name = called.toString();
@@ -91,8 +91,8 @@ public record SiteFolder(
         return new SiteFolder(other, pairs, labelMapping, classes, leftAside);
     }
 
-    /** The patient's index by first appearance, or the pair's position if no patient is named. */
-    static int turnOf(String patient, int position, Map<String, Integer> patients) {
+    /** The patient's index by first appearance, or the case's position if no patient is named. */
+    static int groupIndex(String patient, int position, Map<String, Integer> patients) {
         return patient.isBlank() ? position : patients.computeIfAbsent(patient, unknown -> patients.size());
     }
 
@@ -107,20 +107,20 @@ public record SiteFolder(
     }
 
     /**
-     * A split for hyperparameter tuning, which never sees the real test pairs.
+     * A split for hyperparameter tuning, which never sees the real test cases.
      *
-     * <p>Every fifth training patient becomes the test set, or every fifth training pair if no patients are named.
+     * <p>Every fifth training patient becomes the test set, or every fifth training case if no patients are named.
      */
     public SiteFolder forTuning() {
         List<CaseFiles> left = new ArrayList<>();
         Map<String, Integer> patients = new HashMap<>();
         int position = 0;
-        for (CaseFiles pair : pairs) {
-            if (pair.split() == Split.TRAIN) {
-                int turn = turnOf(pair.patient().orElse(""), position++, patients);
-                left.add(turn % HeldOut.EVERY == STAND_IN ? pair.with(Split.TEST) : pair);
-            } else if (pair.split() == Split.VALIDATION) {
-                left.add(pair);
+        for (CaseFiles files : pairs) {
+            if (files.split() == Split.TRAIN) {
+                int group = groupIndex(files.patient().orElse(""), position++, patients);
+                left.add(group % HeldOut.EVERY == TUNING_INDEX ? files.with(Split.TEST) : files);
+            } else if (files.split() == Split.VALIDATION) {
+                left.add(files);
             }
         }
         return new SiteFolder(name, left, labelMapping, classes, leftAside);
@@ -135,41 +135,41 @@ public record SiteFolder(
     }
 
     public List<CaseFiles> pairs(Split split) {
-        return pairs.stream().filter(pair -> pair.split() == split).toList();
+        return pairs.stream().filter(files -> files.split() == split).toList();
     }
 
     /** The named patients of a split, as a new mutable set. */
     public Set<String> patients(Split split) {
         Set<String> patients = new TreeSet<>();
-        for (CaseFiles pair : pairs(split)) {
-            pair.patient().ifPresent(patients::add);
+        for (CaseFiles files : pairs(split)) {
+            files.patient().ifPresent(patients::add);
         }
         return patients;
     }
 
-    /** The patient of each pair of a split, in order; empty unless every pair has one. */
+    /** The patient of each case of a split, in order; empty unless every case has one. */
     public List<String> patientOfEach(Split split) {
         List<CaseFiles> pairs = pairs(split);
         List<String> named =
-                pairs.stream().flatMap(pair -> pair.patient().stream()).toList();
+                pairs.stream().flatMap(files -> files.patient().stream()).toList();
         return named.size() == pairs.size() ? named : List.of();
     }
 
     /**
-     * Requires a minimum number of pairs in a split.
+     * Requires a minimum number of cases in a split.
      *
-     * @throws DatasetException ADG-208 if the site has fewer pairs for this purpose
+     * @throws DatasetException ADG-208 if the split has fewer cases
      */
-    public void require(Split split, int least) {
+    public void require(Split split, int min) {
         int found = pairs(split).size();
-        if (found < least) {
+        if (found < min) {
             String purpose = split.name().toLowerCase(Locale.ROOT);
             throw new DatasetException(
                     ErrorCode.TOO_FEW_CASES,
-                    "Site " + name + " has " + found + " " + purpose + " pairs, but " + least
+                    "Site " + name + " has " + found + " " + purpose + " cases, but " + min
                             + " or more are needed. Add"
                             + " images with labels, or mark more of them \"" + purpose
-                            + "\" in the manifest's column split; without that column every fifth pair is a test pair.");
+                            + "\" in the manifest's split column. Without that column, every fifth case is a test case.");
         }
     }
 }

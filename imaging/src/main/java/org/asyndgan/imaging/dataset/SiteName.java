@@ -19,9 +19,9 @@ public final class SiteName {
     /** The error message for an invalid name, without a full stop. */
     public static String refusal(String name) {
         if (name.equals(CENTRE)) {
-            return "\"centre\" cannot name a site, because the generator's topics have that name: choose another";
+            return "\"centre\" is not a valid site name: it is reserved for the generator's topics";
         }
-        return "\"" + name + "\" cannot name a site: use lower-case letters, digits, '-' and '_', at most 60, starting"
-                + " with a letter or digit";
+        return "\"" + name + "\" is not a valid site name: use up to 60 lower-case letters, digits, '-' and '_',"
+                + " starting with a letter or digit";
     }
 }

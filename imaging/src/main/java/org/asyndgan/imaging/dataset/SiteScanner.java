@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
-/** Pairs the images and labels of a site's folder by NFC-normalised base name, and counts the rest. Single-use. */
+/** Matches a site's images and labels by NFC-normalised base name, and counts skipped files. Single-use. */
 final class SiteScanner {
 
     private final Path folder;
-    private final SkippedFiles.Count aside = new SkippedFiles.Count();
+    private final SkippedFiles.Count skipped = new SkippedFiles.Count();
     private final Map<String, Path> images;
     private final Map<String, Path> labels;
 
@@ -39,42 +39,42 @@ final class SiteScanner {
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
                     "Folder " + folder.resolve("images" + NnUnet.endings(folder).get(0))
-                            + " holds no PNG, TIFF or JPEG file"
-                            + but(aside.total(List.of()))
-                            + ". A site needs images, each with its label; ./asyndgan import creates them from NIfTI and DICOM"
-                            + " files.");
+                            + " contains no PNG, TIFF or JPEG file"
+                            + but(skipped.total(List.of()))
+                            + ". A site needs images, each with its label; ./asyndgan import creates them from NIfTI"
+                            + " and DICOM files.");
         }
         if (manifest.isPresent()) {
-            List<CaseFiles> pairs = listed(called, manifest.get(), heldOut);
-            countUnlisted(pairs);
+            List<CaseFiles> cases = listed(called, manifest.get(), heldOut);
+            countUnlisted(cases);
             return new SiteFolder(
                     name,
-                    pairs,
+                    cases,
                     LabelMapping.NONE,
                     classes,
-                    aside.total(manifest.get().unusedColumns()));
+                    skipped.total(manifest.get().unusedColumns()));
         }
         for (Map.Entry<String, Path> label : labels.entrySet()) {
             if (!images.containsKey(label.getKey())) {
                 throw new DatasetException(
                         ErrorCode.UNPAIRED_FILE,
                         "Label " + label.getValue() + " has no image: there is no " + label.getKey()
-                                + " with an extension of PNG, TIFF or JPEG in "
+                                + " with a PNG, TIFF or JPEG extension in "
                                 + folder.resolve(
                                         "images" + NnUnet.endings(folder).get(0))
                                 + ". Add the image, or remove the label.");
             }
         }
-        List<CaseFiles> pairs = new ArrayList<>();
+        List<CaseFiles> cases = new ArrayList<>();
         images.forEach((base, image) -> {
-            Split split = NnUnet.split(folder, image).orElse(heldOut.of(pairs.size()));
-            pairs.add(new CaseFiles(base, image, label(image), split, Map.of()));
+            Split split = NnUnet.split(folder, image).orElse(heldOut.of(cases.size()));
+            cases.add(new CaseFiles(base, image, label(image), split, Map.of()));
         });
-        return new SiteFolder(name, pairs, LabelMapping.NONE, classes, aside.total(List.of()));
+        return new SiteFolder(name, cases, LabelMapping.NONE, classes, skipped.total(List.of()));
     }
 
-    private static String but(SkippedFiles aside) {
-        return aside.words().isEmpty() ? "" : " (but " + aside.words() + ")";
+    private static String but(SkippedFiles skipped) {
+        return skipped.words().isEmpty() ? "" : " (but " + skipped.words() + ")";
     }
 
     private void countBeside() {
@@ -84,18 +84,18 @@ final class SiteScanner {
         }
         listing(folder).stream()
                 .filter(entry -> !expected.contains(entry.getFileName().toString()))
-                .forEach(aside::addBeside);
+                .forEach(skipped::addBeside);
     }
 
-    private void countUnlisted(List<CaseFiles> pairs) {
+    private void countUnlisted(List<CaseFiles> cases) {
         Set<Path> used = new HashSet<>();
-        for (CaseFiles pair : pairs) {
-            used.add(pair.image());
-            used.add(pair.label());
+        for (CaseFiles files : cases) {
+            used.add(files.image());
+            used.add(files.label());
         }
         Stream.concat(images.values().stream(), labels.values().stream())
                 .filter(file -> !used.contains(file))
-                .forEach(file -> aside.add(SkippedFiles.Reason.NOT_LISTED));
+                .forEach(file -> skipped.add(SkippedFiles.Reason.NOT_LISTED));
     }
 
     private List<CaseFiles> listed(String site, Manifest manifest, HeldOut heldOut) {
@@ -104,20 +104,20 @@ final class SiteScanner {
         if (rows.isEmpty()) {
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
-                    "Manifest " + manifest.path() + " names no image of site " + site
+                    "Manifest " + manifest.path() + " lists no images for site " + site
                             + ". Add its images, or remove the manifest to use all files.");
         }
         Map<String, Manifest.Row> ordered = new TreeMap<>();
         for (Manifest.Row row : rows) {
-            Manifest.Row twin = ordered.put(base(row.file()), row);
-            if (twin != null) {
+            Manifest.Row duplicate = ordered.put(base(row.file()), row);
+            if (duplicate != null) {
                 throw new DatasetException(
                         ErrorCode.DUPLICATE_CASE,
-                        "Lines " + twin.line() + " and " + row.line() + " of manifest " + manifest.path()
+                        "Lines " + duplicate.line() + " and " + row.line() + " of manifest " + manifest.path()
                                 + " both name image " + base(row.file()) + " of site " + site + ". Keep one of them.");
             }
         }
-        List<CaseFiles> pairs = new ArrayList<>();
+        List<CaseFiles> cases = new ArrayList<>();
         Map<String, Integer> patients = new HashMap<>();
         Map<Path, Manifest.Row> labelled = new HashMap<>();
         ordered.forEach((base, row) -> {
@@ -127,19 +127,19 @@ final class SiteScanner {
             Split split = manifest.split(row)
                     .or(() -> NnUnet.split(folder, image))
                     .orElseGet(() ->
-                            heldOut.of(SiteFolder.turnOf(row.field("patient").orElse(""), pairs.size(), patients)));
-            pairs.add(new CaseFiles(base, image, label, split, row.metadata()));
+                            heldOut.of(SiteFolder.groupIndex(row.field("patient").orElse(""), cases.size(), patients)));
+            cases.add(new CaseFiles(base, image, label, split, row.metadata()));
         });
-        return pairs;
+        return cases;
     }
 
     /** Images in different subfolders may share a name and would then share a label. */
-    private static void requireNoOther(Manifest.Row twin, Manifest.Row row, Manifest manifest, Path label) {
-        if (twin != null) {
+    private static void requireNoOther(Manifest.Row duplicate, Manifest.Row row, Manifest manifest, Path label) {
+        if (duplicate != null) {
             throw new DatasetException(
                     ErrorCode.DUPLICATE_CASE,
-                    "Lines " + Math.min(twin.line(), row.line()) + " and " + Math.max(twin.line(), row.line())
-                            + " of manifest " + manifest.path() + " name two images that would have one label, " + label
+                    "Lines " + Math.min(duplicate.line(), row.line()) + " and " + Math.max(duplicate.line(), row.line())
+                            + " of manifest " + manifest.path() + " list two images that would share the label " + label
                             + ". Give each image a unique name and its own label.");
         }
     }
@@ -151,8 +151,8 @@ final class SiteScanner {
             throw new DatasetException(
                     ErrorCode.MANIFEST_FILE_MISSING,
                     "Line " + row.line() + " of manifest " + manifest.path() + " names " + row.file()
-                            + ", which lies outside of the site's folder " + inside
-                            + ". A site uses its own images alone: name a file in that folder.");
+                            + ", which is outside the site folder " + inside
+                            + ". A site can only use images inside that folder.");
         }
         Path sameName = images.get(NnUnet.caseOf(image, base(row.file())));
         if (sameName != null
@@ -169,20 +169,19 @@ final class SiteScanner {
     }
 
     private Path label(Path image) {
-        String base = pairName(image);
+        String base = caseId(image);
         Path label = labels.get(base);
         if (label == null) {
             throw new DatasetException(
                     ErrorCode.UNPAIRED_FILE,
-                    "Image " + image + " has no label: there is no " + base + " with an extension of PNG, TIFF or"
-                            + " JPEG in "
+                    "Image " + image + " has no label: there is no " + base + " with a PNG, TIFF or JPEG extension in "
                             + folder.resolve("labels" + NnUnet.endings(folder).get(0))
                             + ". Add the label, or remove the image.");
         }
         return label;
     }
 
-    /** Image files by the name that pairs them, in the order of names. */
+    /** Image files by case id, sorted. */
     private Map<String, Path> files(String kind) {
         Map<String, Path> files = new TreeMap<>();
         for (String ending : NnUnet.endings(folder)) {
@@ -196,25 +195,25 @@ final class SiteScanner {
         if (!Files.isDirectory(inside)) {
             throw new DatasetException(
                     ErrorCode.NO_SITES,
-                    "Folder " + folder + " has no folder " + sub + ". A site's folder holds images/NAME.png and"
+                    "Folder " + folder + " has no folder " + sub + ". A site folder contains images/NAME.png and"
                             + " labels/NAME.png, paired by name; TIFF and JPEG also work.");
         }
         for (Path file : listing(inside)) {
             if (!SiteFolder.isImage(file)) {
-                aside.addInside(file);
+                skipped.addInside(file);
                 continue;
             }
-            Path twin = files.put(pairName(file), file);
-            if (twin != null) {
+            Path duplicate = files.put(caseId(file), file);
+            if (duplicate != null) {
                 throw new DatasetException(
                         ErrorCode.DUPLICATE_CASE,
-                        "Files " + twin + " and " + file.getFileName() + " have the same base name, by which images"
-                                + " and labels are paired. Rename one of them.");
+                        "Files " + duplicate + " and " + file.getFileName() + " have the same base name, by which"
+                                + " images and labels are paired. Rename one of them.");
             }
         }
     }
 
-    private static String pairName(Path file) {
+    private static String caseId(Path file) {
         return NnUnet.caseOf(file, base(Manifest.composed(file.getFileName().toString())));
     }
 

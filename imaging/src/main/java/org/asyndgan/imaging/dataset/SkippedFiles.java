@@ -35,14 +35,14 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
     }
 
     public enum Reason {
-        /** Its name begins with a dot, or an operating system left it there. */
+        /** A dot file, or a file that the operating system created. */
         HIDDEN("hidden"),
         BROKEN_LINK("broken links"),
         FOLDER("folders inside images and labels"),
         /** Its extension is not one of PNG, TIFF or JPEG. */
         OTHER_TYPE("of other types"),
-        NOT_LISTED("not named in the manifest"),
-        BESIDE("beside images and labels");
+        NOT_LISTED("not listed in the manifest"),
+        BESIDE("outside images and labels");
 
         private final String words;
 
@@ -55,7 +55,7 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
         return counts.getOrDefault(reason, 0);
     }
 
-    /** The counts as words, such as {@code 4 hidden, 20 of other types (.bmp 20)}; empty if there are none. */
+    /** Formats the counts, such as {@code 4 hidden, 20 of other types (.bmp 20)}; empty if there are none. */
     public String words() {
         StringJoiner words = new StringJoiner(", ");
         for (Reason reason : Reason.values()) {
@@ -77,25 +77,25 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
     public List<Warning> warnings(String site) {
         List<Warning> warnings = new ArrayList<>();
         if (count(Reason.BROKEN_LINK) > 0) {
-            warnings.add(Warning.aside("Site " + site + ": " + count(Reason.BROKEN_LINK)
-                    + " images and labels are broken links and are left aside; fetch their content first, such as with"
+            warnings.add(Warning.minor("Site " + site + ": " + count(Reason.BROKEN_LINK)
+                    + " images and labels are broken links and are skipped; fetch their content first, for example with"
                     + " git annex get or dvc pull."));
         }
         if (count(Reason.OTHER_TYPE) > 0) {
-            warnings.add(Warning.aside("Site " + site + ": " + count(Reason.OTHER_TYPE)
-                    + " files are of types that are not read (" + typeWords()
-                    + ") and are left aside; convert images to PNG or TIFF"
-                    + (types.containsKey(WEBP) ? ", WebP such as with dwebp IN.webp -o OUT.png." : ".")));
+            warnings.add(Warning.minor("Site " + site + ": " + count(Reason.OTHER_TYPE)
+                    + " files have unsupported types (" + typeWords()
+                    + ") and are skipped; convert images to PNG or TIFF"
+                    + (types.containsKey(WEBP) ? ", WebP for example with dwebp IN.webp -o OUT.png." : ".")));
         }
         if (count(Reason.FOLDER) > 0) {
-            warnings.add(Warning.aside("Site " + site + ": " + count(Reason.FOLDER)
-                    + " folders inside images and labels are not looked into; move their files up and give them unique"
+            warnings.add(Warning.minor("Site " + site + ": " + count(Reason.FOLDER)
+                    + " folders inside images and labels are not searched; move their files up and give them unique"
                     + " names."));
         }
         return warnings;
     }
 
-    /** Counts while a folder is listed. */
+    /** Accumulates the counts while a folder is listed. */
     static final class Count {
 
         private final Map<Reason, Integer> counts = new EnumMap<>(Reason.class);

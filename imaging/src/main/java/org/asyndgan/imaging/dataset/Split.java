@@ -3,9 +3,9 @@ package org.asyndgan.imaging.dataset;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The data split of a pair. */
+/** The data split of a case. */
 public enum Split {
-    /** Seen by the site's discriminator; its mask may be drawn. */
+    /** Used to train the site's discriminator; its mask may be sent to the generator. */
     TRAIN,
     /** Used only to select the segmentation network's checkpoint. */
     VALIDATION,

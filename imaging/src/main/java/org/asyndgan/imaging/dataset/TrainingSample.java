@@ -5,7 +5,7 @@ import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * A real image and its labels as the networks see them.
+ * A real image and its labels as network input.
  *
  * @param image y, float32 in [-1, 1], shape [C, N, N]
  * @param labels x, N x N class indices
@@ -15,16 +15,16 @@ public record TrainingSample(FloatTensor image, LabelMap labels) {
     public TrainingSample {
         if (image.dim(1) != labels.height() || image.dim(2) != labels.width()) {
             throw new IllegalArgumentException(
-                    "An image " + image + " and its " + labels + " differ in size; they show the same pixels");
+                    "An image " + image + " and its " + labels + " must have the same height and width");
         }
     }
 
-    /** The pair with its image quantised to 8 bits, like synthetic images. */
+    /** The sample with its image quantised to 8 bits, like synthetic images. */
     public TrainingSample inEightBits() {
         return new TrainingSample(EightBit.rounded(image), labels);
     }
 
-    /** Returns the image with each pixel replaced by the mean of its class and channel, [C, H, W]: what the mask explains. */
+    /** Returns the image with each pixel replaced by the mean of its class and channel, [C, H, W]. */
     public FloatTensor classMeans() {
         int plane = labels.size();
         int[] counts = labels.histogram();

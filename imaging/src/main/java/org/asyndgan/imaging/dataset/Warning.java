@@ -7,7 +7,7 @@ package org.asyndgan.imaging.dataset;
  */
 public record Warning(String text, boolean spoilsScores) {
 
-    public static Warning aside(String text) {
+    public static Warning minor(String text) {
         return new Warning(text, false);
     }
 

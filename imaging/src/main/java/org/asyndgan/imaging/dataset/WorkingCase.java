@@ -10,7 +10,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
 
-/** A pair at working size, its image in 16 bits a sample. */
+/** A case at working size, with 16 bits per image value. */
 final class WorkingCase {
 
     private static final float STEPS = 65535;
@@ -36,11 +36,11 @@ final class WorkingCase {
         return (char) Math.round((value + 1) / 2 * STEPS);
     }
 
-    static WorkingCase of(LoadedCase pair, ClassTable classes, DatasetSettings settings) {
-        RawImage raw = pair.image();
-        requireChannels(pair, settings.channels());
+    static WorkingCase of(LoadedCase loaded, ClassTable classes, DatasetSettings settings) {
+        RawImage raw = loaded.image();
+        requireChannels(loaded, settings.channels());
         IntensityWindow window = settings.intensityScaling().window(raw);
-        LabelMap labels = classes.read(pair.label(), pair.file().label().toString());
+        LabelMap labels = classes.read(loaded.label(), loaded.file().label().toString());
         if (settings.shorterSide() > 0) {
             Resize resize = Resize.shorterSide(raw.height(), raw.width(), settings.shorterSide());
             return new WorkingCase(resize.of(raw, window, settings.channels()), resize.of(labels));
@@ -48,11 +48,11 @@ final class WorkingCase {
         if (Math.min(raw.height(), raw.width()) < settings.imageSize()) {
             throw new DatasetException(
                     ErrorCode.IMAGE_TOO_SMALL,
-                    "Image " + pair.file().image() + " is " + LoadedCase.size(raw)
+                    "Image " + loaded.file().image() + " is " + LoadedCase.size(raw)
                             + " pixels, too small for a crop of " + settings.imageSize() + " x "
                             + settings.imageSize() + ". Lower --image-size, or use --image-fit resize.");
         }
-        char[] samples = new char[samples(pair.file(), settings.channels(), raw.height(), raw.width())];
+        char[] samples = new char[samples(loaded.file(), settings.channels(), raw.height(), raw.width())];
         for (int i = 0; i < samples.length; i++) {
             samples[i] = sample(window.of(raw.at(i % raw.size())));
         }
@@ -66,19 +66,20 @@ final class WorkingCase {
         } catch (ArithmeticException e) {
             throw new DatasetException(
                     ErrorCode.IMAGE_UNREADABLE,
-                    "Image " + file.image() + " is " + width + " x " + height + " pixels, more in " + channels
-                            + " channels than can be held at once. Cut it into smaller images, or use --image-fit resize.",
+                    "Image " + file.image() + " is " + width + " x " + height + " pixels, which in " + channels
+                            + " channels exceeds the maximum array size. Split it into smaller images, or use"
+                            + " --image-fit resize.",
                     e);
         }
     }
 
-    private static void requireChannels(LoadedCase pair, int channels) {
-        if (pair.image().channels() > channels) {
+    private static void requireChannels(LoadedCase loaded, int channels) {
+        if (loaded.image().channels() > channels) {
             throw new DatasetException(
                     ErrorCode.CHANNEL_MISMATCH,
-                    "Image " + pair.file().image()
-                            + " is in colour, but the run's images have 1 channel. Start the run with --image-channels 3"
-                            + ", or convert the image to grey.");
+                    "Image " + loaded.file().image()
+                            + " is in colour, but the run's images have 1 channel. Start the run with --image-channels"
+                            + " 3, or convert the image to grey.");
         }
     }
 

@@ -10,8 +10,8 @@ import org.asyndgan.imaging.image.Resize;
 /**
  * An unlabelled image, normalised and resized like training images, but not cropped.
  *
- * @param height of the file's image
- * @param width of the file's image
+ * @param height the native height
+ * @param width the native width
  * @param image in [-1, 1], shape [C, H, W], H and W at least the settings' image size
  */
 public record WorkingImage(Path file, int height, int width, FloatTensor image) {
@@ -19,9 +19,9 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
     /**
      * Reads a PNG, TIFF or JPEG file.
      *
-     * @param settings with the number of channels decided
-     * @throws DatasetException ADG-206 if the file is no image, ADG-209 if it holds no window of the image size,
-     *     ADG-210 if it has more channels than the settings
+     * @param settings with an explicit number of channels
+     * @throws DatasetException ADG-206 if the file is not a valid image, ADG-209 if it is smaller than the image size,
+     *     ADG-210 if it has too many channels
      */
     public static WorkingImage read(Path file, DatasetSettings settings) {
         return of(file, ImageFile.read(file).shown(), settings);
@@ -31,9 +31,8 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
      * Preprocesses a decoded image.
      *
      * @param file for messages
-     * @param settings with the number of channels decided
-     * @throws DatasetException ADG-209 if it holds no window of the image size, ADG-210 if it has more channels than
-     *     the settings
+     * @param settings with an explicit number of channels
+     * @throws DatasetException ADG-209 if it is smaller than the image size, ADG-210 if it has too many channels
      */
     public static WorkingImage of(Path file, RawImage raw, DatasetSettings settings) {
         if (raw.channels() > settings.channels()) {
@@ -52,7 +51,8 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
                     ErrorCode.IMAGE_TOO_SMALL,
                     "Image " + file + " is " + LoadedCase.size(raw) + " pixels, too small for a crop of "
                             + settings.imageSize() + " x " + settings.imageSize()
-                            + ", which the network was trained on. Enlarge it, or use a network trained with --image-fit resize.");
+                            + ", which the network was trained on. Enlarge it, or use a network trained with"
+                            + " --image-fit resize.");
         }
         return new WorkingImage(file, raw.height(), raw.width(), image);
     }

@@ -20,7 +20,7 @@ import javax.imageio.stream.MemoryCacheImageInputStream;
 final class FileTags {
 
     static final String TO_RGB =
-            "Convert it to RGB or grey, such as with ImageMagick: convert FILE -colorspace sRGB OUT.";
+            "Convert it to RGB or grey, for example with ImageMagick: convert FILE -colorspace sRGB OUT.";
 
     private static final int BITS_PER_SAMPLE = 258;
     private static final int PHOTOMETRIC = 262;
@@ -54,7 +54,7 @@ final class FileTags {
         OTHER
     }
 
-    /** Reads the tags and puts the stream back to its start. */
+    /** Reads the tags and rewinds the stream. */
     static FileTags of(ImageInputStream stream) throws IOException {
         stream.mark();
         try {
@@ -87,7 +87,7 @@ final class FileTags {
         } catch (IOException e) {
             throw new UnreadableException(
                     "its EXIF data is damaged, so its orientation is unknown",
-                    "Save it again without EXIF, upright.",
+                    "Save it again upright and without EXIF data.",
                     e);
         }
     }
@@ -155,12 +155,12 @@ final class FileTags {
         return isJpeg() || (isTiff() && JPEG_WITHIN.contains(number(COMPRESSION).orElse(1)));
     }
 
-    /** @throws UnreadableException if a TIFF has channels other than grey, RGB and alpha, such as several stains */
+    /** Rejects a TIFF with channels other than grey, RGB and alpha, such as several stains. */
     void requireColours() {
         int channels = isTiff() ? number(SAMPLES_PER_PIXEL).orElse(1) : 1;
         if (channels > 4 || (channels == 2 && number(EXTRA_SAMPLES).orElse(0) == 0)) {
             throw new UnreadableException(
-                    "it has " + channels + " channels that are neither grey nor red, green and blue",
+                    "it has " + channels + " channels that are neither greyscale nor RGB",
                     "Save the relevant channel as grey, or three of them as RGB.");
         }
     }
@@ -186,7 +186,7 @@ final class FileTags {
         return number(PHOTOMETRIC).orElse(1);
     }
 
-    /** @throws UnreadableException if the colour space or sample format is unsupported */
+    /** Rejects unsupported colour spaces and sample formats. */
     void requireReadable() {
         if (isFourColour || (isTiff() && photometric() == CMYK)) {
             throw new UnreadableException("its colours are CMYK", TO_RGB);
@@ -205,7 +205,7 @@ final class FileTags {
         }
     }
 
-    /** The first number of a tag. */
+    /** The first value of a numeric tag. */
     private Optional<Integer> number(int tag) {
         Optional<Object> value =
                 directory.map(entries -> entries.getEntryById(tag)).map(Entry::getValue);

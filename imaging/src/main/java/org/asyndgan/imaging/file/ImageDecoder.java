@@ -33,7 +33,7 @@ import org.asyndgan.base.FileErrors;
  */
 public final class ImageDecoder {
 
-    private static final String SAVE_AGAIN = "Save it again as PNG, TIFF or JPEG with 8 or 16 bits a sample.";
+    private static final String SAVE_AGAIN = "Save it again as PNG, TIFF or JPEG with 8 or 16 bits per sample.";
     private static final String COPY_AGAIN = "Copy it again from its source.";
     private static final String LFS = "version https://git-lfs";
     private static final long PNG = 0x89504E470D0A1A0AL;
@@ -47,7 +47,7 @@ public final class ImageDecoder {
 
     private ImageDecoder() {}
 
-    /** @throws UnreadableException if the file is unsupported or damaged */
+    /** Decodes a file; throws {@link UnreadableException} if it is unsupported or damaged. */
     public static StoredImage read(Path file) {
         return open(file, ImageDecoder::decode);
     }
@@ -82,12 +82,12 @@ public final class ImageDecoder {
             throw e;
         } catch (IOException | RuntimeException e) {
             // Decoders throw arbitrary runtime exceptions on damaged files.
-            String told = String.valueOf(e.getMessage());
-            if (endsTooEarly(e) || lacksChunks(file)) {
+            String message = String.valueOf(e.getMessage());
+            if (isTruncation(e) || lacksChunks(file)) {
                 throw truncated(e);
             }
-            boolean isUnsupported = told.toLowerCase(Locale.ROOT).startsWith("unsupported");
-            throw new UnreadableException(isUnsupported ? BROKEN + " (" + told + ")" : BROKEN, SAVE_AGAIN, e);
+            boolean isUnsupported = message.toLowerCase(Locale.ROOT).startsWith("unsupported");
+            throw new UnreadableException(isUnsupported ? BROKEN + " (" + message + ")" : BROKEN, SAVE_AGAIN, e);
         }
     }
 
@@ -103,16 +103,16 @@ public final class ImageDecoder {
     }
 
     /** Each decoder reports truncation with its own exception type and message. */
-    private static boolean endsTooEarly(Throwable refusal) {
-        for (Throwable cause = refusal; cause != null; cause = cause.getCause()) {
-            if (cause instanceof EOFException || isAboutTheEnd(String.valueOf(cause.getMessage()))) {
+    private static boolean isTruncation(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof EOFException || mentionsTruncation(String.valueOf(cause.getMessage()))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isAboutTheEnd(String words) {
+    private static boolean mentionsTruncation(String words) {
         String lower = words.toLowerCase(Locale.ROOT);
         return lower.contains("premature end")
                 || lower.contains("truncated")
@@ -147,7 +147,7 @@ public final class ImageDecoder {
     }
 
     private static UnreadableException truncated(Exception cause) {
-        return new UnreadableException("it is truncated: it ends before its image does", COPY_AGAIN, cause);
+        return new UnreadableException("it is truncated", COPY_AGAIN, cause);
     }
 
     private static ImageReader reader(ImageInputStream stream) throws IOException {
@@ -160,7 +160,7 @@ public final class ImageDecoder {
         while (readers.hasNext()) {
             ImageReader reader = readers.next();
             String format = reader.getOriginatingProvider().getFormatNames()[0].toLowerCase(Locale.ROOT);
-            // Other readers that happen to be on the class path may decode JPEG to other samples.
+            // Other readers on the class path may decode a JPEG to different values.
             boolean isOfJdk = reader.getClass().getName().startsWith("com.sun.imageio.");
             if (isOfJdk && (format.startsWith("png") || format.startsWith("jp"))) {
                 return reader;
@@ -181,20 +181,20 @@ public final class ImageDecoder {
         }
         if (text.startsWith("RIFF") && text.startsWith("WEBP", 8)) {
             return new UnreadableException(
-                    "it is a WebP image, and WebP is not read",
-                    "Convert it to PNG, such as with dwebp IN.webp -o OUT.png (package webp of Debian and Ubuntu).");
+                    "it is a WebP image, which is not supported",
+                    "Convert it to PNG, for example with dwebp IN.webp -o OUT.png (package webp of Debian and Ubuntu).");
         }
         return new UnreadableException("it is not a PNG, TIFF or JPEG", SAVE_AGAIN);
     }
 
     private static void requireNoWarning(List<String> warnings) {
         for (String warning : warnings) {
-            if (isAboutTheEnd(warning)) {
+            if (mentionsTruncation(warning)) {
                 throw truncated(null);
             }
-            // Colour profiles are not applied: only stored samples count.
+            // Colour profiles are ignored; only the stored values are used.
             if (!warning.toLowerCase(Locale.ROOT).contains("profile")) {
-                throw new UnreadableException("it is damaged (the decoder says: " + warning + ")", COPY_AGAIN);
+                throw new UnreadableException("it is damaged (decoder warning:  " + warning + ")", COPY_AGAIN);
             }
         }
     }
@@ -206,7 +206,7 @@ public final class ImageDecoder {
         }
         if (pages != 1) {
             throw new UnreadableException(
-                    "it holds " + pages + " images, but only one per file is supported", SAVE_AGAIN);
+                    "it contains " + pages + " images, but only one per file is supported", SAVE_AGAIN);
         }
     }
 
@@ -256,7 +256,7 @@ public final class ImageDecoder {
         int bits = colours instanceof IndexColorModel ? tags.bits().orElse(8) : colours.getComponentSize(0);
         if (bits > 16 || bits < 1 || (bits > 8 && bits < 16)) {
             throw new UnreadableException(
-                    "its samples are whole numbers of " + bits + " bits, but only 8 or 16 are supported", SAVE_AGAIN);
+                    "its samples are integers of " + bits + " bits, but only 8 or 16 are supported", SAVE_AGAIN);
         }
         return bits;
     }
@@ -270,7 +270,7 @@ public final class ImageDecoder {
         Optional<Palette> palette = colours instanceof IndexColorModel indexed && !tags.isWhiteZero()
                 ? Optional.of(Palette.of(indexed))
                 : Optional.empty();
-        // A JPEG's reader names no type for colours that it converts itself.
+        // The JPEG reader reports no raw type if it converts the colours itself.
         int samples = type == null ? 3 : type.getNumBands();
         boolean isGrey = palette.map(found -> !found.isColoured())
                 .orElse(colours != null && colours.getColorSpace().getType() == ColorSpace.TYPE_GRAY);

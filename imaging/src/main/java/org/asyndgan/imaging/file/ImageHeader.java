@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * The header of an image file.
  *
- * @param height as shown, pixels
- * @param width as shown, pixels
+ * @param height after applying the orientation, in pixels
+ * @param width after applying the orientation, in pixels
  * @param colours 1 or 3, without alpha; 3 also for a palette with colours
  * @param samples stored samples per pixel, including alpha
  * @param bytes per decoded sample

@@ -4,7 +4,7 @@ import java.awt.image.IndexColorModel;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** The colours of an indexed image, by index; transparency is not part of it. */
+/** The colours of an indexed image, by index, without transparency. */
 public final class Palette {
 
     private final int[] colours;

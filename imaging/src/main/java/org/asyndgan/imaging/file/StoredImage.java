@@ -29,8 +29,8 @@ public final class StoredImage {
      * The sample format.
      *
      * @param colours 1 or 3, the bands before alpha
-     * @param bits a sample: 1 to 8, or 16; of floating-point samples 32 or 64
-     * @param isWhiteZero whether 0 is white, as a TIFF file may say
+     * @param bits bits per sample: 1 to 8 or 16 for integers, 32 or 64 for floating point
+     * @param isWhiteZero whether the file is a WhiteIsZero TIFF
      * @param hasAlpha whether the last band is alpha
      * @param isLossy whether the samples were JPEG-compressed
      */
@@ -70,10 +70,10 @@ public final class StoredImage {
     }
 
     /**
-     * The image as viewers show it: palette resolved, 0 black, without alpha; grey where all colours are equal.
+     * The image as displayed: palette applied, 0 is black, no alpha, and one channel if all are equal.
      *
-     * <p>Floating-point samples become 16 bits: of [0, 1] if they all lie in it, of the range of the finite ones
-     * otherwise; NaN and infinities become the darkest.
+     * <p>Floating-point samples are scaled to 16 bits, from [0, 1] if all are in that range, otherwise from their
+     * finite range. NaN and infinities become 0.
      */
     public RawImage shown() {
         if (palette.isPresent()) {
@@ -106,7 +106,7 @@ public final class StoredImage {
 
     /** Whether a label's alpha channel carries information. */
     public enum Alpha {
-        /** There is none, or it is the same everywhere, or nothing but the background is transparent. */
+        /** Alpha is absent or constant, or only the background is transparent. */
         HARMLESS,
         /** The colour is constant, so the mask is in the alpha channel. */
         CARRIES_ALL,

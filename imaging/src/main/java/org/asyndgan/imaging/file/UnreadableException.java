@@ -2,7 +2,7 @@ package org.asyndgan.imaging.file;
 
 import java.io.Serial;
 
-/** A file cannot be decoded; the message completes "File F cannot be read: …". */
+/** A file cannot be decoded. The message is the reason, as a clause without the file name. */
 public final class UnreadableException extends RuntimeException {
 
     @Serial
@@ -10,10 +10,7 @@ public final class UnreadableException extends RuntimeException {
 
     private final String remedy;
 
-    /**
-     * @param why such as "it is not a PNG, TIFF or JPEG"; no full stop
-     * @param remedy a whole sentence: what to do
-     */
+    /** Creates an exception from a reason, such as "it is truncated", and a sentence that says what to do. */
     public UnreadableException(String why, String remedy) {
         this(why, remedy, null);
     }

@@ -6,18 +6,18 @@ import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 
 /**
- * A square window of an image and of its labels.
+ * A square crop of an image and its labels.
  *
  * @param top first row
  * @param left first column
- * @param side rows and columns
+ * @param side the side length in pixels
  */
 public record Crop(int top, int left, int side) {
 
     public Crop {
         if (top < 0 || left < 0 || side < 1) {
-            throw new IllegalArgumentException("A window of side " + side + " cannot lie at row " + top + ", column "
-                    + left + "; it starts inside the image and has at least one pixel");
+            throw new IllegalArgumentException("A crop of side " + side + " cannot start at row " + top + ", column "
+                    + left + "; it must start inside the image and have at least one pixel");
         }
     }
 
@@ -35,10 +35,9 @@ public record Crop(int top, int left, int side) {
     }
 
     /**
-     * The fewest windows that cover an image, row by row.
+     * The smallest set of tiles that covers an image, in row-major order.
      *
-     * <p>They are spread evenly from edge to edge, so that neighbours overlap where the side does not
-     * divide the image.
+     * <p>Tiles are spaced evenly, so they overlap if the image size is not a multiple of their side.
      */
     public static List<Crop> grid(int height, int width, int side) {
         requireRoom(height, width, side);
@@ -54,7 +53,7 @@ public record Crop(int top, int left, int side) {
     }
 
     /**
-     * The part of an image inside the window.
+     * Crops an image.
      *
      * @param image [C, H, W]; the result is [C, side, side]
      */
@@ -91,14 +90,14 @@ public record Crop(int top, int left, int side) {
     private static void requireRoom(int height, int width, int side) {
         if (height < side || width < side) {
             throw new IllegalArgumentException(
-                    "An image of " + height + " x " + width + " pixels has no window of side " + side);
+                    "An image of " + height + " x " + width + " pixels is too small for a crop of side " + side);
         }
     }
 
     private void requireInside(int height, int width) {
         if (top + side > height || left + side > width) {
             throw new IllegalArgumentException(
-                    this + " does not lie inside an image of " + height + " x " + width + " pixels");
+                    this + " does not fit inside an image of " + height + " x " + width + " pixels");
         }
     }
 }

@@ -7,8 +7,8 @@ import org.asyndgan.base.FloatTensor;
  *
  * <p>An odd number of rotations swaps height and width.
  *
- * @param element 0 … 7; the two low bits count quarter turns counter-clockwise, bit 2 mirrors left to right beforehand;
- *     0 changes nothing
+ * @param element 0 … 7; bits 0 and 1 count counter-clockwise 90° rotations, bit 2 flips horizontally first; 0 is the
+ *     identity
  */
 public record Dihedral(int element) {
 
@@ -18,7 +18,7 @@ public record Dihedral(int element) {
 
     public Dihedral {
         if (element < 0 || element > 7) {
-            throw new IllegalArgumentException("A square has the symmetries 0 to 7, not " + element);
+            throw new IllegalArgumentException("The symmetry index must be 0 to 7, not " + element);
         }
     }
 
@@ -27,9 +27,9 @@ public record Dihedral(int element) {
     }
 
     /**
-     * The image, mirrored and turned.
+     * Flips and rotates an image.
      *
-     * @param image [C, H, W]; H and W change places in the result after an odd number of turns
+     * @param image [C, H, W]; an odd number of rotations swaps H and W
      */
     public FloatTensor of(FloatTensor image) {
         int channels = image.dim(0);
@@ -59,14 +59,14 @@ public record Dihedral(int element) {
                 moved);
     }
 
-    /** For every pixel of the result, the position it comes from. */
+    /** The source position of each output pixel. */
     private int[] sources(int height, int width) {
         int newHeight = turnedHeight(height, width);
         int newWidth = turnedWidth(height, width);
         int[] sources = new int[height * width];
         for (int y = 0; y < newHeight; y++) {
             for (int x = 0; x < newWidth; x++) {
-                // A quarter turn counter-clockwise brings (row, column) = (x, W - 1 - y) to (y, x).
+                // A counter-clockwise 90° rotation maps (row, column) = (x, W - 1 - y) to (y, x).
                 int row =
                         switch (turns()) {
                             case 0 -> y;

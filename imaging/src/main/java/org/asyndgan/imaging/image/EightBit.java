@@ -12,7 +12,7 @@ public final class EightBit {
 
     private EightBit() {}
 
-    /** Nearest bytes, row-major; values outside [-1, 1] are clipped. NaN becomes 0. */
+    /** Rounds to the nearest byte, row-major; values outside [-1, 1] are clipped. NaN becomes 0. */
     public static byte[] encode(FloatTensor image) {
         byte[] bytes = new byte[image.size()];
         for (int i = 0; i < bytes.length; i++) {

@@ -8,7 +8,7 @@ package org.asyndgan.imaging.image;
  */
 public record IntensityWindow(int low, int high) {
 
-    /** A sample as networks see it, in [-1, 1]. */
+    /** Normalises a value to [-1, 1]. */
     public float of(int sample) {
         double value = (sample - low) * (2.0 / Math.max(1, high - low)) - 1;
         return (float) Math.max(-1, Math.min(1, value));

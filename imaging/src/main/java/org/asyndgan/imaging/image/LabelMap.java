@@ -24,7 +24,7 @@ public final class LabelMap {
         }
         if (classes < 2 || classes > MAX_CLASSES) {
             throw new IllegalArgumentException(
-                    "A label map has 2 to " + MAX_CLASSES + " classes, the background included, not " + classes);
+                    "A label map must have 2 to " + MAX_CLASSES + " classes, including the background, not " + classes);
         }
         for (byte index : indices) {
             if (index < 0 || index >= classes) {
@@ -41,8 +41,8 @@ public final class LabelMap {
     /**
      * A label map with a copy of these indices.
      *
-     * @param classes K, the background included, 2 … {@link #MAX_CLASSES}
-     * @param indices row-major, height · width of them, each 0 … K - 1
+     * @param classes K, including the background, 2 … {@link #MAX_CLASSES}
+     * @param indices height · width values in 0 … K - 1, row-major
      */
     public static LabelMap of(int height, int width, int classes, byte[] indices) {
         return new LabelMap(height, width, classes, indices.clone());
@@ -84,7 +84,7 @@ public final class LabelMap {
         return width;
     }
 
-    /** K, the background included. */
+    /** The number of classes K, including the background. */
     public int classes() {
         return classes;
     }
@@ -104,7 +104,7 @@ public final class LabelMap {
         return indices.clone();
     }
 
-    /** 1 in the plane of each pixel's class and 0 elsewhere, shape [K, H, W]. */
+    /** The one-hot encoding, shape [K, H, W]. */
     public FloatTensor oneHot() {
         float[] planes = new float[classes * indices.length];
         for (int p = 0; p < indices.length; p++) {
@@ -113,7 +113,7 @@ public final class LabelMap {
         return FloatTensor.adopt(planes, classes, height, width);
     }
 
-    /** How many pixels each class has, K numbers. */
+    /** The pixel count of each of the K classes. */
     public int[] histogram() {
         int[] counts = new int[classes];
         for (byte index : indices) {
@@ -136,7 +136,7 @@ public final class LabelMap {
         return 31 * (31 * (31 * height + width) + classes) + Arrays.hashCode(indices);
     }
 
-    /** The shape alone, such as {@code labels[64, 64] of 2 classes}. */
+    /** Returns only the shape, such as {@code labels[64, 64] of 2 classes}. */
     @Override
     public String toString() {
         return "labels[" + height + ", " + width + "] of " + classes + " classes";

@@ -31,12 +31,12 @@ public final class MaskRecombination {
         return warp(mask, random).of(mask);
     }
 
-    /** The outline of one mask with the last class of another. */
+    /** Pastes the last class of one mask into the foreground of another. */
     static LabelMap joined(LabelMap outline, LabelMap found) {
         int last = outline.classes() - 1;
         byte surrounding = commonest(outline, last);
-        int shift = middle(outline, true) - middle(found, true);
-        int aside = middle(outline, false) - middle(found, false);
+        int rowShift = middle(outline, true) - middle(found, true);
+        int columnShift = middle(outline, false) - middle(found, false);
         byte[] joined = new byte[outline.size()];
         for (int p = 0; p < joined.length; p++) {
             int at = outline.at(p);
@@ -44,8 +44,8 @@ public final class MaskRecombination {
         }
         int width = outline.width();
         for (int p = 0; p < joined.length; p++) {
-            int row = p / width - shift;
-            int column = p % width - aside;
+            int row = p / width - rowShift;
+            int column = p % width - columnShift;
             boolean isInside = row >= 0 && row < found.height() && column >= 0 && column < width;
             if (isInside && found.at(row * width + column) == last && outline.at(p) > 0) {
                 joined[p] = (byte) last;
@@ -57,11 +57,11 @@ public final class MaskRecombination {
     /** The most frequent foreground class other than the last; 0 if there is none. */
     private static byte commonest(LabelMap mask, int last) {
         int[] pixels = mask.histogram();
-        int most = 0;
+        int max = 0;
         for (int k = 1; k < last; k++) {
-            most = pixels[k] > 0 && (most == 0 || pixels[k] > pixels[most]) ? k : most;
+            max = pixels[k] > 0 && (max == 0 || pixels[k] > pixels[max]) ? k : max;
         }
-        return (byte) most;
+        return (byte) max;
     }
 
     /** The row or column of the foreground centroid; the image centre for an empty mask. */
@@ -91,8 +91,8 @@ public final class MaskRecombination {
         return warp;
     }
 
-    /** Uniform in [-most, most). */
-    private static double around(double most, SplittableRandom random) {
-        return most * (2 * random.nextDouble() - 1);
+    /** Uniform in [-max, max). */
+    private static double around(double max, SplittableRandom random) {
+        return max * (2 * random.nextDouble() - 1);
     }
 }

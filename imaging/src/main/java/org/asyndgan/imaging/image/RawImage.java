@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * An image as its file holds it: unsigned samples of 8 or 16 bits, one or three channels.
+ * A decoded image: unsigned 8-bit or 16-bit samples in one or three channels.
  *
  * <p>Immutable. Prints its shape only.
  */
@@ -48,10 +48,10 @@ public final class RawImage {
 
     private static void requireShape(int channels, int height, int width, int bits, int samples) {
         if (channels != 1 && channels != 3) {
-            throw new IllegalArgumentException("An image has 1 or 3 channels, not " + channels);
+            throw new IllegalArgumentException("An image must have 1 or 3 channels, not " + channels);
         }
         if (bits != 8 && bits != 16) {
-            throw new IllegalArgumentException("An image has 8 or 16 bits a sample, not " + bits);
+            throw new IllegalArgumentException("An image must have 8 or 16 bits per sample, not " + bits);
         }
         if (height < 1 || width < 1 || samples != (long) channels * height * width) {
             throw new IllegalArgumentException("An image of shape [" + channels + ", " + height + ", " + width
@@ -60,7 +60,7 @@ public final class RawImage {
     }
 
     /**
-     * An image to be filled sample by sample.
+     * Creates a builder for an image of this shape.
      *
      * @param channels 1 or 3
      * @param bits 8 or 16
@@ -81,7 +81,7 @@ public final class RawImage {
         return width;
     }
 
-    /** Bits a sample, 8 or 16. */
+    /** Bits per sample, 8 or 16. */
     public int bits() {
         return bits;
     }
@@ -144,7 +144,7 @@ public final class RawImage {
         return true;
     }
 
-    /** The samples as bytes, row by row and channel by channel; two bytes a sample of 16 bits. */
+    /** Feeds the samples to a digest in row-major order; 16-bit samples are big-endian. */
     public void digestInto(MessageDigest digest) {
         byte[] row = new byte[bits == 8 ? width : 2 * width];
         for (int start = 0; start < size(); start += width) {
@@ -161,13 +161,13 @@ public final class RawImage {
         }
     }
 
-    /** The shape and depth alone, such as {@code uint8[1, 256, 256]}. */
+    /** Returns only the type and shape, such as {@code uint8[1, 256, 256]}. */
     @Override
     public String toString() {
         return "uint" + bits + "[" + channels + ", " + height + ", " + width + "]";
     }
 
-    /** An image that is being filled; used by one thread. */
+    /** Fills an image sample by sample. Not thread-safe. */
     public static final class Builder {
 
         private final RawImage image;

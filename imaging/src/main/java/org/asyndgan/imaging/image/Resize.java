@@ -17,7 +17,7 @@ import org.asyndgan.base.FloatTensor;
  */
 public record Resize(int height, int width) {
 
-    /** Share of a pixel's area under which an object is noise. */
+    /** Objects smaller than this fraction of an output pixel are treated as noise. */
     private static final double MIN_OBJECT = 0.25;
 
     public Resize {
@@ -36,7 +36,7 @@ public record Resize(int height, int width) {
     }
 
     /**
-     * The image at the new size.
+     * Resizes an image.
      *
      * @param image [C, H, W]; the result is [C, height, width]
      */
@@ -192,7 +192,7 @@ public record Resize(int height, int width) {
         lost.forEach((object, cover) -> result[mostCovered(cover)] = (byte) objects.classOf(object));
     }
 
-    /** The pixel of the result that holds the centre of a pixel of the source. */
+    /** The output pixel that contains the centre of a source pixel. */
     private int target(LabelMap labels, int position) {
         int row = position / labels.width();
         int column = position % labels.width();
@@ -212,7 +212,7 @@ public record Resize(int height, int width) {
         return best;
     }
 
-    /** Along one axis: the first source pixel of each result pixel, and the weights from there on. */
+    /** The resampling weights along one axis, with the first source pixel of each output pixel. */
     private static final class Axis {
 
         private final int[] first;
@@ -223,12 +223,12 @@ public record Resize(int height, int width) {
             weights = new float[length][];
         }
 
-        /** Means of areas where the axis shrinks, bilinear where it grows. */
+        /** Area averaging for downsampling, linear interpolation for upsampling. */
         static Axis between(int from, int to) {
             return to <= from ? areas(from, to) : bilinear(from, to);
         }
 
-        /** Means of areas where the axis shrinks, the nearest pixel where it grows. */
+        /** Area averaging for downsampling, nearest neighbour for upsampling. */
         static Axis shares(int from, int to) {
             return to <= from ? areas(from, to) : nearest(from, to);
         }

@@ -19,12 +19,7 @@ public final class Warp {
     private final double[] rows;
     private final double[] columns;
 
-    /**
-     * @param radians of the rotation, counter-clockwise
-     * @param scale above 1 enlarges
-     * @param down shift, pixels
-     * @param right shift, pixels
-     */
+    /** Creates an affine warp: a counter-clockwise rotation, a scaling (above 1 enlarges) and a shift in pixels. */
     public Warp(int height, int width, double radians, double scale, double down, double right) {
         this.height = height;
         this.width = width;

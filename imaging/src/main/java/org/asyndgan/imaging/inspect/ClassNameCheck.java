@@ -23,7 +23,7 @@ final class ClassNameCheck {
 
     private ClassNameCheck() {}
 
-    /** @param summary of the same sites, in their order */
+    /** Returns the warnings; the summary must list the same sites in the same order as the folder. */
     static List<Warning> warnings(DatasetFolder folder, DatasetSummary summary) {
         ClassNameCheck classes = new ClassNameCheck();
         for (int i = 0; i < folder.sites().size(); i++) {
@@ -53,14 +53,14 @@ final class ClassNameCheck {
                 .map(String::valueOf)
                 .collect(Collectors.joining(", "));
         if (!unnamed.isEmpty()) {
-            warnings.add(Warning.serious("Site " + site + ": its dataset.json names no class of the label values "
+            warnings.add(Warning.serious("Site " + site + ": its dataset.json has no class name for the label values "
                     + unnamed + ". Name them, or map them with --label-map."));
         }
         for (int value : values) {
             if (IGNORED.equals(names.get(value))) {
                 warnings.add(Warning.serious("Site " + site + ": nnU-Net ignores the pixels of label value " + value
-                        + ", and here they would be a class. Make them background with --label-map " + value
-                        + "=0, or another class."));
+                        + ", but here they would form a class. Map them to the background with --label-map " + value
+                        + "=0, or to another class."));
             }
         }
     }

@@ -22,7 +22,7 @@ import org.asyndgan.imaging.image.LabelMap;
 /**
  * Statistics of a data set, from one pass over all files.
  *
- * @param sites in the order of names
+ * @param sites sorted by name
  * @param classes all label values that occur at any site, and 0
  * @param channels 3 if any image is in colour, else 1
  * @param warnings about single sites and duplicate images
@@ -40,16 +40,16 @@ public record DatasetSummary(
     /**
      * Reads and checks every image and label.
      *
-     * @throws DatasetException ADG-205, 206 or 215 to 217 if a file is wrong; ADG-214 if the labels hold no
-     *     class at all or more values than there can be classes
+     * @throws DatasetException ADG-205, 206 or 215 to 217 if a file is invalid; ADG-214 if the labels have no
+     *     foreground or too many distinct values
      */
     public static DatasetSummary of(DatasetFolder folder) {
         List<Site> sites = new ArrayList<>();
         List<Warning> warnings = new ArrayList<>();
-        DuplicateImages twins = new DuplicateImages();
+        DuplicateImages duplicates = new DuplicateImages();
         SortedSet<Integer> values = new TreeSet<>();
         for (SiteFolder site : folder.sites()) {
-            Site found = survey(site, twins);
+            Site found = survey(site, duplicates);
             sites.add(found);
             values.addAll(found.labelValues());
             warnings.addAll(found.warnings());
@@ -57,32 +57,32 @@ public record DatasetSummary(
         if (values.stream().noneMatch(value -> value > 0)) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
-                    "The labels under " + folder.root() + " hold only the value 0, the background. At least one label"
-                            + " must mark something with another value.");
+                    "The labels under " + folder.root() + " contain only the value 0, the background. At least one"
+                            + " label must contain a foreground value.");
         }
         int classes = values.size() + (values.contains(0) ? 0 : 1);
         if (classes > LabelMap.MAX_CLASSES) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
-                    "The labels under " + folder.root() + " hold " + values.size() + " different values"
-                            + (values.contains(0) ? "" : " beside 0") + ", but each value is a class and the limit is "
+                    "The labels under " + folder.root() + " contain " + values.size() + " different values"
+                            + (values.contains(0) ? "" : " besides 0") + ", but each value is a class and the limit is "
                             + LabelMap.MAX_CLASSES
-                            + ". Use the same values for the same classes at all sites; --label-map changes those of"
-                            + " one.");
+                            + ". Use the same values for the same classes at all sites; --label-map can remap a site's"
+                            + " values.");
         }
-        warnings.addAll(twins.warnings());
+        warnings.addAll(duplicates.warnings());
         int channels = sites.stream().mapToInt(Site::channels).max().orElse(1);
         return new DatasetSummary(
-                sites, ClassTable.of(values).named(folder.classNames()), channels, warnings, twins.notes());
+                sites, ClassTable.of(values).named(folder.classNames()), channels, warnings, duplicates.notes());
     }
 
-    private static Site survey(SiteFolder site, DuplicateImages twins) {
+    private static Site survey(SiteFolder site, DuplicateImages duplicates) {
         LabelReader reading = LabelReader.of(site);
         SiteSurvey survey = new SiteSurvey(site, reading);
         for (CaseFiles file : site.pairs()) {
-            LoadedCase pair = LoadedCase.read(file, reading);
-            survey.add(pair);
-            twins.add(site.name(), file, pair.image(), pair.label());
+            LoadedCase loaded = LoadedCase.read(file, reading);
+            survey.add(loaded);
+            duplicates.add(site.name(), file, loaded.image(), loaded.label());
         }
         return survey.site();
     }
@@ -97,12 +97,12 @@ public record DatasetSummary(
         return sites.stream().mapToInt(site -> site.pairs(split)).sum();
     }
 
-    /** The least shorter side of any image, pixels. */
+    /** The minimum shorter side over all images, in pixels. */
     public int minShorterSide() {
         return shorterSides().firstKey();
     }
 
-    /** The median shorter side, pixels. */
+    /** The median shorter side, in pixels. */
     public int medianShorterSide() {
         TreeMap<Integer, Integer> all = shorterSides();
         int images = all.values().stream().mapToInt(Integer::intValue).sum();
@@ -125,19 +125,19 @@ public record DatasetSummary(
     /**
      * Statistics of one site.
      *
-     * @param train training pairs
-     * @param validation validation pairs
-     * @param test test pairs
-     * @param sizes how many images have each size, written width x height
-     * @param shorterSides how many images have a shorter side of so many pixels
+     * @param train training cases
+     * @param validation validation cases
+     * @param test test cases
+     * @param sizes image counts by size, formatted as width x height
+     * @param shorterSides image counts by the length of the shorter side
      * @param channels 3 if any image is in colour, else 1
-     * @param bits 16 if any image has 16 bits a sample, else 8
+     * @param bits 16 if any image has 16 bits per sample, else 8
      * @param darkest smallest sample of all images
      * @param brightest largest sample of all images
      * @param labelValues values that occur in the labels, ascending
-     * @param foreground mean share of an image's pixels with a label above 0, in [0, 1]
+     * @param foreground the mean fraction of foreground pixels, in [0, 1]
      * @param uprightness evidence of a fixed orientation
-     * @param notes how its files are read, and what is left aside
+     * @param notes how the files are decoded, and which are skipped
      */
     public record Site(
             String name,

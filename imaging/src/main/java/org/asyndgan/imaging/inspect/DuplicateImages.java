@@ -40,15 +40,15 @@ final class DuplicateImages {
             return;
         }
         Place place = new Place(site, file.name(), file.split());
-        Place twin = seen.putIfAbsent(digest, place);
-        if (twin == null) {
+        Place duplicate = seen.putIfAbsent(digest, place);
+        if (duplicate == null) {
             return;
         }
-        boolean isAcross = (twin.split() == Split.TEST) != (place.split() == Split.TEST);
+        boolean isAcross = (duplicate.split() == Split.TEST) != (place.split() == Split.TEST);
         across += isAcross ? 1 : 0;
         within += isAcross ? 0 : 1;
         if (notes.size() < MAX_NOTES) {
-            notes.add("The same picture twice: " + twin + " and " + place);
+            notes.add("Duplicate images: " + duplicate + " and " + place);
         }
     }
 
@@ -73,11 +73,11 @@ final class DuplicateImages {
         List<Warning> warnings = new ArrayList<>();
         if (across > 0) {
             warnings.add(
-                    Warning.serious(across + " images are pixel for pixel the same in training and test; this leakage"
+                    Warning.serious(across + " images are identical in the training and test sets; this leakage"
                             + " inflates test scores. Remove the duplicates."));
         }
         if (within > 0) {
-            warnings.add(Warning.aside(within + " images are there more than once, pixel for pixel."));
+            warnings.add(Warning.minor(within + " images are exact duplicates."));
         }
         masks.warning().ifPresent(warnings::add);
         return warnings;

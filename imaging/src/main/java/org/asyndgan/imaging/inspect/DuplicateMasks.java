@@ -16,7 +16,7 @@ import org.asyndgan.imaging.image.RawImage;
  */
 final class DuplicateMasks {
 
-    /** Smaller masks, in pixels, may be alike by chance. */
+    /** Masks with fewer foreground pixels may be identical by chance. */
     private static final int MIN_LABELLED = 100;
 
     /** A mask shared by more images is not patient-specific; it may be a camera's field of view. */
@@ -24,15 +24,15 @@ final class DuplicateMasks {
 
     private final Map<BigInteger, Group> groups = new HashMap<>();
 
-    /** Images with one mask. */
+    /** The images that share one mask. */
     private static final class Group {
 
         private final Set<BigInteger> images = new HashSet<>();
         private int tested;
-        private int learned;
+        private int trained;
     }
 
-    /** @param image its digest */
+    /** Records a mask with the digest of its image. */
     void add(Split split, BigInteger image, RawImage label) {
         if (label.size() - label.histogram()[0] < MIN_LABELLED) {
             return;
@@ -40,20 +40,21 @@ final class DuplicateMasks {
         Group group = groups.computeIfAbsent(DuplicateImages.digest(label), none -> new Group());
         if (group.images.add(image)) {
             group.tested += split == Split.TEST ? 1 : 0;
-            group.learned += split == Split.TEST ? 0 : 1;
+            group.trained += split == Split.TEST ? 0 : 1;
         }
     }
 
     Optional<Warning> warning() {
         int shared = groups.values().stream()
-                .filter(group -> group.learned > 0 && group.images.size() <= MAX_IMAGES)
+                .filter(group -> group.trained > 0 && group.images.size() <= MAX_IMAGES)
                 .mapToInt(group -> group.tested)
                 .sum();
         return shared == 0
                 ? Optional.empty()
                 : Optional.of(Warning.serious(
-                        shared + " test images have, pixel for pixel, the mask of a training image, which"
-                                + " suggests the same patient; this leakage inflates test scores. Give scans of one patient the"
-                                + " same name in the column patient of a manifest.csv, or keep one scan of each."));
+                        shared + " test images have exactly the same mask as a training image, which"
+                                + " suggests the same patient; this leakage inflates test scores. Give scans of one"
+                                + " patient the same id in the patient column of manifest.csv, or keep one scan per"
+                                + " patient."));
     }
 }

@@ -14,9 +14,9 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
 
 /**
- * A site's loaded pairs and their inspection.
+ * A site's loaded cases and their inspection.
  *
- * @param inspection of this site alone
+ * @param inspection covers only this site
  */
 public record InspectedSite(SiteDataset dataset, Inspection inspection) {
 
@@ -24,23 +24,23 @@ public record InspectedSite(SiteDataset dataset, Inspection inspection) {
      * Loads a site in one pass if the classes are known, otherwise in two.
      *
      * @param classes the run's classes; empty to derive them from this site's labels
-     * @throws DatasetException ADG-205 to 207, 209, 210 or 214 to 217 if a file does not fit
+     * @throws DatasetException ADG-205 to 207, 209, 210 or 214 to 217 if a file is invalid
      */
     public static InspectedSite load(
             Path data, SiteFolder folder, Optional<ClassTable> classes, DatasetSettings settings) {
         DatasetFolder alone = new DatasetFolder(data, List.of(folder));
         ClassTable table = classes.orElseGet(() -> DatasetSummary.of(alone).classes());
         SiteSurvey survey = new SiteSurvey(folder, LabelReader.of(folder));
-        DuplicateImages twins = new DuplicateImages();
-        SiteDataset dataset = SiteDataset.load(folder, table, settings, pair -> {
-            survey.add(pair);
-            twins.add(folder.name(), pair.file(), pair.image(), pair.label());
+        DuplicateImages duplicates = new DuplicateImages();
+        SiteDataset dataset = SiteDataset.load(folder, table, settings, loaded -> {
+            survey.add(loaded);
+            duplicates.add(folder.name(), loaded.file(), loaded.image(), loaded.label());
         });
         DatasetSummary.Site site = survey.site();
         List<Warning> warnings = new ArrayList<>(site.warnings());
-        warnings.addAll(twins.warnings());
+        warnings.addAll(duplicates.warnings());
         DatasetSummary summary =
-                new DatasetSummary(List.of(site), table, dataset.settings().channels(), warnings, twins.notes());
+                new DatasetSummary(List.of(site), table, dataset.settings().channels(), warnings, duplicates.notes());
         return new InspectedSite(dataset, Inspection.of(alone, summary));
     }
 }

@@ -23,12 +23,12 @@ import org.asyndgan.imaging.dataset.Warning;
  *
  * @param lines the summary
  * @param remarks the lines about decoding and skipped files, prefixed with their site
- * @param warnings warnings
+ * @param warnings problems that leave the data set usable
  * @param refusal the error that makes the data set unusable, if any
  */
 public record Inspection(List<String> lines, List<String> remarks, List<Warning> warnings, Optional<String> refusal) {
 
-    private static final int FEW_PAIRS = 20;
+    private static final int FEW_CASES = 20;
     private static final double LITTLE_FOREGROUND = 0.005;
 
     public Inspection {
@@ -37,7 +37,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         warnings = List.copyOf(warnings);
     }
 
-    /** Reads every image; a {@link DatasetException} becomes the refusal. */
+    /** Reads every image; a {@link DatasetException} is caught and reported as {@link #refusal}. */
     public static Inspection of(Path root, LabelMapping mapping) {
         try {
             DatasetFolder folder = DatasetFolder.open(root).with(mapping);
@@ -53,7 +53,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         lines.add(folder.root() + ": " + folder.sites().size() + (folder.sites().size() == 1 ? " site, " : " sites, ")
                 + summary.pairs(Split.TRAIN) + " training"
                 + (summary.pairs(Split.VALIDATION) == 0 ? "" : ", " + summary.pairs(Split.VALIDATION) + " validation")
-                + " and " + summary.pairs(Split.TEST) + " test pairs, "
+                + " and " + summary.pairs(Split.TEST) + " test cases, "
                 + (summary.channels() == 1 ? "grey" : "colour") + ", label values " + summary.classes());
         for (DatasetSummary.Site site : summary.sites()) {
             lines.add(line(site, folder));
@@ -62,7 +62,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 remarks.add(site.name() + ": " + note);
             }
         }
-        lines.add("  networks are shown the images " + summary.symmetry().words());
+        lines.add("  augmentation: " + summary.symmetry().words());
         for (String note : ofAllSites(folder, summary)) {
             lines.add("  " + note);
             remarks.add(note);
@@ -93,13 +93,13 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         return refusal.isEmpty();
     }
 
-    /** The full report: summary, warnings and refusal. */
+    /** The full report: summary, warnings and error. */
     public List<String> all() {
         List<String> all = new ArrayList<>(lines);
         warnings.forEach(warning -> all.add(warning.text()));
         refusal.ifPresent(all::add);
         if (isUsable() && warnings.isEmpty()) {
-            all.add("Nothing looks wrong.");
+            all.add("No problems found.");
         }
         return all;
     }
@@ -110,10 +110,10 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     }
 
     /**
-     * Requires serious warnings to be accepted.
+     * Fails on serious warnings unless the user chose to ignore them.
      *
      * @param how the flag to name in the message
-     * @throws DatasetException ADG-220 if they are not
+     * @throws DatasetException ADG-220 if there are serious warnings and {@code isAccepted} is false
      */
     public void requireAccepted(boolean isAccepted, String how) {
         if (!isAccepted && !seriousWarnings().isEmpty()) {
@@ -157,35 +157,36 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     private static List<Warning> warnings(DatasetFolder folder, DatasetSummary summary) {
         List<Warning> warnings = new ArrayList<>(summary.warnings());
         if (summary.pairs(Split.TEST) == 0) {
-            warnings.add(Warning.aside("There is no test pair, so that nothing can be scored."));
+            warnings.add(Warning.minor("There are no test cases, so nothing can be scored."));
         }
         warnings.addAll(PatientOverlap.warnings(folder));
         warnings.addAll(conventions(summary));
         warnings.addAll(ClassNameCheck.warnings(folder, summary));
         for (DatasetSummary.Site site : summary.sites()) {
-            if (site.train() > 0 && site.train() < FEW_PAIRS) {
+            if (site.train() > 0 && site.train() < FEW_CASES) {
                 warnings.add(
-                        Warning.aside(
+                        Warning.minor(
                                 "Site " + site.name() + " has " + site.train()
-                                        + " training pairs, few for a discriminator; use --image-fit crop with --image-views above 1."));
+                                        + " training cases, which is few for a discriminator; use --image-fit crop"
+                                        + " with --image-views above 1."));
             }
             if (!site.labelValues()
                     .containsAll(summary.classes()
                             .values()
                             .subList(1, summary.classes().classes()))) {
-                warnings.add(Warning.aside("Site " + site.name() + " has only the label values " + site.labelValues()
+                warnings.add(Warning.minor("Site " + site.name() + " has only the label values " + site.labelValues()
                         + " of " + summary.classes() + "."));
             }
             if (site.foreground() < LITTLE_FOREGROUND) {
-                warnings.add(Warning.aside(String.format(
+                warnings.add(Warning.minor(String.format(
                         Locale.ROOT,
                         "Site %s has labels above 0 in %.2f %% of the pixels; small images may lose them.",
                         site.name(),
                         site.foreground() * 100)));
             }
             if (!SiteName.isAllowed(site.name())) {
-                warnings.add(Warning.aside(SiteName.refusal(site.name())
-                        + ". A worker can be given another name with --name; for train, rename the folder."));
+                warnings.add(Warning.minor(SiteName.refusal(site.name())
+                        + ". Give the worker another name with --name; for train, rename the folder."));
             }
         }
         String grey = summary.sites().stream()
@@ -193,14 +194,14 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 .map(DatasetSummary.Site::name)
                 .collect(Collectors.joining(", "));
         if (!grey.isEmpty()) {
-            warnings.add(Warning.aside("Grey where other sites are in colour: " + grey + "."));
+            warnings.add(Warning.minor("These sites are greyscale while others are in colour: " + grey + "."));
         }
         long bits = summary.sites().stream()
                 .map(DatasetSummary.Site::bits)
                 .distinct()
                 .count();
         if (bits > 1) {
-            warnings.add(Warning.aside("Some sites have 8 and some 16 bits a sample; use --image-scaling percentile."));
+            warnings.add(Warning.minor("Some sites have 8 and some 16 bits per sample; use --image-scaling percentile."));
         }
         return warnings;
     }
@@ -216,8 +217,8 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
             if (Collections.disjoint(marks(first), marks(other))) {
                 warnings.add(Warning.serious("Sites " + first.name() + " and " + other.name()
                         + " have no label value above 0 in common (" + first.labelValues() + " and "
-                        + other.labelValues() + "). If they mean the same classes, say so with --label-map, such as "
-                        + other.name() + ":" + marks(other).get(marks(other).size() - 1) + "="
+                        + other.labelValues() + "). If they mean the same classes, remap them with --label-map, such"
+                        + " as " + other.name() + ":" + marks(other).get(marks(other).size() - 1) + "="
                         + marks(first).get(marks(first).size() - 1) + "."));
             }
         }

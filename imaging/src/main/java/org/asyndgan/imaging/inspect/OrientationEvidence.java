@@ -13,22 +13,22 @@ import org.asyndgan.imaging.dataset.Augmentation;
  */
 public record OrientationEvidence(int images, int overUpsideDown, int overTurned) {
 
-    /** Between the share among heads (0.89 and more of brain_lgg's sites) and that among cells (0.69 and less). */
+    /** Separates the fractions measured on heads (at least 0.89 in brain_lgg) and on cells (at most 0.69). */
     private static final double MIN_SHARE = 0.75;
 
     /** The largest augmentation that keeps the orientation realistic. */
     static Augmentation symmetryOf(Collection<OrientationEvidence> sites) {
         int images = sites.stream().mapToInt(OrientationEvidence::images).sum();
-        if (isTold(sites.stream().mapToInt(OrientationEvidence::overUpsideDown).sum(), images)) {
+        if (isSignificant(sites.stream().mapToInt(OrientationEvidence::overUpsideDown).sum(), images)) {
             return Augmentation.MIRROR;
         }
-        return isTold(sites.stream().mapToInt(OrientationEvidence::overTurned).sum(), images)
+        return isSignificant(sites.stream().mapToInt(OrientationEvidence::overTurned).sum(), images)
                 ? Augmentation.FLIPS
                 : Augmentation.DIHEDRAL;
     }
 
     /** The fraction must also exceed chance by two standard deviations, 1 / sqrt(n). */
-    private static boolean isTold(int agreeing, int images) {
+    private static boolean isSignificant(int agreeing, int images) {
         return images > 0 && agreeing >= Math.max(MIN_SHARE, 0.5 + 1 / Math.sqrt(images)) * images;
     }
 }

@@ -14,15 +14,15 @@ final class OrientationSurvey {
     /** Thumbnail size: it resolves a head, but hardly a microscope's vignetting. */
     private static final int SIDE = 16;
 
-    private static final int MAX_COUNT = 512;
+    private static final int MAX_THUMBNAILS = 512;
     private static final Dihedral QUARTER_TURN = new Dihedral(1);
 
-    private final List<Small> images = new ArrayList<>();
+    private final List<Thumbnail> images = new ArrayList<>();
     private int offered;
     private int stride = 1;
 
-    /** @param image [1, SIDE, SIDE] of mean 0 and length 1 */
-    private record Small(String patient, FloatTensor image) {
+    /** A thumbnail [1, SIDE, SIDE] with mean 0 and norm 1. */
+    private record Thumbnail(String patient, FloatTensor image) {
 
         double correlation(float[] pixels) {
             float product = 0;
@@ -33,14 +33,14 @@ final class OrientationSurvey {
         }
     }
 
-    /** @param patient the patient id, or the image name if there is none */
+    /** Adds an image; {@code patient} is the patient id, or the image name if there is none. */
     void add(String patient, RawImage image) {
         if (image.isUniform()) {
             return;
         }
         if (offered++ % stride == 0) {
-            images.add(new Small(patient, small(image)));
-            if (images.size() == MAX_COUNT) {
+            images.add(new Thumbnail(patient, small(image)));
+            if (images.size() == MAX_THUMBNAILS) {
                 thin();
             }
         }
@@ -49,7 +49,7 @@ final class OrientationSurvey {
     /** Halves the sample and the sampling rate, so that a large site is sampled evenly. */
     private void thin() {
         stride *= 2;
-        List<Small> left = new ArrayList<>();
+        List<Thumbnail> left = new ArrayList<>();
         for (int i = 0; i < images.size(); i += 2) {
             left.add(images.get(i));
         }
@@ -58,12 +58,12 @@ final class OrientationSurvey {
     }
 
     OrientationEvidence found() {
-        if (images.stream().map(Small::patient).distinct().count() < 2) {
+        if (images.stream().map(Thumbnail::patient).distinct().count() < 2) {
             return new OrientationEvidence(0, 0, 0);
         }
         int overUpsideDown = 0;
         int overTurned = 0;
-        for (Small small : images) {
+        for (Thumbnail small : images) {
             double asItIs = likeness(small, small.image());
             overUpsideDown += asItIs > likeness(small, Dihedral.UP_DOWN.of(small.image())) ? 1 : 0;
             overTurned += asItIs > likeness(small, QUARTER_TURN.of(small.image())) ? 1 : 0;
@@ -75,15 +75,15 @@ final class OrientationSurvey {
      * The highest correlation with an image of another patient. The maximum compares a slice with slices at a similar
      * level.
      */
-    private double likeness(Small small, FloatTensor shown) {
+    private double likeness(Thumbnail small, FloatTensor shown) {
         float[] pixels = shown.toArray();
-        double most = -1;
-        for (Small other : images) {
+        double max = -1;
+        for (Thumbnail other : images) {
             if (!other.patient().equals(small.patient())) {
-                most = Math.max(most, other.correlation(pixels));
+                max = Math.max(max, other.correlation(pixels));
             }
         }
-        return most;
+        return max;
     }
 
     private static FloatTensor small(RawImage image) {

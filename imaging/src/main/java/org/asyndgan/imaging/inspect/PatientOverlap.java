@@ -21,30 +21,30 @@ final class PatientOverlap {
 
     private PatientOverlap() {}
 
-    /** A warning for each site, and one for patients whom two sites share. */
+    /** Returns the warnings per site, and one for patients shared between sites. */
     static List<Warning> warnings(DatasetFolder folder) {
         List<Warning> warnings = new ArrayList<>();
-        Set<String> learned = new TreeSet<>();
+        Set<String> trained = new TreeSet<>();
         Set<String> tested = new TreeSet<>();
-        Set<String> told = new TreeSet<>();
+        Set<String> reported = new TreeSet<>();
         for (SiteFolder site : folder.sites()) {
             Set<String> ofSite = site.patients(Split.TEST);
             tested.addAll(ofSite);
-            learned.addAll(learned(site));
-            Set<String> both = learned(site);
+            trained.addAll(trained(site));
+            Set<String> both = trained(site);
             both.retainAll(ofSite);
-            told.addAll(both);
+            reported.addAll(both);
             if (!both.isEmpty()) {
                 warnings.add(Warning.serious("Site " + site.name() + ": " + both.size()
                         + " patients are both in and outside the test set; this leakage inflates test scores."));
             }
         }
         folder.sites().forEach(site -> inNames(site).ifPresent(warnings::add));
-        tested.retainAll(learned);
-        tested.removeAll(told);
+        tested.retainAll(trained);
+        tested.removeAll(reported);
         if (!tested.isEmpty()) {
             warnings.add(
-                    Warning.serious(tested.size() + " patients have test pairs at one site and others at another; this"
+                    Warning.serious(tested.size() + " patients have test cases at one site and others at another; this"
                             + " leakage inflates test scores. If they are different people, give them different ids."));
         }
         return warnings;
@@ -52,13 +52,13 @@ final class PatientOverlap {
 
     /** Without patient ids, file names that differ only in a trailing number may belong to one patient. */
     private static Optional<Warning> inNames(SiteFolder site) {
-        if (site.pairs().stream().anyMatch(pair -> pair.patient().isPresent())) {
+        if (site.pairs().stream().anyMatch(files -> files.patient().isPresent())) {
             return Optional.empty();
         }
         Map<String, Set<Split>> groups = new TreeMap<>();
-        site.pairs().forEach(pair -> groups.computeIfAbsent(
-                        LAST_NUMBER.matcher(pair.name()).replaceFirst(""), none -> EnumSet.noneOf(Split.class))
-                .add(pair.split()));
+        site.pairs().forEach(files -> groups.computeIfAbsent(
+                        LAST_NUMBER.matcher(files.name()).replaceFirst(""), none -> EnumSet.noneOf(Split.class))
+                .add(files.split()));
         List<String> both = groups.entrySet().stream()
                 .filter(group -> group.getValue().contains(Split.TEST)
                         && group.getValue().size() > 1)
@@ -69,13 +69,13 @@ final class PatientOverlap {
                         || groups.size() == 1
                         || groups.size() * 2 > site.pairs().size()
                 ? Optional.empty()
-                : Optional.of(Warning.aside("Site " + site.name() + ": if names that begin with " + both.get(0)
-                        + " are one patient's, that patient is both in and outside the test set, and so are "
+                : Optional.of(Warning.minor("Site " + site.name() + ": if the files starting with " + both.get(0)
+                        + " belong to one patient, that patient is both in and outside the test set, and so are "
                         + (both.size() - 1)
-                        + " more; a column patient in a manifest.csv keeps patients together."));
+                        + " more; a patient column in manifest.csv keeps patients together."));
     }
 
-    private static Set<String> learned(SiteFolder site) {
+    private static Set<String> trained(SiteFolder site) {
         Set<String> patients = site.patients(Split.TRAIN);
         patients.addAll(site.patients(Split.VALIDATION));
         return patients;

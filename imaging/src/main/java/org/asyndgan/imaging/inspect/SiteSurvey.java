@@ -17,7 +17,7 @@ import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 
-/** Accumulates the statistics and warnings of one site, pair by pair. */
+/** Accumulates the statistics and warnings of one site, case by case. */
 final class SiteSurvey {
 
     private static final double MOSTLY_MARKED = 0.9;
@@ -36,7 +36,7 @@ final class SiteSurvey {
     private int darkest = Integer.MAX_VALUE;
     private int brightest;
     private double foreground;
-    private int pairs;
+    private int cases;
     private int uniform;
     private int turned;
     private int floats;
@@ -47,10 +47,10 @@ final class SiteSurvey {
         this.isByIndex = reading.isByIndex();
     }
 
-    /** @throws DatasetException ADG-214 if the labels hold more values than there can be classes */
-    void add(LoadedCase pair) {
-        RawImage image = pair.image();
-        pairs++;
+    /** Adds a case; fails with ADG-214 if the site's labels have too many distinct values. */
+    void add(LoadedCase loaded) {
+        RawImage image = loaded.image();
+        cases++;
         sizes.merge(LoadedCase.size(image), 1, Integer::sum);
         shorterSides.merge(Math.min(image.width(), image.height()), 1, Integer::sum);
         channels = Math.max(channels, image.channels());
@@ -60,13 +60,13 @@ final class SiteSurvey {
             brightest = Math.max(brightest, image.at(i));
         }
         uniform += image.isUniform() ? 1 : 0;
-        turned += pair.traits().isTurned() ? 1 : 0;
-        floats += pair.traits().isFloat() ? 1 : 0;
-        whiteZero += pair.traits().isWhiteZero() ? 1 : 0;
-        uprightness.add(pair.file().patient().orElse(pair.file().name()), image);
-        labels.add(pair.label());
-        foreground += share(pair.label());
-        requireFewValues(pair.file());
+        turned += loaded.traits().isTurned() ? 1 : 0;
+        floats += loaded.traits().isFloat() ? 1 : 0;
+        whiteZero += loaded.traits().isWhiteZero() ? 1 : 0;
+        uprightness.add(loaded.file().patient().orElse(loaded.file().name()), image);
+        labels.add(loaded.label());
+        foreground += share(loaded.label());
+        requireFewValues(loaded.file());
     }
 
     private static double share(RawImage label) {
@@ -78,12 +78,12 @@ final class SiteSurvey {
         if (found > LabelMap.MAX_CLASSES) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
-                    "With label " + file.label() + " the labels of its site hold " + found
+                    "With label " + file.label() + ", the site's labels contain " + found
                             + " different values, but each value is a class and the limit is " + LabelMap.MAX_CLASSES
-                            + ". If values number single objects (instance masks), make them one class with"
-                            + " --label-map 1-65535=1; if they are parts of an anatomy, join or leave out some, such as with"
-                            + " --label-map 1-90=1,91-65535=0; if the labels went through a JPEG or were scaled, export them"
-                            + " again with one value a class.");
+                            + ". If the values are instance ids, merge them with"
+                            + " --label-map 1-65535=1; if they are anatomical structures, merge or drop some, for"
+                            + " example with --label-map 1-90=1,91-65535=0; if the labels were JPEG-compressed or"
+                            + " resized, export them again with one value per class.");
         }
     }
 
@@ -100,7 +100,7 @@ final class SiteSurvey {
                 darkest,
                 brightest,
                 List.copyOf(labels.values()),
-                foreground / pairs,
+                foreground / cases,
                 uprightness.found(),
                 notes(),
                 warnings());
@@ -109,23 +109,23 @@ final class SiteSurvey {
     private List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (isByIndex) {
-            notes.add("labels are the indices of their palettes");
+            notes.add("labels are read as palette indices");
         }
         if (!folder.labelMapping().rules().isEmpty()) {
             notes.add("label values mapped by " + folder.labelMapping());
         }
         if (whiteZero > 0) {
-            notes.add(whiteZero + " labels say that 0 is white and are taken as stored");
+            notes.add(whiteZero + " labels are WhiteIsZero TIFFs and are read without inversion");
         }
         if (turned > 0) {
-            notes.add(turned + " pairs turned as their EXIF orientation says");
+            notes.add(turned + " cases reoriented according to EXIF");
         }
         if (floats > 0) {
-            notes.add(floats + " images of floating-point samples scaled to 16 bits");
+            notes.add(floats + " floating-point images scaled to 16 bits");
         }
-        String aside = folder.leftAside().words();
-        if (!aside.isEmpty()) {
-            notes.add("left aside: " + aside);
+        String skipped = folder.leftAside().words();
+        if (!skipped.isEmpty()) {
+            notes.add("skipped: " + skipped);
         }
         return notes;
     }
@@ -133,51 +133,50 @@ final class SiteSurvey {
     private List<Warning> warnings() {
         String site = "Site " + folder.name();
         List<Warning> warnings = new ArrayList<>(folder.leftAside().warnings(folder.name()));
-        if (uniform == pairs) {
-            warnings.add(Warning.serious(site + ": every image has one value throughout. Export the images again."));
+        if (uniform == cases) {
+            warnings.add(Warning.serious(site + ": every image is constant. Export the images again."));
         } else if (uniform > 0) {
-            warnings.add(Warning.aside(site + ": " + uniform + " of " + pairs + " images have one value throughout."));
+            warnings.add(Warning.minor(site + ": " + uniform + " of " + cases + " images are constant."));
         }
         if (labels.isEmpty() && !folder.pairs(Split.TRAIN).isEmpty()) {
             warnings.add(
-                    Warning.serious(site + ": no label marks anything, so that its discriminator sees empty masks."));
+                    Warning.serious(site + ": no label has any foreground, so its discriminator sees only empty masks."));
         }
         if (labels.lacksBackground()) {
             warnings.add(
-                    Warning.serious(site + ": no label holds 0, which is the background; map the background to 0 with"
+                    Warning.serious(site + ": no label contains 0, the background value; map the background to 0 with"
                             + " --label-map, such as 1=0."));
-        } else if (foreground / pairs > MOSTLY_MARKED) {
-            warnings.add(Warning.aside(String.format(
+        } else if (foreground / cases > MOSTLY_MARKED) {
+            warnings.add(Warning.minor(String.format(
                     Locale.ROOT,
                     "%s has labels above 0 in %.1f %% of the pixels; if background and foreground are swapped, use"
                             + " --label-map, such as 0=255,255=0.",
                     site,
-                    foreground / pairs * 100)));
+                    foreground / cases * 100)));
         }
         if (labels.hasTwoConventions()) {
             warnings.add(Warning.serious(
                     site + " stores the foreground as 1 in some labels and as 255 in others; if they are one"
-                            + " class, say so with --label-map 255=1."));
+                            + " class, merge them with --label-map 255=1."));
         }
         int framed = labels.framed();
-        if (framed >= SWAPPED * pairs && framed <= (1 - SWAPPED) * pairs) {
+        if (framed >= SWAPPED * cases && framed <= (1 - SWAPPED) * cases) {
             warnings.add(
-                    Warning.aside(site + ": " + framed + " of " + pairs + " labels are marked all along their edge, the"
-                            + " others are not; if they are inverted, export them again."));
+                    Warning.minor(site + ": " + framed + " of " + cases + " labels have foreground along the whole"
+                            + " border, unlike the others; if they are inverted, export them again."));
         }
         if (labels.looksLikeJpeg()) {
             warnings.add(
-                    Warning.serious(site + ": label values lie close to 0 and to 255, which suggests JPEG artefacts."
+                    Warning.serious(site + ": label values cluster near 0 and 255, which suggests JPEG artefacts."
                             + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255."));
         } else if (labels.looksLikeObjects()) {
             warnings.add(Warning.serious(site + ": the " + labels.values().size()
-                    + " label values look like instance ids, not classes; make them one class with"
-                    + " --label-map 1-65535=1. If they are parts of an anatomy, join those that belong together, such as with"
-                    + " --label-map 1-36=1,37-90=2."));
+                    + " label values look like instance ids, not classes; merge them with --label-map 1-65535=1. If"
+                    + " they are anatomical structures, group them, for example with --label-map 1-36=1,37-90=2."));
         } else if (!labels.softValues().isEmpty()) {
             warnings.add(Warning.serious(site + ": the label values "
                     + labels.softValues().stream().map(String::valueOf).collect(Collectors.joining(", "))
-                    + " lie only between others, as the soft edges of a scaled mask do. Export the labels again without"
+                    + " look like the interpolated edges of a resized mask. Export the labels again without"
                     + " smoothing, or map them with --label-map, such as 1-127=0,128-255=255."));
         }
         return warnings;

@@ -20,17 +20,17 @@ record ConfusionMatrix(long truePositive, long falsePositive, long falseNegative
                 trueNegative + other.trueNegative);
     }
 
-    /** 2 TP / (2 TP + FP + FN) in [0, 1]; NaN where the class is neither in the truth nor in the prediction. */
+    /** 2 TP / (2 TP + FP + FN) in [0, 1]; NaN if the class is absent from both ground truth and prediction. */
     double dice() {
         return 2.0 * truePositive / (2 * truePositive + falsePositive + falseNegative);
     }
 
-    /** TP / (TP + FN) in [0, 1]; NaN where the truth does not show the class. */
+    /** TP / (TP + FN) in [0, 1]; NaN if the class is absent from the ground truth. */
     double sensitivity() {
         return (double) truePositive / (truePositive + falseNegative);
     }
 
-    /** TN / (TN + FP) in [0, 1]; NaN where the truth shows nothing else. */
+    /** TN / (TN + FP) in [0, 1]; NaN if the ground truth contains only this class. */
     double specificity() {
         return (double) trueNegative / (trueNegative + falsePositive);
     }

@@ -19,7 +19,7 @@ final class DistanceTransform {
     /**
      * Squared distances in pixels², row-major.
      *
-     * @param marked at least one of them true
+     * @param marked at least one element must be true
      */
     static double[] squared(boolean[] marked, int height, int width) {
         double[] distance = new double[marked.length];
@@ -37,7 +37,7 @@ final class DistanceTransform {
         return distance;
     }
 
-    /** One line: d(q) = min over p of (q - p)² + f(p). */
+    /** The one-dimensional transform: d(q) = min over p of (q - p)² + f(p). */
     private static final class Envelope {
 
         private final int length;

@@ -22,10 +22,10 @@ public final class GridPattern {
     private GridPattern() {}
 
     /**
-     * The grid's share of the detail.
+     * Computes the measure over a set of images.
      *
-     * @param images each [C, H, W], of the same channels
-     * @return in [0, 1]; 0 where there is no detail
+     * @param images each [C, H, W], with the same C
+     * @return in [0, 1]; 0 if there is no detail
      */
     public static double of(List<FloatTensor> images) {
         Details[] places = new Details[PERIOD * PERIOD * images.get(0).dim(0)];

@@ -12,10 +12,7 @@ public final class KernelDistance {
 
     private KernelDistance() {}
 
-    /**
-     * @param real features of two images or more
-     * @param synthetic likewise, of the same length
-     */
+    /** Computes the distance between two sets of at least two feature vectors, all of the same length. */
     public static double of(List<double[]> real, List<double[]> synthetic) {
         if (real.size() < 2 || synthetic.size() < 2) {
             throw new IllegalArgumentException(

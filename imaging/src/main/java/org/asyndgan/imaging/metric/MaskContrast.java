@@ -22,10 +22,10 @@ public final class MaskContrast {
     private MaskContrast() {}
 
     /**
-     * The contrast of one pair.
+     * Computes the contrast of one sample.
      *
      * @param image in [-1, 1], shape [C, H, W]
-     * @return at least 0; nothing if the mask has no class, or no background, of {@value #MIN_PIXELS} pixels
+     * @return at least 0; empty unless the background and one class each have {@value #MIN_PIXELS} pixels
      */
     public static OptionalDouble of(FloatTensor image, LabelMap labels) {
         int channels = image.dim(0);
@@ -46,11 +46,11 @@ public final class MaskContrast {
         int classes = 0;
         for (int k = 1; k < counts.length; k++) {
             if (counts[k] >= MIN_PIXELS) {
-                double most = 0;
+                double max = 0;
                 for (double[] map : maps) {
-                    most = Math.max(most, effect(map, labels, k));
+                    max = Math.max(max, effect(map, labels, k));
                 }
-                sum += most;
+                sum += max;
                 classes++;
             }
         }

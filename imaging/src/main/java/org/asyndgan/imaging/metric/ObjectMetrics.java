@@ -10,8 +10,8 @@ import org.asyndgan.imaging.image.LabelMap;
 /**
  * Object-level segmentation metrics.
  *
- * <p>Objects are connected pixels (8-neighbourhood); touching nuclei count as one, since the labels do
- * not tell them apart. With S the objects of the prediction and G those of the truth:
+ * <p>Objects are 8-connected components; touching nuclei count as one, because the labels do not separate them. With S
+ * the predicted objects and G the ground-truth objects:
  *
  * <ul>
  *   <li>object Dice = ½ [Σ_S ω_s Dice(s, G(s)) + Σ_G ω_g Dice(g, S(g))], where G(s) overlaps s most
@@ -21,18 +21,18 @@ import org.asyndgan.imaging.image.LabelMap;
  *       has the largest Jaccard index with g (Kumar et al., IEEE TMI 2017).
  * </ul>
  *
- * Both lie in [0, 1] and are NaN where neither side has an object.
+ * Both are in [0, 1], and NaN if neither mask has an object.
  */
 record ObjectMetrics(double objectDice, double aggregatedJaccard) {
 
     /**
      * Compares the objects of two masks.
      *
-     * @param leastArea objects of fewer pixels are removed from both sides beforehand; 0 keeps all
+     * @param minArea smaller objects, in pixels, are first removed from both masks; 0 keeps all
      */
-    static ObjectMetrics of(boolean[] truth, boolean[] prediction, int height, int width, int leastArea) {
-        Side actual = Side.of(truth, height, width, leastArea);
-        Side found = Side.of(prediction, height, width, leastArea);
+    static ObjectMetrics of(boolean[] truth, boolean[] prediction, int height, int width, int minArea) {
+        Side actual = Side.of(truth, height, width, minArea);
+        Side found = Side.of(prediction, height, width, minArea);
         if (actual.areas.isEmpty() && found.areas.isEmpty()) {
             return new ObjectMetrics(Double.NaN, Double.NaN);
         }
@@ -105,7 +105,7 @@ record ObjectMetrics(double objectDice, double aggregatedJaccard) {
             this.numbers = numbers;
         }
 
-        static Side of(boolean[] mask, int height, int width, int leastArea) {
+        static Side of(boolean[] mask, int height, int width, int minArea) {
             byte[] classes = new byte[mask.length];
             for (int p = 0; p < mask.length; p++) {
                 classes[p] = (byte) (mask[p] ? 1 : 0);
@@ -114,7 +114,7 @@ record ObjectMetrics(double objectDice, double aggregatedJaccard) {
             int[] renumbered = new int[all.count() + 1];
             Side side = new Side(all.toArray());
             for (int object = 1; object <= all.count(); object++) {
-                if (all.area(object) >= leastArea) {
+                if (all.area(object) >= minArea) {
                     side.areas.add(all.area(object));
                     side.total += all.area(object);
                     renumbered[object] = side.areas.size();

@@ -29,10 +29,7 @@ public final class RandomFeatures {
     private final float[] first;
     private final float[] second;
 
-    /**
-     * @param imageChannels C
-     * @param classes K, the background included
-     */
+    /** Creates the filters for C image channels and K classes, including the background. */
     public RandomFeatures(int imageChannels, int classes) {
         this.channels = imageChannels + classes - 1;
         this.first = filters("first", FIRST, channels * FIRST_KERNEL * FIRST_KERNEL);
@@ -55,10 +52,9 @@ public final class RandomFeatures {
     }
 
     /**
-     * The features of one pair.
+     * Computes the features of one sample.
      *
-     * @param image in [-1, 1], shape [C, H, W], 10 pixels or more along each side; of smaller ones the inner features
-     *     are 0
+     * @param image in [-1, 1], shape [C, H, W]; below 10 pixels per side the second layer's features are 0
      * @return {@link #COUNT} numbers, each at least 0
      */
     public double[] of(FloatTensor image, LabelMap labels) {

@@ -10,20 +10,19 @@ import java.util.function.ToDoubleFunction;
 /**
  * Segmentation metrics on a test set, for one class or averaged over classes.
  *
- * <p>Of a class, each measure is the mean over the images that have it: Dice, HD95 and the object measures leave out those in
- * which neither truth nor prediction shows the class, as nnU-Net does. A class that no image shows is not part of the means over
- * classes.
+ * <p>Per class, each metric is a mean over images. Like nnU-Net, Dice, HD95 and the object metrics exclude images where
+ * the class is absent from both ground truth and prediction. Classes absent from all images are excluded from the
+ * average.
  *
- * @param images test images; of a class, those that show it
+ * @param images the number of test images; per class, those that contain it
  * @param dice in [0, 1], like all metrics but {@code hd95}; any metric is NaN if no image defines it
- * @param sensitivity over the images that show the class
- * @param specificity over the images that show something else
- * @param hd95 95th percentile Hausdorff distance, pixels; the image's diagonal where only one of truth and prediction
- *     shows the class
- * @param pooledDice over the pixels of all images as if they were one
+ * @param sensitivity over the images that contain the class
+ * @param specificity over the images that contain another class
+ * @param hd95 95th percentile Hausdorff distance in pixels; the image diagonal if only one mask contains the class
+ * @param pooledDice over the pooled pixels of all images
  * @param objectDice see {@link ObjectMetrics}
  * @param aggregatedJaccard see {@link ObjectMetrics}
- * @param classes each class above 0 by name, in their order; empty for a class itself
+ * @param classes the score of each foreground class by name, in class order; empty in a per-class score
  */
 public record SegmentationScore(
         int images,
@@ -64,7 +63,7 @@ public record SegmentationScore(
                 .orElse(Double.NaN);
     }
 
-    /** The means over these classes alone. */
+    /** Averages over the named classes only. */
     public SegmentationScore of(Collection<String> names) {
         Map<String, SegmentationScore> chosen = new LinkedHashMap<>(classes);
         chosen.keySet().retainAll(names);

@@ -15,19 +15,19 @@ import org.asyndgan.imaging.image.LabelMap;
  */
 public final class SegmentationScorer {
 
-    private final int leastObjectArea;
-    /** Each image's comparisons, of class 1 first. */
+    private final int minObjectArea;
+    /** The results per image and foreground class. */
     private final List<List<ClassInImage>> images = new ArrayList<>();
 
-    /** @param leastObjectArea objects of fewer pixels are left out of the object measures; 0 keeps all */
-    public SegmentationScorer(int leastObjectArea) {
-        this.leastObjectArea = leastObjectArea;
+    /** Creates a scorer whose object metrics ignore objects below a minimum area in pixels; 0 keeps all. */
+    public SegmentationScorer(int minObjectArea) {
+        this.minObjectArea = minObjectArea;
     }
 
     /**
      * Compares one image.
      *
-     * @param truth of as many classes as that of every other image
+     * @param truth must have the same number of classes for all images
      * @throws IllegalArgumentException if the two maps differ in size
      */
     public void add(LabelMap truth, LabelMap prediction) {
@@ -44,7 +44,7 @@ public final class SegmentationScorer {
                     return new ClassInImage(
                             ConfusionMatrix.of(actual, found),
                             SurfaceDistance.hausdorff95(actual, found, height, width),
-                            ObjectMetrics.of(actual, found, height, width, leastObjectArea));
+                            ObjectMetrics.of(actual, found, height, width, minObjectArea));
                 })
                 .toList());
     }
@@ -64,12 +64,12 @@ public final class SegmentationScorer {
     /**
      * The score of all images added so far.
      *
-     * @param name of a class by its number, 1 and above
+     * @param name maps a foreground class index to its name
      * @throws IllegalStateException if no image was added
      */
     public SegmentationScore score(IntFunction<String> name) {
         if (images.isEmpty()) {
-            throw new IllegalStateException("There is no score without test images; add one at least");
+            throw new IllegalStateException("Cannot compute a score without test images; add at least one");
         }
         Map<String, SegmentationScore> all = new LinkedHashMap<>();
         for (int k = 1; k <= images.get(0).size(); k++) {

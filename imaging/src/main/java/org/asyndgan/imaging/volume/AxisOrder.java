@@ -20,10 +20,7 @@ final class AxisOrder {
     private final int[] axes;
     private final boolean[] isReversed;
 
-    /**
-     * @param axes [3], each of 0, 1, 2 once
-     * @param isReversed [3]
-     */
+    /** Creates an order from a permutation of 0, 1, 2 and one flip flag per axis. */
     AxisOrder(int[] axes, boolean[] isReversed) {
         this.axes = axes.clone();
         this.isReversed = isReversed.clone();
@@ -37,15 +34,15 @@ final class AxisOrder {
      */
     static AxisOrder nearest(double[][] these, double[][] those) {
         int[] best = PERMUTATIONS.get(0);
-        double most = -1;
+        double max = -1;
         for (int[] axes : PERMUTATIONS) {
             double sum = 0;
             for (int n = 0; n < axes.length; n++) {
                 sum += Math.abs(Vector.cosine(these[n], those[axes[n]]));
             }
             // The margin breaks ties, such as at 45 degrees, identically on every machine.
-            if (sum > most + 1e-9) {
-                most = sum;
+            if (sum > max + 1e-9) {
+                max = sum;
                 best = axes;
             }
         }

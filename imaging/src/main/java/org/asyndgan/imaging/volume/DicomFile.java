@@ -33,7 +33,7 @@ final class DicomFile {
 
     private static final int PREAMBLE = 128;
     private static final long MAX_BYTES = 1L << 28;
-    private static final int DEEPEST = 64;
+    private static final int MAX_DEPTH = 64;
     private static final int META_GROUP = 0x0002;
     private static final int FIRST_GROUP = 0x0008;
     private static final int LAST_FIRST_ELEMENT = 0x0018;
@@ -53,7 +53,7 @@ final class DicomFile {
         this.path = path;
     }
 
-    /** Whether the file begins as DICOM does, with a preamble or without. */
+    /** Whether the file starts like a DICOM file, with or without a preamble. */
     static boolean isOne(Path path) {
         try (InputStream in = Files.newInputStream(path)) {
             byte[] start = in.readNBytes(PREAMBLE + 4);
@@ -103,7 +103,7 @@ final class DicomFile {
             file.walk(hasPreamble(content) ? bytes.position(PREAMBLE + 4) : bytes);
             return file;
         } catch (BufferUnderflowException | IndexOutOfBoundsException | ZipException e) {
-            throw file.refused("it ends too early or is damaged", e);
+            throw file.refused("it is truncated or damaged", e);
         } catch (IOException e) {
             throw file.refused("it cannot be read (" + FileErrors.reason(e) + ")", e);
         }
@@ -183,7 +183,7 @@ final class DicomFile {
         }
         String type = "" + (char) bytes.get() + (char) bytes.get();
         if (!type.matches("[A-Z]{2}")) {
-            throw refused("it is damaged at byte " + at + ", where no element begins");
+            throw refused("it is damaged at byte " + at + ", where an element header is expected");
         }
         if (!LONG_TYPES.contains(type)) {
             return new Head(tag, type, bytes.getShort() & 0xffff);
@@ -204,7 +204,7 @@ final class DicomFile {
     /** Skips the items of a sequence of undefined length. */
     private void skipItems(ByteBuffer bytes, boolean isExplicit, int depth) {
         for (Head item = head(bytes, isExplicit); item.tag != SEQUENCE_END; item = head(bytes, isExplicit)) {
-            if (item.tag != ITEM || depth > DEEPEST) {
+            if (item.tag != ITEM || depth > MAX_DEPTH) {
                 throw refused("it is damaged before byte " + bytes.position() + ", inside a sequence");
             }
             if (item.length == UNDEFINED) {
@@ -229,7 +229,7 @@ final class DicomFile {
         return path;
     }
 
-    /** How the bytes of {@link Element#PIXELS} are written. */
+    /** The encoding of {@link Element#PIXELS}. */
     TransferSyntax.Reading reading() {
         return syntax.reading();
     }
@@ -238,7 +238,7 @@ final class DicomFile {
         return found.containsKey(element);
     }
 
-    /** Bytes of an element, little-endian; none if it is not there. */
+    /** The little-endian bytes of an element; empty if it is missing. */
     ByteBuffer bytes(Element element) {
         return found.getOrDefault(element, ByteBuffer.allocate(0)).duplicate().order(ByteOrder.LITTLE_ENDIAN);
     }
@@ -256,7 +256,7 @@ final class DicomFile {
                     .mapToDouble(Double::parseDouble)
                     .toArray());
         } catch (NumberFormatException e) {
-            throw refused("its element " + element + " holds no number", e);
+            throw refused("its element " + element + " is not numeric", e);
         }
     }
 
@@ -266,7 +266,7 @@ final class DicomFile {
         return bytes.remaining() < 2 ? otherwise : bytes.getShort(0) & 0xffff;
     }
 
-    /** @param why completes the sentence "The DICOM file cannot be used: …", without its full stop */
+    /** Creates an ADG-635 error; the reason is a clause without a full stop. */
     CodedException refused(String why) {
         return refused(why, null);
     }

@@ -49,23 +49,23 @@ final class DicomSeries {
      *
      * @param under path prefix for reporting skipped files
      * @param use padding is not applied to labels
-     * @throws CodedException ADG-635 if there is none, if they are not of one series, or if a file cannot be used
+     * @throws CodedException ADG-635 if there is no image, more than one series, or an invalid file
      */
-    static Volume read(Path folder, String under, Use use, UnusedFiles aside) {
+    static Volume read(Path folder, String under, Use use, UnusedFiles skipped) {
         List<DicomSlice> slices = new ArrayList<>();
         boolean hasContours = false;
-        for (Path path : Listing.of(folder, under, aside)) {
+        for (Path path : Listing.of(folder, under, skipped)) {
             String name = under + Listing.name(path);
             if (Files.isDirectory(path)) {
-                aside.add(Reason.FOLDER, name);
+                skipped.add(Reason.FOLDER, name);
             } else if (!DicomFile.isOne(path)) {
-                aside.add(Reason.OTHER_KIND, name);
+                skipped.add(Reason.OTHER_KIND, name);
             } else {
                 DicomFile file = DicomFile.read(path);
                 if (file.has(Element.ROWS)) {
                     slices.add(DicomSlice.of(file, use));
                 } else {
-                    aside.add(Reason.NO_PIXELS, name);
+                    skipped.add(Reason.NO_PIXELS, name);
                     hasContours |= file.text(Element.MODALITY).orElse("").equals("RTSTRUCT");
                 }
             }
@@ -74,14 +74,14 @@ final class DicomSeries {
             throw refused(
                     folder,
                     hasContours
-                            ? "it holds contours (RTSTRUCT) and no pixels. Write them as NIfTI, with plastimatch convert"
-                                    + " or dcmrtstruct2nii, and give that as the patient's labels"
-                            : "none of its files is a DICOM image; folders inside it are not looked into");
+                            ? "it contains contours (RTSTRUCT) but no pixels. Convert them to NIfTI with plastimatch"
+                                    + " convert or dcmrtstruct2nii, and use that as the patient's labels"
+                            : "none of its files is a DICOM image; subfolders are not searched");
         }
         DicomSeries series = new DicomSeries(folder, slices);
-        series.refuseSeveral();
-        series.refuseUnlike();
-        series.refuseTwins();
+        series.requireOneSeries();
+        series.requireUniformSlices();
+        series.requireDistinctPositions();
         return series.volume();
     }
 
@@ -90,7 +90,7 @@ final class DicomSeries {
         LABEL
     }
 
-    private void refuseSeveral() {
+    private void requireOneSeries() {
         Map<String, DicomSlice> firsts = new LinkedHashMap<>();
         slices.forEach(slice -> firsts.putIfAbsent(slice.series(), slice));
         if (firsts.size() > 1) {
@@ -103,7 +103,7 @@ final class DicomSeries {
         }
     }
 
-    private void refuseUnlike() {
+    private void requireUniformSlices() {
         DicomSlice first = slices.get(0);
         for (DicomSlice other : slices) {
             boolean isLike = first.width() == other.width()
@@ -114,8 +114,8 @@ final class DicomSeries {
                 throw refused(
                         folder,
                         "its slices " + first.file() + " and " + other.file()
-                                + " differ in size, spacing, orientation or photometric interpretation. Keep only the files of one"
-                                + " volume");
+                                + " differ in size, spacing, orientation or photometric interpretation. Keep only the"
+                                + " files of one volume");
             }
         }
     }
@@ -130,7 +130,7 @@ final class DicomSeries {
         return wide + high <= Geometry.TOLERANCE * pixel;
     }
 
-    private void refuseTwins() {
+    private void requireDistinctPositions() {
         for (int i = 1; i < slices.size(); i++) {
             DicomSlice one = slices.get(i - 1);
             DicomSlice other = slices.get(i);
@@ -139,7 +139,7 @@ final class DicomSeries {
                         folder,
                         "its slices " + one.file() + " and " + other.file()
                                 + (isPlaced
-                                        ? " lie at the same place"
+                                        ? " have the same position"
                                         : " have neither positions nor distinct instance numbers")
                                 + ". Keep only the files of one volume");
             }

@@ -10,7 +10,7 @@ import org.asyndgan.imaging.volume.DicomFile.Element;
 /**
  * One slice of a series, after rescale slope and intercept.
  *
- * @param file its name, for messages
+ * @param file the file name, for error messages
  * @param series SeriesInstanceUID; empty if missing
  * @param number InstanceNumber
  * @param place position and orientation
@@ -42,15 +42,15 @@ record DicomSlice(
      */
     record Place(double[] corner, double[] across, double[] down, double thickness) {
 
-        /** Along the normal of the slice, mm. */
+        /** The position along the slice normal, in mm. */
         double height() {
             return Vector.dot(corner, Vector.normal(across, down));
         }
     }
 
-    /** @throws CodedException ADG-635 if the file is unsupported */
+    /** Decodes a slice; fails with ADG-635 if the file is unsupported. */
     static DicomSlice of(DicomFile file, DicomSeries.Use use) {
-        refuseOtherKinds(file, use);
+        requireSupported(file, use);
         int height = file.number(Element.ROWS, 0);
         int width = file.number(Element.COLUMNS, 0);
         double[] spacing = several(file, Element.PIXEL_SPACING, 2).orElse(new double[0]);
@@ -71,32 +71,32 @@ record DicomSlice(
                 pixels.values());
     }
 
-    private static void refuseOtherKinds(DicomFile file, DicomSeries.Use use) {
+    private static void requireSupported(DicomFile file, DicomSeries.Use use) {
         double frames = several(file, Element.FRAMES, 1).orElse(new double[] {1})[0];
         if (file.has(Element.SEGMENTATION_TYPE)
                 || file.text(Element.MODALITY).orElse("").equals("SEG")) {
-            throw file.refused("it is a segmentation object (DICOM SEG), which is not read. Write it as NIfTI with"
-                    + " segimage2itkimage of dcmqi (--outputType nii --mergeSegments) and give that as the patient's"
-                    + " labels");
+            throw file.refused("it is a segmentation object (DICOM SEG), which is not supported. Convert it to NIfTI"
+                    + " with segimage2itkimage of dcmqi (--outputType nii --mergeSegments) and use that as the"
+                    + " patient's labels");
         }
         if (frames != 1 || file.has(Element.FUNCTIONAL_GROUPS)) {
             throw file.refused(
                     "it is enhanced multi-frame DICOM, with several slices per file (here " + Math.round(frames)
-                            + "). Write the series as NIfTI with dcm2niix -z y -o OUT IN, or export it as classic DICOM, one"
-                            + " slice a file");
+                            + "). Convert the series to NIfTI with dcm2niix -z y -o OUT IN, or export it as classic"
+                            + " DICOM, one slice per file");
         }
         String photometric = file.text(Element.PHOTOMETRIC).orElse("not given");
         if (file.number(Element.SAMPLES_PER_PIXEL, 1) != 1 || !photometric.matches("MONOCHROME[12]")) {
-            throw file.refused("its pixels are " + photometric + ", but only greys are read, MONOCHROME1 and"
-                    + " MONOCHROME2. Save colour pictures as PNG, TIFF or JPEG; they need no import");
+            throw file.refused("its pixels are " + photometric + ", but only MONOCHROME1 and MONOCHROME2 are"
+                    + " supported. Save colour images as PNG, TIFF or JPEG; they need no import");
         }
         if (use == DicomSeries.Use.LABEL && photometric.equals("MONOCHROME1")) {
             throw file.refused("it shows 0 as white (MONOCHROME1), so the background value is"
                     + " ambiguous. Save labels as MONOCHROME2, or as NIfTI");
         }
         if (file.has(Element.LOOKUP_TABLE)) {
-            throw file.refused("it has a Modality LUT, but only slope and intercept are read."
-                    + " Write the series as NIfTI with dcm2niix -z y -o OUT IN");
+            throw file.refused("it has a Modality LUT, but only slope and intercept are supported."
+                    + " Convert the series to NIfTI with dcm2niix -z y -o OUT IN");
         }
     }
 
@@ -124,7 +124,7 @@ record DicomSlice(
                 Vector.plus(new double[3], spacing[0], Arrays.copyOfRange(cosines, 3, 6)),
                 thickness > 0 ? thickness : 1);
         if (!Double.isFinite(place.height())) {
-            throw file.refused("its orientation " + Arrays.toString(cosines) + " is none");
+            throw file.refused("its orientation " + Arrays.toString(cosines) + " is invalid");
         }
         return Optional.of(place);
     }
@@ -148,7 +148,7 @@ record DicomSlice(
             double slope = several(file, Element.SLOPE, 1).orElse(new double[] {1})[0];
             double intercept = several(file, Element.INTERCEPT, 1).orElse(new double[] {0})[0];
             if (slope == 0 || !Double.isFinite(slope) || !Double.isFinite(intercept)) {
-                throw file.refused("its values would be rescaled by " + slope + " and " + intercept);
+                throw file.refused("it has an invalid rescale slope or intercept: " + slope + " and " + intercept);
             }
             boolean isSigned = file.number(Element.IS_SIGNED, 0) == 1;
             PaddingRange padding = use == DicomSeries.Use.LABEL ? PaddingRange.NONE : PaddingRange.of(file, isSigned);
@@ -156,7 +156,7 @@ record DicomSlice(
             int above = Long.SIZE - stored - unused;
             int around = Long.SIZE - stored;
             for (int i = 0; i < count; i++) {
-                // The bits above and below those stored may hold anything, such as an overlay
+                // The unused bits may contain other data, such as an overlay.
                 long top = raw(pixels, i, allocated) << above;
                 long value = isSigned ? top >> around : top >>> around;
                 values[i] = padding.has(value) ? Float.NaN : (float) (value * slope + intercept);
@@ -173,7 +173,7 @@ record DicomSlice(
                     default -> pixels;
                 };
             } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
-                throw file.refused("its compressed pixels end too early or are damaged", e);
+                throw file.refused("its compressed pixel data is truncated or damaged", e);
             }
         }
 

@@ -31,10 +31,7 @@ final class Geometry {
         this.corners = corners;
     }
 
-    /**
-     * @param size [3] voxels along i, j and k
-     * @param toPatient [3][4], takes (i, j, k, 1) to the patient
-     */
+    /** Creates a geometry from the voxel counts [3] and the affine [3][4] from (i, j, k, 1) to patient coordinates. */
     static Geometry ofAffine(int[] size, double[][] toPatient) {
         double[][] columns = new double[4][3];
         for (int row = 0; row < 3; row++) {
@@ -50,6 +47,8 @@ final class Geometry {
     }
 
     /**
+     * Creates a geometry from a stack of slices.
+     *
      * @param across [3], from a voxel to the next of its row
      * @param down [3], from a voxel to the next of its column
      * @param corners [slices][3], the first voxel of each slice
@@ -103,8 +102,8 @@ final class Geometry {
     /**
      * Describes a mismatch between two voxel grids.
      *
-     * @param along how these axes run along the other's
-     * @return completes "They differ in …"; empty if they match within the tolerance
+     * @param along the mapping from these axes to the other's
+     * @return the differing property and its values; empty if the grids match within the tolerance
      */
     Optional<String> differenceTo(Geometry other, AxisOrder along) {
         double tolerance = tolerance();
@@ -130,7 +129,7 @@ final class Geometry {
         double farthest = farthest(other, along);
         return farthest <= tolerance
                 ? Optional.empty()
-                : Optional.of(text("place: corresponding voxels are %.2f mm apart", farthest));
+                : Optional.of(text("position: corresponding voxels are %.2f mm apart", farthest));
     }
 
     /**

@@ -28,15 +28,15 @@ final class Hdf5Source {
 
     private final Path file;
     private final String modality;
-    private final ImportNotes findings;
+    private final ImportNotes notes;
 
-    Hdf5Source(Path file, String modality, ImportNotes findings) {
+    Hdf5Source(Path file, String modality, ImportNotes notes) {
         this.file = file;
         this.modality = modality;
-        this.findings = findings;
+        this.notes = notes;
     }
 
-    /** @throws CodedException ADG-632 if the file is not laid out like that */
+    /** Reads all scans; fails with ADG-632 if the file has neither layout. */
     void read(Consumer<Scan> consumer) {
         try (HdfFile hdf = new HdfFile(file)) {
             Map<String, Node> root = hdf.getChildren();
@@ -52,7 +52,7 @@ final class Hdf5Source {
                 throw wrong("it has the groups " + root.keySet() + ", but neither train nor images and labels");
             }
             Set<String> read = root.containsKey("train") ? Set.of("train", "test") : Set.of("images", "labels");
-            root.keySet().stream().filter(name -> !read.contains(name)).sorted().forEach(name -> findings.unused()
+            root.keySet().stream().filter(name -> !read.contains(name)).sorted().forEach(name -> notes.unused()
                     .add(Reason.GROUP, name));
         } catch (HdfException | ArithmeticException | IllegalArgumentException e) {
             // jHDF throws the last two for damaged numeric fields.
@@ -85,7 +85,7 @@ final class Hdf5Source {
 
     private void nuclei(Group images, Group labels, Consumer<Scan> consumer) {
         new TreeMap<>(labels.getChildren())
-                .keySet().stream().filter(name -> images.getChild(name) == null).forEach(name -> findings.unused()
+                .keySet().stream().filter(name -> images.getChild(name) == null).forEach(name -> notes.unused()
                         .add(Reason.NO_IMAGE, "labels/" + name));
         new TreeMap<>(images.getChildren()).forEach((name, node) -> {
             if (!(node instanceof Dataset image) || !(labels.getChild(name) instanceof Dataset label)) {
@@ -114,7 +114,7 @@ final class Hdf5Source {
         for (int i = 0; i < planes.length; i++) {
             planes[i % channels * plane + i / channels] = interleaved[i];
         }
-        int[][] classes = LabelRounding.of(1, z -> numbers(label), 0, file + label.getPath(), findings);
+        int[][] classes = LabelRounding.of(1, z -> numbers(label), 0, file + label.getPath(), notes);
         return new Scan(patient, split, channels, size[0], size[1], new float[][] {planes}, classes);
     }
 
@@ -140,13 +140,13 @@ final class Hdf5Source {
                 ErrorCode.HDF5_INVALID,
                 "Data set " + dataset.getPath() + " of " + file + " holds "
                         + value.getClass().getSimpleName()
-                        + " values, but only numbers and booleans are supported. Write it as numbers.");
+                        + " values, but only numbers and booleans are supported. Save it with a numeric type.");
     }
 
     private CodedException wrong(String why) {
         return new CodedException(
                 ErrorCode.HDF5_INVALID,
-                "File " + file + " is not laid out as expected: " + why + ". Brain: train/SLICE/{" + modality
+                "File " + file + " does not have the expected layout: " + why + ". Brain: train/SLICE/{" + modality
                         + ", seg}; nuclei: images/NAME and labels/NAME.");
     }
 }

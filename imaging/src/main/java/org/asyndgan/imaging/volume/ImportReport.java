@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * The result of an import.
  *
- * @param slices written
- * @param of slices in the source
- * @param folder the site's
- * @param leftAside files that were not used, counted under their reasons; empty if there are none
- * @param warnings in sentences without their full stop
+ * @param slices the number of slices written
+ * @param of the number of slices in the source
+ * @param folder the site folder
+ * @param leftAside the skipped files, counted by reason; empty if there are none
+ * @param warnings messages without a full stop
  */
 public record ImportReport(int slices, int of, Path folder, String leftAside, List<String> warnings) {
 
@@ -30,7 +30,7 @@ public record ImportReport(int slices, int of, Path folder, String leftAside, Li
         List<String> lines = new ArrayList<>();
         lines.add(slices + " of " + of + " slices written to " + folder);
         if (!leftAside.isEmpty()) {
-            lines.add("Left aside: " + leftAside + ".");
+            lines.add("Skipped: " + leftAside + ".");
         }
         warnings.forEach(warning -> lines.add("Warning: " + warning + "."));
         return lines;

@@ -8,12 +8,12 @@ import org.asyndgan.imaging.dataset.SiteName;
  *
  * @param site the name of the output folder
  * @param leastLabelled minimum foreground pixels per slice
- * @param outline whether the edge of the head is marked as a class of its own, as the paper's brain masks have it
+ * @param outline whether to label the head's outline as a separate class, as in the paper's brain masks
  * @param perVolume whether intensities are windowed per volume instead of per slice
  * @param modality the data set of an HDF5 brain file that holds the images
  * @param plane the slicing plane; if empty, the acquisition plane, which all patients must share
  * @param byIndex whether to match labels by voxel index if neither file has a position
- * @param overwrite whether the site's folder of an earlier import is replaced
+ * @param overwrite whether to replace the output of an earlier import
  */
 public record ImportSettings(
         String site,
@@ -25,7 +25,7 @@ public record ImportSettings(
         boolean byIndex,
         boolean overwrite) {
 
-    /** The paper's rule. */
+    /** The minimum number of foreground pixels per slice in the paper. */
     public static final int MIN_LABELLED = 10;
 
     public ImportSettings {
@@ -38,7 +38,7 @@ public record ImportSettings(
     }
 
     /** The defaults, except that an earlier import is overwritten. */
-    static ImportSettings usual(String site) {
+    static ImportSettings defaults(String site) {
         return new ImportSettings(site, MIN_LABELLED, false, true, "t2", Optional.empty(), false, true);
     }
 }

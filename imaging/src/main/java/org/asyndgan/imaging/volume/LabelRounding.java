@@ -13,22 +13,24 @@ import org.asyndgan.base.ErrorCode;
  */
 final class LabelRounding {
 
-    private static final double OF_FLOATS = 1e-3;
-    private static final double MAX_COUNT = 0.05;
+    private static final double FLOAT_TOLERANCE = 1e-3;
+    private static final double MAX_TOLERANCE = 0.05;
 
     /** Float32 rounding error, which is not reported. */
-    private static final double UNSAID = 1e-6;
+    private static final double FLOAT_ERROR = 1e-6;
 
     private LabelRounding() {}
 
     /**
-     * @param slice gives the values of one slice after another, [pixels]
+     * Rounds all slices of a label volume.
+     *
+     * @param slice returns the values of a slice by index
      * @param step half the file's quantisation step
      * @param where the file, for messages
      * @throws CodedException ADG-631 if a value is not an integer in 0 … 65535
      */
-    static int[][] of(int slices, IntFunction<float[]> slice, double step, Object where, ImportNotes findings) {
-        double tolerance = Math.min(MAX_COUNT, step + OF_FLOATS);
+    static int[][] of(int slices, IntFunction<float[]> slice, double step, Object where, ImportNotes notes) {
+        double tolerance = Math.min(MAX_TOLERANCE, step + FLOAT_TOLERANCE);
         int[][] classes = new int[slices][];
         double farthest = 0;
         for (int z = 0; z < slices; z++) {
@@ -44,10 +46,10 @@ final class LabelRounding {
                 farthest = Math.max(farthest, Math.abs(value - whole));
             }
         }
-        if (farthest > UNSAID) {
-            findings.facts()
+        if (farthest > FLOAT_ERROR) {
+            notes.facts()
                     .add(String.format(
-                            Locale.ROOT, "labels of %s rounded to whole numbers, by up to %.5f", where, farthest));
+                            Locale.ROOT, "labels of %s rounded to integers, by up to %.5f", where, farthest));
         }
         return classes;
     }
@@ -57,8 +59,8 @@ final class LabelRounding {
                 ErrorCode.GRID_MISMATCH,
                 String.format(
                         Locale.ROOT,
-                        "The labels in %s hold %s, but a label is a whole number of 0 to 65535, its class (%.3f off at"
-                                + " most). Save them as whole numbers without a scale, resampled by nearest neighbour.",
+                        "The labels in %s contain %s, but labels must be integers from 0 to 65535 (tolerance %.3f)."
+                                + " Save them as unscaled integers, resampled by nearest neighbour.",
                         where,
                         value,
                         tolerance));

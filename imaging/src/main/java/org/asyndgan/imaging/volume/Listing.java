@@ -29,18 +29,18 @@ final class Listing {
      * @param under path prefix for reporting skipped entries
      * @throws CodedException ADG-634 if the folder cannot be listed or a name cannot be read in this locale
      */
-    static List<Path> of(Path folder, String under, UnusedFiles aside) {
+    static List<Path> of(Path folder, String under, UnusedFiles skipped) {
         List<Path> entries = new ArrayList<>();
         for (Path entry : all(folder)) {
             String name = under + name(entry);
             if (name(entry).startsWith(".")) {
-                aside.add(Reason.HIDDEN, name);
+                skipped.add(Reason.HIDDEN, name);
             } else if (Files.isSymbolicLink(entry) && !Files.exists(entry)) {
-                aside.add(Reason.BROKEN_LINK, name);
+                skipped.add(Reason.BROKEN_LINK, name);
             } else if (Files.isDirectory(entry) || Files.isRegularFile(entry)) {
                 entries.add(entry);
             } else if (Files.exists(entry, LinkOption.NOFOLLOW_LINKS)) {
-                aside.add(Reason.OTHER_KIND, name);
+                skipped.add(Reason.OTHER_KIND, name);
             }
         }
         return entries;
@@ -64,12 +64,12 @@ final class Listing {
         if (name(entry).indexOf(UNKNOWN) >= 0) {
             throw new CodedException(
                     ErrorCode.NOTHING_TO_IMPORT,
-                    "The name of " + entry + " cannot be read in this locale, so that two names may look alike. Set"
+                    "The name of " + entry + " cannot be decoded in this locale, so two names could collide. Set"
                             + " LC_ALL=C.UTF-8, or rename it.");
         }
     }
 
-    /** A name in Unicode's composed form. */
+    /** The file name, normalised to Unicode NFC. */
     static String name(Path path) {
         return Normalizer.normalize(path.getFileName().toString(), Normalizer.Form.NFC);
     }

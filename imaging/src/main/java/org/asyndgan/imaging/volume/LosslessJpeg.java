@@ -18,9 +18,10 @@ final class LosslessJpeg {
     private LosslessJpeg() {}
 
     /**
-     * @param bytes of a pixel: 1 or 2
-     * @return the decoded pixels, little-endian
-     * @throws IllegalArgumentException if the frame is damaged or does not hold so many pixels
+     * Decodes one frame to little-endian pixels.
+     *
+     * @param bytes bytes per pixel: 1 or 2
+     * @throws IllegalArgumentException if the frame is damaged or has a different pixel count
      */
     static ByteBuffer decode(ByteBuffer frame, int pixels, int bytes) {
         byte[] content = new byte[frame.remaining()];

@@ -49,19 +49,19 @@ public final class NiftiFile {
         return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
     }
 
-    /** @throws CodedException ADG-630 if the file is unsupported or damaged */
+    /** Reads a volume; fails with ADG-630 if the file is unsupported or damaged. */
     public static Volume read(Path path) {
         NiftiFile file = new NiftiFile(path);
         try (InputStream in = open(path)) {
             return file.read(in);
         } catch (EOFException | ZipException e) {
-            throw file.broken("it ends too early or is damaged", e);
+            throw file.broken("it is truncated or damaged", e);
         } catch (IOException e) {
             throw file.broken("it cannot be read (" + FileErrors.reason(e) + ")", e);
         }
     }
 
-    /** The 348 or 540 bytes of a file's header, in the file's order of bytes. */
+    /** The 348 or 540 bytes of a file's header, in the file's byte order. */
     static ByteBuffer header(Path path) throws IOException {
         try (InputStream in = open(path)) {
             return new NiftiFile(path).header(in);
@@ -107,7 +107,7 @@ public final class NiftiFile {
                 length == NiftiHeader.LENGTH_1 ? NiftiHeader.ofVersion1(bytes) : NiftiHeader.ofVersion2(bytes);
         int[] size = size(header);
         if (header.offset() < length) {
-            throw broken("its data would begin inside the header", null);
+            throw broken("its data offset points inside the header", null);
         }
         in.skipNBytes(header.offset() - length);
         float[] voxels = voxels(in, bytes.order(), header, size);
@@ -145,13 +145,13 @@ public final class NiftiFile {
         if (!isSize) {
             throw broken(
                     "its " + axes + " axes would be " + dimensions[1] + " x " + dimensions[2] + " x " + dimensions[3]
-                            + " voxels; 2 to 7 axes and at most " + MAX_VOXELS + " voxels are read",
+                            + " voxels; 2 to 7 axes and at most " + MAX_VOXELS + " voxels are supported",
                     null);
         }
         for (int axis = 4; axis <= axes; axis++) {
             if (dimensions[axis] > 1) {
                 throw broken(
-                        "axis " + axis + " has length " + dimensions[axis] + "; split a series into one volume a file",
+                        "axis " + axis + " has length " + dimensions[axis] + "; split a series into one volume per file",
                         null);
             }
         }
@@ -161,7 +161,8 @@ public final class NiftiFile {
     private float[] voxels(InputStream in, ByteOrder order, NiftiHeader header, int[] size) throws IOException {
         Type type = type(header.type());
         if (header.slope() != 0 && Double.isFinite(header.slope()) && !Double.isFinite(header.intercept())) {
-            throw broken("its values would be rescaled by " + header.slope() + " and " + header.intercept(), null);
+            throw broken("it has an invalid rescale slope or intercept: " + header.slope() + " and "
+                    + header.intercept(), null);
         }
         boolean isScaled = isScaled(header);
         int count = size[0] * size[1] * size[2];
@@ -194,7 +195,7 @@ public final class NiftiFile {
             sform.get()
                     .differenceTo(qform.get(), new AxisOrder(new int[] {0, 1, 2}, new boolean[3]))
                     .ifPresent(difference -> remarks.add("The sform and the qform of " + path + " differ in "
-                            + difference + ". The sform was taken"));
+                            + difference + ". The sform is used"));
         }
         Optional<Geometry> placed = sform.or(() -> qform);
         Geometry geometry = placed.orElseGet(() -> Geometry.ofAffine(size, header.unplaced()));
@@ -233,9 +234,9 @@ public final class NiftiFile {
         }
         throw broken(
                 code == RGB || code == RGBA
-                        ? "its voxels are colours (type " + code + "); save one value a voxel"
-                        : "its voxels are of type " + code + "; whole numbers of 8 to 64 bits and floats of 32 or 64"
-                                + " are read",
+                        ? "its voxels are colours (type " + code + "); save one value per voxel"
+                        : "its voxels are of type " + code + "; only integers of 8 to 64 bits and floats of 32 or 64"
+                                + " bits are supported",
                 null);
     }
 

@@ -15,10 +15,10 @@ import java.util.Optional;
  * @param intercept of the scaling, as stored
  * @param sliceAxis slice_dim of dim_info as 0 … 2, if set
  * @param sform the affine [3][4] of the sform, in mm, if there is one
- * @param qform that of the qform, likewise
+ * @param qform the affine of the qform, likewise
  * @param spacing [3], mm
  */
-@SuppressWarnings("ArrayRecordComponent") // handed on, never compared
+@SuppressWarnings("ArrayRecordComponent") // passed through, never compared
 record NiftiHeader(
         long[] dimensions,
         int type,

@@ -15,17 +15,17 @@ final class NiftiMask {
     private static final int UINT16 = 512;
     private static final int MAX_BYTE = 255;
     private static final int LABELS = 1002;
-    /** Four bytes say that no extension follows. */
+    /** The four zero bytes after the header that indicate no extensions. */
     private static final int NO_EXTENSION = 4;
 
     private NiftiMask() {}
 
     /**
-     * Writes a file that is compressed by gzip.
+     * Writes a gzip-compressed file.
      *
      * @param volume a file that {@link NiftiFile} reads
-     * @param voxels as many as the volume's, i fastest; 0 … 65535
-     * @param largest of the voxels
+     * @param voxels one value in 0 … 65535 per voxel of the volume, i fastest
+     * @param largest the maximum voxel value
      */
     static void write(Path volume, Path to, int[] voxels, int largest) throws IOException {
         boolean isWide = largest > MAX_BYTE;

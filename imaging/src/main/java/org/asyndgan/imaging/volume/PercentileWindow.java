@@ -23,7 +23,7 @@ record PercentileWindow(float low, float high, float floor, float background) {
     private static final double BLACK = 0.02;
     private static final int CEILING = 65535;
 
-    /** @param slices [slices][channels · height · width], NaN where nothing was measured */
+    /** Computes the window of slices, each [channels · height · width] with NaN for missing values. */
     static PercentileWindow of(int height, int width, float[]... slices) {
         float[] sorted = measured(slices);
         if (sorted.length == 0) {

@@ -16,11 +16,11 @@ final class RleDecoder {
     private RleDecoder() {}
 
     /**
-     * @param frame the one frame, header included
-     * @param bytes of a pixel: 1, 2 or 4
-     * @return the decoded pixels, little-endian
+     * Decodes one frame, including its header, to little-endian pixels.
+     *
+     * @param bytes bytes per pixel: 1, 2 or 4
      * @throws IllegalArgumentException if the segments do not match the pixel count or depth
-     * @throws java.nio.BufferUnderflowException if the frame ends too early
+     * @throws java.nio.BufferUnderflowException if the frame is truncated
      * @throws IndexOutOfBoundsException likewise
      */
     static ByteBuffer decode(ByteBuffer frame, int pixels, int bytes) {

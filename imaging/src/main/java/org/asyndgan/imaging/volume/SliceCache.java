@@ -21,14 +21,14 @@ public final class SliceCache {
      *
      * <p>Volumes are imported again when their files change.
      *
-     * @param data a site's folder, or one with the folders of several
+     * @param data a site folder, or the parent of several
      * @param slices the cache folder of this data set; created if needed
-     * @param told receives the report of each import
-     * @throws CodedException ADG-630 to 637 as an import does
+     * @param reports receives the report of each import
+     * @throws CodedException ADG-630 to 637 if an import fails
      */
-    public static Path of(Path data, Path slices, Consumer<ImportReport> told) {
+    public static Path of(Path data, Path slices, Consumer<ImportReport> reports) {
         if (hasVolumes(data)) {
-            return cut(data, slices, told);
+            return cut(data, slices, reports);
         }
         List<Path> inside = Files.isDirectory(data) ? listing(data) : List.of();
         if (inside.stream().noneMatch(SliceCache::hasVolumes)) {
@@ -36,7 +36,7 @@ public final class SliceCache {
         }
         for (Path entry : inside) {
             if (hasVolumes(entry)) {
-                cut(entry, slices, told);
+                cut(entry, slices, reports);
             } else {
                 link(slices.resolve(entry.getFileName()), entry);
             }
@@ -54,7 +54,7 @@ public final class SliceCache {
         return Listing.of(folder, "", new UnusedFiles());
     }
 
-    private static Path cut(Path dataset, Path slices, Consumer<ImportReport> told) {
+    private static Path cut(Path dataset, Path slices, Consumer<ImportReport> reports) {
         String site = NnUnet.site(dataset);
         Path cut = slices.resolve(site);
         Path cutOf = slices.resolve(site + ".files");
@@ -63,7 +63,7 @@ public final class SliceCache {
             if (!Files.exists(cut)
                     || !Files.exists(cutOf)
                     || !Files.readAllLines(cutOf).equals(files)) {
-                told.accept(new VolumeImport(ImportSettings.usual(site), slices).take(dataset));
+                reports.accept(new VolumeImport(ImportSettings.defaults(site), slices).take(dataset));
                 Files.write(cutOf, files);
             }
             return cut;
@@ -95,10 +95,10 @@ public final class SliceCache {
         }
     }
 
-    private static CodedException unwritable(Path slices, IOException refused) {
+    private static CodedException unwritable(Path slices, IOException cause) {
         return new CodedException(
                 ErrorCode.SLICES_NOT_WRITTEN,
-                "The slices of volumes cannot be written to " + slices + ": " + FileErrors.reason(refused) + ".",
-                refused);
+                "The slices of volumes cannot be written to " + slices + ": " + FileErrors.reason(cause) + ".",
+                cause);
     }
 }

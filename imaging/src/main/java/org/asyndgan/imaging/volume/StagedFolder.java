@@ -39,19 +39,19 @@ final class StagedFolder {
         this.overwrite = overwrite;
     }
 
-    /** @throws CodedException ADG-633 if the folder is there and may not be replaced, ADG-637 if none can be made */
+    /** Creates the staging folder; fails with ADG-633 if the target must not be replaced, or ADG-637 on I/O errors. */
     void open() {
         if (Files.exists(folder) && !overwrite) {
             throw new CodedException(
                     ErrorCode.IMPORT_FOLDER_EXISTS,
-                    "The folder " + folder + " is there already. Name another site or folder, or replace it with"
+                    "The folder " + folder + " already exists. Choose another site or folder, or replace it with"
                             + " --overwrite.");
         }
         if (Files.exists(folder) && !Files.isRegularFile(folder.resolve(OURS))) {
             throw new CodedException(
                     ErrorCode.IMPORT_FOLDER_EXISTS,
                     "The folder " + folder + " was not written by an import: it has no " + OURS + ". --overwrite"
-                            + " replaces only what an import wrote; remove it yourself, or name another site or"
+                            + " replaces only what an import wrote; remove it yourself, or choose another site or"
                             + " folder.");
         }
         try {
@@ -109,8 +109,8 @@ final class StagedFolder {
                     .filter(name ->
                             name.startsWith(hidden) && !out.resolve(name).equals(former))
                     .sorted()
-                    .map(name -> "An import that was stopped, or still runs, has left " + out.resolve(name)
-                            + "; nothing reads it, and it can be removed")
+                    .map(name -> "An interrupted or running import left " + out.resolve(name)
+                            + "; it is unused and can be deleted")
                     .forEach(left::add);
         } catch (IOException | UncheckedIOException e) {
             // The import has succeeded; only the warnings about leftovers are lost.
@@ -125,7 +125,7 @@ final class StagedFolder {
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of("The folder that was replaced could not be removed (" + FileErrors.reason(e)
-                    + ") and lies in " + former + "; nothing reads it, and it can be removed");
+                    + ") and remains at " + former + "; it is unused and can be deleted");
         }
     }
 
@@ -163,8 +163,7 @@ final class StagedFolder {
         return new CodedException(
                 ErrorCode.SLICES_NOT_WRITTEN,
                 "The slices cannot be written to " + folder + ": " + FileErrors.reason(e)
-                        + ". Make room or take another folder with --out; no folder of the"
-                        + " site was left behind.",
+                        + ". Free up space or choose another folder with --out. No partial output was left behind.",
                 e);
     }
 }

@@ -10,8 +10,8 @@ enum TransferSyntax {
     DEFLATED("1.2.840.10008.1.2.1.99", "deflated explicit VR little endian", Reading.RAW),
     BIG_ENDIAN("1.2.840.10008.1.2.2", "explicit VR big endian", Reading.GDCM),
     RLE("1.2.840.10008.1.2.5", "RLE", Reading.RUN_LENGTHS),
-    JPEG_BASELINE("1.2.840.10008.1.2.4.50", "JPEG baseline, with loss", Reading.GDCM),
-    JPEG_EXTENDED("1.2.840.10008.1.2.4.51", "JPEG extended, with loss", Reading.GDCM),
+    JPEG_BASELINE("1.2.840.10008.1.2.4.50", "JPEG baseline, lossy", Reading.GDCM),
+    JPEG_EXTENDED("1.2.840.10008.1.2.4.51", "JPEG extended, lossy", Reading.GDCM),
     JPEG_LOSSLESS("1.2.840.10008.1.2.4.57", "JPEG lossless", Reading.JPEG),
     JPEG_LOSSLESS_FIRST_ORDER("1.2.840.10008.1.2.4.70", "JPEG lossless", Reading.JPEG),
     JPEG_LS("1.2.840.10008.1.2.4.80", "JPEG-LS lossless", Reading.GDCM),
@@ -42,20 +42,16 @@ enum TransferSyntax {
         return reading;
     }
 
-    /**
-     * The error message and remedy for an unsupported syntax.
-     *
-     * @return completes the sentence "The file cannot be used: …", without its full stop
-     */
+    /** The error message and remedy for an unsupported syntax, without a full stop. */
     static String refusal(String uid) {
         Optional<TransferSyntax> known = of(uid);
         if (known.isEmpty()) {
             return uid.startsWith(VIDEO)
                     ? "it is a video (transfer syntax " + uid + "). Export single images"
-                    : "its transfer syntax is " + (uid.isEmpty() ? "not given" : uid + ", which is not read")
+                    : "its transfer syntax is " + (uid.isEmpty() ? "not given" : uid + ", which is not supported")
                             + ". Convert the series to uncompressed little endian with " + Reading.GDCM.tool;
         }
-        String what = known.get() == BIG_ENDIAN ? "its bytes are ordered as " : "it is compressed as ";
+        String what = known.get() == BIG_ENDIAN ? "it is encoded as " : "it is compressed as ";
         return what + known.get().title + " (transfer syntax " + uid
                 + "). Convert the series to uncompressed little endian with " + known.get().reading.tool;
     }

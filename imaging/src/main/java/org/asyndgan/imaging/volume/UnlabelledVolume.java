@@ -29,7 +29,7 @@ public final class UnlabelledVolume {
         this.window = PercentileWindow.of(height, width, pictures.slices());
     }
 
-    /** @throws CodedException ADG-630 if the file is unsupported or damaged */
+    /** Reads a volume; fails with ADG-630 if the file is unsupported or damaged. */
     public static UnlabelledVolume read(Path file) {
         return new UnlabelledVolume(
                 file,
@@ -41,7 +41,7 @@ public final class UnlabelledVolume {
         return pictures.slices().length;
     }
 
-    /** A slice in grey, with the intensities that an import gives it. */
+    /** Returns a greyscale slice, normalised as in an import. */
     public RawImage slice(int z) {
         float[] values = pictures.slices()[z];
         char[] levels = new char[values.length];

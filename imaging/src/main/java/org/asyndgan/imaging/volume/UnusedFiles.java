@@ -22,7 +22,7 @@ public final class UnusedFiles {
         return names.isEmpty();
     }
 
-    /** Counts under their reasons, each with the first names: {@code "2 hidden files (.a, .b)"}. */
+    /** Returns the count and first names per reason, such as {@code "2 hidden files (.a, .b)"}. */
     @Override
     public String toString() {
         return names.entrySet().stream()
@@ -41,11 +41,11 @@ public final class UnusedFiles {
     enum Reason {
         HIDDEN("hidden file", "hidden files"),
         BROKEN_LINK("broken link", "broken links"),
-        OTHER_KIND("file of another kind", "files of another kind"),
-        FOLDER("folder that is not looked into", "folders that are not looked into"),
-        LOOSE_SLICE("DICOM file outside of a patient's folder", "DICOM files outside of a patient's folder"),
+        OTHER_KIND("unsupported file", "unsupported files"),
+        FOLDER("unsearched folder", "unsearched folders"),
+        LOOSE_SLICE("DICOM file outside a patient folder", "DICOM files outside a patient folder"),
         NO_PIXELS("DICOM file without pixels", "DICOM files without pixels"),
-        GROUP("group of the file that is not read", "groups of the file that are not read"),
+        GROUP("unused HDF5 group", "unused HDF5 groups"),
         NO_IMAGE("label without an image", "labels without an image");
 
         private final String one;

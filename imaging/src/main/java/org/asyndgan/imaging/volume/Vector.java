@@ -1,6 +1,6 @@
 package org.asyndgan.imaging.volume;
 
-/** Arithmetic of points and directions in space, [3], mm. */
+/** Arithmetic on 3D points and directions, in mm. */
 final class Vector {
 
     private Vector() {}

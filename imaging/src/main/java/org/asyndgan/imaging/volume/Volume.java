@@ -11,7 +11,7 @@ import java.util.List;
  * @param sliceAxis the acquisition's slice axis
  * @param isInverted whether the smallest value is shown white
  * @param rounding the largest quantisation error of the stored values
- * @param voxels i runs fastest, then j, then k; in any unit, NaN where nothing was measured
+ * @param voxels i varies fastest, then j, then k; in any unit, NaN for missing values
  * @param remarks warnings for the user
  */
 @SuppressWarnings("ArrayRecordComponent") // handed from reader to writer, never compared
@@ -27,7 +27,7 @@ record Volume(
     /**
      * Extracts one slice.
      *
-     * @param order how columns, rows and slices run along i, j and k
+     * @param order maps columns, rows and slices to i, j and k
      * @return [rows · columns], row-major
      */
     float[] slice(AxisOrder order, int z) {
@@ -42,7 +42,7 @@ record Volume(
     /**
      * The voxel index of each pixel of a slice.
      *
-     * @param order how columns, rows and slices run along i, j and k
+     * @param order maps columns, rows and slices to i, j and k
      * @return [rows · columns], row-major
      */
     static int[] positions(Geometry geometry, AxisOrder order, int z) {

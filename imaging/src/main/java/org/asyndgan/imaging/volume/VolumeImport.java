@@ -22,8 +22,8 @@ import org.asyndgan.imaging.dataset.PngFile;
 /**
  * Converts volumes to a site folder: 16-bit PNG slices, PNG labels and a manifest with patient ids.
  *
- * <p>A {@link PercentileWindow} per slice or volume normalises intensities. Constant slices are skipped. {@code intake.txt}
- * records the processing. The folder appears atomically. Single-use.
+ * <p>A {@link PercentileWindow} per slice or volume normalises intensities. Constant slices are skipped.
+ * {@code intake.txt} records the processing. The folder appears atomically. Single-use.
  */
 public final class VolumeImport {
 
@@ -33,7 +33,7 @@ public final class VolumeImport {
 
     private final ImportSettings settings;
     private final StagedFolder target;
-    private final ImportNotes findings = new ImportNotes();
+    private final ImportNotes notes = new ImportNotes();
     private final List<String> rows = new ArrayList<>();
     private final Set<String> patients = new TreeSet<>();
     private final Set<String> writtenPatients = new TreeSet<>();
@@ -42,7 +42,7 @@ public final class VolumeImport {
     private int flat;
     private boolean withSplit;
 
-    /** @param out the parent of the site folder */
+    /** Creates an import that writes the site folder under {@code out}. */
     public VolumeImport(ImportSettings settings, Path out) {
         this.settings = settings;
         this.target = new StagedFolder(out, settings.site(), settings.overwrite());
@@ -59,14 +59,14 @@ public final class VolumeImport {
         try {
             read(from);
             finish(from);
-            findings.warnings().addAll(target.keep());
+            notes.warnings().addAll(target.keep());
             return report();
         } catch (OutOfMemoryError e) {
             throw new CodedException(
                     ErrorCode.VOLUME_TOO_LARGE,
                     "A volume of " + from + " does not fit into the "
                             + (Runtime.getRuntime().maxMemory() >> 20)
-                            + " MiB that Java has. Give Java more with JDK_JAVA_OPTIONS=-Xmx4g and import again.",
+                            + " MiB of Java heap. Raise the limit with JDK_JAVA_OPTIONS=-Xmx4g and import again.",
                     e);
         } catch (UncheckedIOException e) {
             throw target.unwritable(e.getCause());
@@ -79,22 +79,23 @@ public final class VolumeImport {
 
     private void read(Path from) {
         if (Files.isDirectory(from.resolve("images")) || NnUnet.isOne(from)) {
-            new VolumeSource(from, settings, findings).read(this::write);
+            new VolumeSource(from, settings, notes).read(this::write);
         } else if (Files.isRegularFile(from)
                 && NiftiFile.baseName(from.toString()).isPresent()) {
             throw new CodedException(
                     ErrorCode.NOTHING_TO_IMPORT,
                     from
-                            + " is a single NIfTI volume. Name the folder above images/PATIENT.nii.gz and labels/PATIENT.nii.gz.");
+                            + " is a single NIfTI volume. Specify the folder that contains images/PATIENT.nii.gz and"
+                            + " labels/PATIENT.nii.gz.");
         } else if (Files.isRegularFile(from)) {
-            new Hdf5Source(from, settings.modality(), findings).read(this::write);
+            new Hdf5Source(from, settings.modality(), notes).read(this::write);
         } else {
             throw new CodedException(
                     ErrorCode.NOTHING_TO_IMPORT,
-                    from + (Files.exists(from) ? " is" : " is not there; it should be")
+                    from + (Files.exists(from) ? " is" : " does not exist; it should be")
                             + (Files.exists(from) ? " neither an HDF5 file nor" : " an HDF5 file or")
-                            + " a folder with images/PATIENT.nii.gz or DICOM files in images/PATIENT, and with labels of"
-                            + " the same names in labels.");
+                            + " a folder with images/PATIENT.nii.gz or DICOM files in images/PATIENT, and with labels"
+                            + " of the same names in labels.");
         }
     }
 
@@ -117,12 +118,12 @@ public final class VolumeImport {
             }
         }
         if (settings.perVolume() && scan.slices() > 1) {
-            findings.facts().add(scan.patient() + ": window " + whole);
+            notes.facts().add(scan.patient() + ": window " + whole);
         }
         if (flat > flatBefore) {
-            findings.warnings()
+            notes.warnings()
                     .add("labelled slices of patient " + scan.patient()
-                            + " that show one value only and were left out: " + (flat - flatBefore));
+                            + " that are constant and were skipped: " + (flat - flatBefore));
         }
     }
 
@@ -227,18 +228,18 @@ public final class VolumeImport {
         if (rows.isEmpty()) {
             throw new CodedException(
                     ErrorCode.NOTHING_TO_IMPORT,
-                    "None of the " + scans + " slices of " + from + " is worth keeping: "
+                    "None of the " + scans + " slices of " + from + " can be imported: "
                             + (flat > 0
-                                    ? flat + " with labels show one value only, and the others have fewer than "
-                                            + settings.leastLabelled() + " labelled pixels. Look at the images."
+                                    ? flat + " labelled slices are constant, and the others have fewer than "
+                                            + settings.leastLabelled() + " labelled pixels. Check the images."
                                     : "all have fewer than " + settings.leastLabelled()
-                                            + " labelled pixels. Lower --least-labelled, or look at the labels."));
+                                            + " labelled pixels. Lower --least-labelled, or check the labels."));
         }
         patients.removeAll(writtenPatients);
         if (!patients.isEmpty()) {
-            findings.warnings()
+            notes.warnings()
                     .add("patients without a slice of " + settings.leastLabelled()
-                            + " labelled pixels (--least-labelled), of whom nothing was written: " + patients.size()
+                            + " labelled pixels (--least-labelled), which were skipped: " + patients.size()
                             + " ("
                             + UnusedFiles.some(patients) + ")");
         }
@@ -264,18 +265,18 @@ public final class VolumeImport {
         lines.add("from " + from.getFileName());
         lines.add("slices " + slices + " of " + scans);
         lines.add(settings.toString());
-        lines.add("intensities windowed to percentiles 0.5 and 99.5 of what was measured in each "
+        lines.add("intensities windowed to percentiles 0.5 and 99.5 of each "
                 + (settings.perVolume() ? "volume" : "slice")
                 + ", without NaN, infinities, padding and background; 16 bits");
         if (settings.outline()) {
             lines.add("outline of the head marked with " + OUTLINE);
         }
-        lines.add("labels aligned to images by position, at most " + Geometry.TOLERANCE
-                + " of a voxel's shortest edge off");
-        lines.addAll(findings.facts());
-        findings.warnings().forEach(warning -> lines.add("warning: " + warning));
-        if (!findings.unused().isEmpty()) {
-            lines.add("left aside: " + findings.unused());
+        lines.add("labels aligned to images by position, within " + Geometry.TOLERANCE
+                + " of the smallest voxel spacing");
+        lines.addAll(notes.facts());
+        notes.warnings().forEach(warning -> lines.add("warning: " + warning));
+        if (!notes.unused().isEmpty()) {
+            lines.add("skipped: " + notes.unused());
         }
         return String.join("\n", lines) + "\n";
     }
@@ -285,7 +286,7 @@ public final class VolumeImport {
                 slices,
                 scans,
                 target.folder(),
-                findings.unused().isEmpty() ? "" : findings.unused().toString(),
-                findings.warnings());
+                notes.unused().isEmpty() ? "" : notes.unused().toString(),
+                notes.warnings());
     }
 }

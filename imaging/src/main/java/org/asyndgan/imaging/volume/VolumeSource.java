@@ -35,12 +35,12 @@ final class VolumeSource {
     /** nnU-Net's channel suffix. */
     private static final Pattern CHANNEL = Pattern.compile("_\\d{4}$");
 
-    /** How BIDS names a subject's files: sub-01_ses-02_T1w. */
+    /** BIDS file names, such as sub-01_ses-02_T1w. */
     private static final Pattern SUBJECT = Pattern.compile("(sub-[A-Za-z0-9]+)(_.*)?");
 
     private final Path from;
     private final ImportSettings settings;
-    private final ImportNotes findings;
+    private final ImportNotes notes;
     private final List<Path> unreadImages = new ArrayList<>();
 
     /** The suffix of the folders being read: Tr, Ts or empty. */
@@ -49,20 +49,20 @@ final class VolumeSource {
     private String firstPatient = "";
     private Optional<Plane> firstPlane = Optional.empty();
 
-    VolumeSource(Path from, ImportSettings settings, ImportNotes findings) {
+    VolumeSource(Path from, ImportSettings settings, ImportNotes notes) {
         this.from = from;
         this.settings = settings;
-        this.findings = findings;
+        this.notes = notes;
     }
 
-    /** @throws CodedException ADG-630, 631, 634 or 635 if a volume is broken, lacks its labels or differs from them */
+    /** Reads all scans; fails with ADG-630, 631, 634 or 635 if a volume or its labels are invalid or missing. */
     void read(Consumer<Scan> consumer) {
         Set<String> used = new HashSet<>(Set.of(DatasetJson.FILE_NAME));
         NnUnet.endings(from).forEach(end -> used.addAll(List.of("images" + end, "labels" + end)));
-        for (Path other : Listing.of(from, "", findings.unused())) {
+        for (Path other : Listing.of(from, "", notes.unused())) {
             String name = Listing.name(other);
             if (!used.contains(name)) {
-                findings.unused().add(Files.isDirectory(other) ? Reason.FOLDER : Reason.OTHER_KIND, name);
+                notes.unused().add(Files.isDirectory(other) ? Reason.FOLDER : Reason.OTHER_KIND, name);
             }
         }
         for (String end : NnUnet.endings(from)) {
@@ -77,15 +77,16 @@ final class VolumeSource {
         labels.forEach((patient, file) -> {
             if (!images.containsKey(patient)) {
                 requireNoUnreadImage(patient, file);
-                findings.unused().add(Reason.NO_IMAGE, "labels" + ending + "/" + Listing.name(file));
+                notes.unused().add(Reason.NO_IMAGE, "labels" + ending + "/" + Listing.name(file));
             }
         });
         if (images.isEmpty()) {
             throw new CodedException(
                     ErrorCode.NOTHING_TO_IMPORT,
                     "There is nothing to import in " + folder("images")
-                            + ": no PATIENT.nii or .nii.gz (pairs of .hdr and .img are not read), and no folder PATIENT with DICOM files in it."
-                            + (findings.unused().isEmpty() ? "" : " Left aside: " + findings.unused() + "."));
+                            + ": no PATIENT.nii or .nii.gz (.hdr/.img pairs are not supported), and no folder PATIENT"
+                            + " with DICOM files in it." + (notes.unused().isEmpty() ? "" : " Skipped: "
+                            + notes.unused() + "."));
         }
         images.forEach((patient, file) -> consumer.accept(scan(patient, file, partner(patient, file, labels))));
     }
@@ -95,15 +96,15 @@ final class VolumeSource {
         for (Path entry : unreadImages) {
             String name = Listing.name(entry);
             if (name.equals(patient) || name.startsWith(patient + ".")) {
-                throw unfit("The image of " + label + " is not read: " + entry
-                        + (Files.isDirectory(entry) ? " is a folder without DICOM files" : " is no NIfTI file")
+                throw mismatch("The image of " + label + " cannot be imported: " + entry
+                        + (Files.isDirectory(entry) ? " is a folder without DICOM files" : " is not a NIfTI file")
                         + ". Save it as " + patient + ".nii.gz in " + folder("images")
                         + ", or remove the label");
             }
         }
     }
 
-    /** @param kind images or labels */
+    /** Resolves the {@code images} or {@code labels} folder. */
     private Path folder(String kind) {
         return from.resolve(kind + ending);
     }
@@ -111,13 +112,13 @@ final class VolumeSource {
     private Map<String, Path> patients(String kind) {
         Map<String, Path> patients = new TreeMap<>();
         if (Files.isDirectory(folder(kind))) {
-            for (Path entry : Listing.of(folder(kind), kind + ending + "/", findings.unused())) {
+            for (Path entry : Listing.of(folder(kind), kind + ending + "/", notes.unused())) {
                 patient(entry, kind).ifPresent(name -> {
                     Path other = patients.put(name, entry);
                     if (other != null) {
-                        throw unfit("Both " + other + " and " + entry + " would be of the patient " + name
-                                + ". Names that differ in their ending or in their Unicode form alone are one name;"
-                                + " leave one of the two");
+                        throw mismatch("Both " + other + " and " + entry + " map to the patient " + name
+                                + ". Names that differ only in extension or Unicode normalisation count as equal; keep"
+                                + " only one");
                     }
                 });
             }
@@ -132,7 +133,7 @@ final class VolumeSource {
                 isFolder ? Optional.of(name).filter(folder -> DicomSeries.isIn(entry)) : NiftiFile.baseName(name);
         if (patient.isEmpty()) {
             Reason ofFile = !isFolder && DicomFile.isOne(entry) ? Reason.LOOSE_SLICE : Reason.OTHER_KIND;
-            findings.unused().add(isFolder ? Reason.FOLDER : ofFile, kind + ending + "/" + name);
+            notes.unused().add(isFolder ? Reason.FOLDER : ofFile, kind + ending + "/" + name);
             if (kind.equals("images")) {
                 unreadImages.add(entry);
             }
@@ -144,18 +145,18 @@ final class VolumeSource {
         Path label = labels.get(patient);
         String withoutChannel = CHANNEL.matcher(patient).replaceFirst("");
         if (label == null && labels.containsKey(withoutChannel)) {
-            throw unfit("Volume " + file + " has no labels of its name, but there are some of " + withoutChannel
-                    + ": the suffix is nnU-Net's channel number. Keep one modality of each, and give the volumes the names"
-                    + " of their labels");
+            throw mismatch("Volume " + file + " has no matching labels, but there are labels for " + withoutChannel
+                    + ": the suffix is nnU-Net's channel number. Keep one modality per patient, and give the volumes"
+                    + " the names of their labels");
         }
         if (label == null) {
             String alike = labels.keySet().stream()
                     .filter(name -> name.equalsIgnoreCase(patient))
                     .findFirst()
-                    .map(name -> ", but one of " + name)
+                    .map(name -> ", but there is one for " + name)
                     .orElse("");
-            throw unfit("Volume " + file + " has no labels: there is no " + patient + ".nii or .nii.gz and no folder "
-                    + patient + " with DICOM files in " + folder("labels") + alike
+            throw mismatch("Volume " + file + " has no labels: there is no " + patient + ".nii or .nii.gz and no"
+                    + " folder " + patient + " with DICOM files in " + folder("labels") + alike
                     + ". Add it, or remove the volume");
         }
         return label;
@@ -167,7 +168,7 @@ final class VolumeSource {
         AxisOrder toLabel = onto(patient, file, pictures, label, truth);
         AxisOrder order = pictures.order.then(toLabel);
         int[][] labels =
-                LabelRounding.of(pictures.slices.length, z -> truth.slice(order, z), truth.rounding(), label, findings);
+                LabelRounding.of(pictures.slices.length, z -> truth.slice(order, z), truth.rounding(), label, notes);
         int width = pictures.geometry.size(pictures.order.axis(0));
         int height = pictures.geometry.size(pictures.order.axis(1));
         Matcher subject = SUBJECT.matcher(patient);
@@ -186,8 +187,8 @@ final class VolumeSource {
         Volume image = volume(file, "images/", Use.IMAGE);
         Geometry geometry = image.geometry();
         int sliceAxis = sliceAxis(patient, image);
-        findings.facts()
-                .add(patient + ": " + geometry.voxels() + " voxels of " + geometry.spacings() + " mm, cut "
+        notes.facts()
+                .add(patient + ": " + geometry.voxels() + " voxels of " + geometry.spacings() + " mm, sliced "
                         + (image.isPlaced() ? geometry.plane(sliceAxis) : "as stored"));
         clean(patient, image);
         AxisOrder order = geometry.pictures(sliceAxis);
@@ -200,18 +201,18 @@ final class VolumeSource {
 
     private Volume volume(Path path, String under, Use use) {
         Volume volume = Files.isDirectory(path)
-                ? DicomSeries.read(path, under + Listing.name(path) + "/", use, findings.unused())
+                ? DicomSeries.read(path, under + Listing.name(path) + "/", use, notes.unused())
                 : NiftiFile.read(path);
-        findings.warnings().addAll(volume.remarks());
+        notes.warnings().addAll(volume.remarks());
         return volume;
     }
 
     /** Replaces padding with NaN and inverts MONOCHROME1. */
     private void clean(String patient, Volume image) {
         float[] voxels = image.voxels();
-        CtPadding.clear(voxels).ifPresent(values -> findings.facts().add(patient + ": taken as padding: " + values));
+        CtPadding.clear(voxels).ifPresent(values -> notes.facts().add(patient + ": treated as padding: " + values));
         if (image.isInverted()) {
-            findings.facts().add(patient + ": intensities inverted (MONOCHROME1)");
+            notes.facts().add(patient + ": intensities inverted (MONOCHROME1)");
             for (int i = 0; i < voxels.length; i++) {
                 voxels[i] = -voxels[i];
             }
@@ -221,7 +222,7 @@ final class VolumeSource {
             unmeasured += Float.isNaN(voxel) ? 1 : 0;
         }
         if (unmeasured > 0) {
-            findings.facts().add(patient + ": voxels without a measurement, drawn black: " + unmeasured);
+            notes.facts().add(patient + ": voxels without a value, set to black: " + unmeasured);
         }
     }
 
@@ -235,14 +236,14 @@ final class VolumeSource {
         if (settings.plane().isPresent() && image.isPlaced() && !geometry.isSquareAcross(axis, SQUARE)) {
             throw new CodedException(
                     ErrorCode.NOTHING_TO_IMPORT,
-                    "Patient " + patient + " cannot be cut " + geometry.plane(axis) + ": its voxels are "
+                    "Patient " + patient + " cannot be resliced as " + geometry.plane(axis) + ": its voxels are "
                             + geometry.spacings()
-                            + " mm, so that the pixels would not be square. Import each plane from a"
+                            + " mm, so the pixels would not be square. Import each plane from a"
                             + " separate folder, without --plane, or resample the volume.");
         }
         if (!geometry.isSquareAcross(axis, SQUARE)) {
-            findings.warnings()
-                    .add("The pictures of patient " + patient + " are stretched: its voxels are " + geometry.spacings()
+            notes.warnings()
+                    .add("The slices of patient " + patient + " are stretched: its voxels are " + geometry.spacings()
                             + " mm");
         }
         return axis;
@@ -257,9 +258,8 @@ final class VolumeSource {
             throw new CodedException(
                     ErrorCode.NOTHING_TO_IMPORT,
                     "The slices of patient " + firstPatient + " are " + firstPlane.get() + " and those of patient "
-                            + patient + " " + plane + ", but a network sees one plane at a site. Import those of each"
-                            + " plane from a folder of their own. Only nearly isotropic volumes can be resliced"
-                            + " with --plane.");
+                            + patient + " " + plane + ", but a site must use a single plane. Import each plane from a"
+                            + " separate folder. Only nearly isotropic volumes can be resliced with --plane.");
         }
     }
 
@@ -267,32 +267,32 @@ final class VolumeSource {
         boolean isPlaced = pictures.isPlaced;
         String both = "Volume " + file + " and its labels " + label;
         if (isPlaced != truth.isPlaced()) {
-            throw unfit(both + " cannot be aligned: only the " + (isPlaced ? "volume" : "labels")
-                    + " says where its voxels lie. Save both with orientation and position");
+            throw mismatch(both + " cannot be aligned: only the " + (isPlaced ? "volume" : "labels")
+                    + " file has a position. Save both with orientation and position");
         }
         if (!isPlaced && (!settings.byIndex() || Files.isDirectory(file) != Files.isDirectory(label))) {
-            throw unfit(both + " do not say where their voxels lie (NIfTI: sform_code and qform_code are 0; DICOM: no"
+            throw mismatch(both + " have no spatial position (NIfTI: sform_code and qform_code are 0; DICOM: no"
                     + " position, orientation or pixel spacing). Save them with orientation and position, or, if you"
-                    + " know that they are stored alike, take them voxel by voxel with import --by-index");
+                    + " know that their voxel order is the same, match them with import --by-index");
         }
         AxisOrder along = pictures.geometry.along(truth.geometry());
         pictures.geometry.differenceTo(truth.geometry(), along).ifPresent(difference -> {
-            throw unfit(both + " are not on the same voxel grid: they differ in " + difference
+            throw mismatch(both + " are not on the same voxel grid: they differ in " + difference
                     + ". Resample the labels to the image, by nearest neighbour, or export both again");
         });
         if (!isPlaced) {
-            findings.facts().add(patient + ": labels matched to the image voxel by voxel (--by-index)");
+            notes.facts().add(patient + ": labels matched to the image voxel by voxel (--by-index)");
         } else if (!along.isStraight()) {
-            findings.facts().add(patient + ": labels reoriented to the image");
+            notes.facts().add(patient + ": labels reoriented to the image");
         }
         return along;
     }
 
-    private static CodedException unfit(String what) {
+    private static CodedException mismatch(String what) {
         return new CodedException(ErrorCode.GRID_MISMATCH, what + ".");
     }
 
-    /** @param order how columns, rows and slices run along the voxels of the geometry */
-    @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
+    /** The slices of a volume; {@code order} maps their columns, rows and slices to the voxel axes. */
+    @SuppressWarnings("ArrayRecordComponent") // passed through, never compared
     record Pictures(Geometry geometry, boolean isPlaced, AxisOrder order, float[][] slices) {}
 }

@@ -236,7 +236,7 @@ class DatasetFolderTest {
         manifest("file,site", "00.png,mercy");
 
         assertThat(DatasetFolder.open(root).sites().get(0).leftAside().words())
-                .isEqualTo("4 not named in the manifest");
+                .isEqualTo("4 not listed in the manifest");
     }
 
     @Nested
@@ -246,15 +246,15 @@ class DatasetFolderTest {
         void aMissingFolder() {
             refused(
                     () -> DatasetFolder.open(root.resolve("nowhere")),
-                    "There is no folder " + root.resolve("nowhere") + ". Name a folder with images and labels in it, or"
-                            + " one with several such folders, one a site. (ADG-201)");
+                    "There is no folder " + root.resolve("nowhere") + ". Specify a folder with the subfolders images"
+                            + " and labels, or a parent folder with one such folder per site. (ADG-201)");
         }
 
         @Test
         void aFolderWithoutSites() {
             refused(
                     () -> DatasetFolder.open(root),
-                    "Folder " + root + " holds no site. Each site is a folder with the folders images and labels in it."
+                    "Folder " + root + " contains no site. A site is a folder with the subfolders images and labels."
                             + " (ADG-202)");
         }
 
@@ -264,7 +264,7 @@ class DatasetFolderTest {
 
             refused(
                     () -> DatasetFolder.open(root),
-                    "Folder " + root.resolve("mercy") + " has no folder images. A site's folder holds images/NAME.png"
+                    "Folder " + root.resolve("mercy") + " has no folder images. A site folder contains images/NAME.png"
                             + " and labels/NAME.png, paired by name; TIFF and JPEG also work. (ADG-202)");
         }
 
@@ -275,7 +275,7 @@ class DatasetFolderTest {
 
             refused(
                     () -> DatasetFolder.open(root),
-                    "Folder " + root.resolve("mercy/images") + " holds no PNG, TIFF or JPEG file. A site needs images,"
+                    "Folder " + root.resolve("mercy/images") + " contains no PNG, TIFF or JPEG file. A site needs images,"
                             + " each with its label; ./asyndgan import creates them from NIfTI and DICOM files. (ADG-203)");
         }
 
@@ -286,7 +286,7 @@ class DatasetFolderTest {
 
             refused(
                     () -> SiteFolder.open(root.resolve("mercy")),
-                    "Manifest " + root.resolve("mercy/manifest.csv") + " names no image of site mercy. Add its images,"
+                    "Manifest " + root.resolve("mercy/manifest.csv") + " lists no images for site mercy. Add its images,"
                             + " or remove the manifest to use all files. (ADG-203)");
         }
 
@@ -297,9 +297,8 @@ class DatasetFolderTest {
 
             refused(
                     () -> SiteFolder.open(root),
-                    "Image " + root.resolve("images/01.png") + " has no label: there is no 01 with an extension of PNG,"
-                            + " TIFF or JPEG in " + root.resolve("labels")
-                            + ". Add the label, or remove the image. (ADG-204)");
+                    "Image " + root.resolve("images/01.png") + " has no label: there is no 01 with a PNG, TIFF or JPEG"
+                            + " extension in " + root.resolve("labels") + ". Add the label, or remove the image. (ADG-204)");
         }
 
         @Test
@@ -309,9 +308,8 @@ class DatasetFolderTest {
 
             refused(
                     () -> SiteFolder.open(root),
-                    "Label " + root.resolve("labels/01.png") + " has no image: there is no 01 with an extension of PNG,"
-                            + " TIFF or JPEG in " + root.resolve("images")
-                            + ". Add the image, or remove the label. (ADG-204)");
+                    "Label " + root.resolve("labels/01.png") + " has no image: there is no 01 with a PNG, TIFF or JPEG"
+                            + " extension in " + root.resolve("images") + ". Add the image, or remove the label. (ADG-204)");
         }
 
         @Test
@@ -332,9 +330,9 @@ class DatasetFolderTest {
 
             refused(
                     () -> SiteFolder.open(root.resolve("mercy")).require(Split.TEST, 1),
-                    "Site mercy has 0 test pairs, but 1 or more are needed. Add images with labels, or mark more of"
-                            + " them \"test\" in the manifest's column split; without that column every fifth pair is"
-                            + " a test pair. (ADG-208)");
+                    "Site mercy has 0 test cases, but 1 or more are needed. Add images with labels, or mark more of"
+                            + " them \"test\" in the manifest's split column. Without that column, every fifth case is"
+                            + " a test case. (ADG-208)");
         }
 
         @Test
@@ -389,8 +387,8 @@ class DatasetFolderTest {
             refused(
                     () -> SiteFolder.open(everything),
                     "Folder " + everything
-                            + " is the file system root, not a site folder. Name the folder that holds the site's images"
-                            + " and labels. (ADG-201)");
+                            + " is the file system root, not a site folder. Specify the folder that contains the"
+                            + " site's images and labels. (ADG-201)");
         }
 
         @Test
@@ -414,7 +412,7 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root),
                     "Lines 2 and 3 of manifest " + root.resolve("manifest.csv")
-                            + " name two images that would have one label, " + root.resolve("mercy/labels/00.png")
+                            + " list two images that would share the label " + root.resolve("mercy/labels/00.png")
                             + ". Give each image a unique name and its own label. (ADG-213)");
         }
 
@@ -436,8 +434,8 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root),
                     "Manifest " + root.resolve("manifest.csv")
-                            + " has no column file in its first line. It seems to be separated by semicolons: save it"
-                            + " with commas. Its columns are file, site, split and patient, separated by commas."
+                            + " has no file column in its header. It seems to be separated by semicolons: save it"
+                            + " with commas. The supported columns are file, site, split and patient, separated by commas."
                             + " (ADG-212)");
         }
 
@@ -448,8 +446,8 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root),
                     "Manifest " + root.resolve("manifest.csv")
-                            + " is not written in UTF-8. Save it as \"CSV UTF-8\", as"
-                            + " spreadsheets call it, or convert it with iconv -f WINDOWS-1252 -t UTF-8. (ADG-212)");
+                            + " is not encoded in UTF-8. Save it as \"CSV UTF-8\" in your spreadsheet, or convert it"
+                            + " with iconv -f WINDOWS-1252 -t UTF-8. (ADG-212)");
         }
 
         @Test
@@ -473,9 +471,8 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root),
                     "Line 3 of manifest " + root.resolve("manifest.csv")
-                            + " names ../../mercy/images/00.png, which lies"
-                            + " outside of the site's folder " + root.resolve("st-mary/images")
-                            + ". A site uses its own images alone: name a file in that folder. (ADG-211)");
+                            + " names ../../mercy/images/00.png, which is outside the site folder "
+                            + root.resolve("st-mary/images") + ". A site can only use images inside that folder. (ADG-211)");
         }
 
         @Test
@@ -484,9 +481,9 @@ class DatasetFolderTest {
 
             refused(
                     () -> DatasetFolder.open(root),
-                    "\"Uniklinik Köln\" cannot name a site: use lower-case letters, digits, '-' and '_', at most 60,"
-                            + " starting with a letter or digit. Rename its folder in " + root
-                            + ", and its lines in a manifest. (ADG-218)");
+                    "\"Uniklinik Köln\" is not a valid site name: use up to 60 lower-case letters, digits, '-' and"
+                            + " '_', starting with a letter or digit. Rename its folder in " + root + " and update the"
+                            + " manifest, if any. (ADG-218)");
         }
 
         @Test
@@ -496,8 +493,8 @@ class DatasetFolderTest {
 
             refused(
                     () -> DatasetFolder.open(root),
-                    "Manifest " + root.resolve("manifest.csv") + " has no column site, but stands above the sites'"
-                            + " folders. Add the column, or put a manifest into each site's folder. (ADG-212)");
+                    "Manifest " + root.resolve("manifest.csv") + " is in the parent of the site folders but has no"
+                            + " site column. Add the column, or put a manifest into each site's folder. (ADG-212)");
         }
 
         @Test
@@ -507,8 +504,8 @@ class DatasetFolderTest {
 
             refused(
                     () -> DatasetFolder.open(root),
-                    "Line 2 of manifest " + root.resolve("manifest.csv") + " has 3 fields, but the first line names 2"
-                            + " columns. Put a field with commas between double quotes. (ADG-212)");
+                    "Line 2 of manifest " + root.resolve("manifest.csv") + " has 3 fields, but the header has 2"
+                            + " columns. Enclose fields that contain commas in double quotes. (ADG-212)");
         }
 
         @Test
@@ -518,8 +515,8 @@ class DatasetFolderTest {
 
             refused(
                     () -> DatasetFolder.open(root),
-                    "Line 2 of manifest " + root.resolve("manifest.csv") + " has the split \"tuning\". Write train,"
-                            + " validation or test, or a word that begins with train, val or test. (ADG-212)");
+                    "Line 2 of manifest " + root.resolve("manifest.csv") + " has the split \"tuning\". Use train,"
+                            + " validation or test, or a word that starts with train, val or test. (ADG-212)");
         }
 
         @Test
@@ -532,8 +529,8 @@ class DatasetFolderTest {
                     () -> DatasetFolder.open(root),
                     "The folders [test, train, val] in " + root
                             + " are splits of one data set, not sites: each would"
-                            + " be trained on. Put their images into one site's folder, and a manifest.csv beside them with"
-                            + " the columns file and split. (ADG-202)");
+                            + " be trained on. Move their images into one site folder and add a manifest.csv with the"
+                            + " columns file and split. (ADG-202)");
         }
 
         @Test
@@ -544,7 +541,7 @@ class DatasetFolderTest {
 
             refused(
                     () -> DatasetFolder.open(root),
-                    "Folder " + root.resolve("st-mary") + " has a folder Images where one named images is expected."
+                    "Folder " + root.resolve("st-mary") + " has a folder Images but images is expected."
                             + " Rename it. (ADG-202)");
         }
 

@@ -61,7 +61,7 @@ class DatasetJsonTest {
                 .isInstanceOf(DatasetException.class)
                 .hasMessageStartingWith(folder.resolve("dataset.json")
                         + " is not an nnU-Net v2 dataset.json: Missing required creator property 'file_ending'")
-                .hasMessageEndingWith("It needs channel_names, labels (one whole number a name), numTraining and"
+                .hasMessageEndingWith("It needs channel_names, labels (one integer per name), numTraining and"
                         + " file_ending. (ADG-221)");
     }
 
@@ -73,7 +73,7 @@ class DatasetJsonTest {
                  "file_ending": ".png"}
                 """);
 
-        assertThatThrownBy(() -> DatasetJson.in(folder)).hasMessageContaining("one whole number a name");
+        assertThatThrownBy(() -> DatasetJson.in(folder)).hasMessageContaining("one integer per name");
     }
 
     private void write(String json) throws IOException {

@@ -16,7 +16,7 @@ class DatasetSettingsTest {
     void refusesAWindowLargerThanTheScaledImage() {
         assertThatThrownBy(() -> new DatasetSettings(64, Fit.CROP, 32, 1, IntensityScaling.NONE, Augmentation.NONE))
                 .hasMessage("Images scaled to a load size of 32 pixels are smaller than the image size, 64; set"
-                        + " --image-load-size to 64 or more, or to 0 for the files' own resolution");
+                        + " --image-load-size to 64 or more, or to 0 for the native resolution");
     }
 
     @Test
@@ -30,6 +30,6 @@ class DatasetSettingsTest {
     @Test
     void refusesTwoChannels() {
         assertThatThrownBy(() -> DatasetSettings.resized(64).withChannels(2))
-                .hasMessage("Images have 1 or 3 channels, not 2; set 1, 3, or 0 to let the images decide");
+                .hasMessage("Images must have 1 or 3 channels, not 2; set --image-channels to 1 or 3");
     }
 }

@@ -119,7 +119,7 @@ class ImageFileTest {
                 .isInstanceOf(DatasetException.class)
                 .hasMessage(
                         "File " + file + " cannot be read: it is not a PNG, TIFF or JPEG. Save it again as PNG, TIFF or"
-                                + " JPEG with 8 or 16 bits a sample. (ADG-206)");
+                                + " JPEG with 8 or 16 bits per sample. (ADG-206)");
     }
 
     @Test
@@ -130,7 +130,7 @@ class ImageFileTest {
         Files.write(file, Arrays.copyOf(whole, whole.length / 2));
 
         assertThatThrownBy(() -> ImageFile.read(file))
-                .hasMessage("File " + file + " cannot be read: it is truncated: it ends before its image does. Copy"
+                .hasMessage("File " + file + " cannot be read: it is truncated. Copy"
                         + " it again from its source. (ADG-206)");
     }
 
@@ -140,8 +140,9 @@ class ImageFileTest {
         Files.write(file, "RIFF\u0012\0\0\0WEBPVP8L".getBytes(StandardCharsets.ISO_8859_1));
 
         assertThatThrownBy(() -> ImageFile.read(file))
-                .hasMessage("File " + file + " cannot be read: it is a WebP image, and WebP is not read. Convert it to"
-                        + " PNG, such as with dwebp IN.webp -o OUT.png (package webp of Debian and Ubuntu). (ADG-206)");
+                .hasMessage("File " + file + " cannot be read: it is a WebP image, which is not supported. Convert it"
+                        + " to PNG, for example with dwebp IN.webp -o OUT.png (package webp of Debian and Ubuntu)."
+                        + " (ADG-206)");
     }
 
     @Test

@@ -27,7 +27,7 @@ class LabelReaderTest {
         DatasetSummary.Site site = summary(LabelMapping.NONE);
 
         assertThat(site.labelValues()).containsExactly(0, 1, 7);
-        assertThat(site.notes()).containsExactly("labels are the indices of their palettes");
+        assertThat(site.notes()).containsExactly("labels are read as palette indices");
     }
 
     @Test
@@ -73,7 +73,7 @@ class LabelReaderTest {
         TestImages.rgb(image("a"), 2, new int[12]);
         TestImages.rgb(label("a"), 2, 0, 0, 0, 1, 2, 3, 0, 0, 0, 0, 0, 0);
 
-        refused("Label " + label("a") + " is in colour. A label holds one number a pixel, its class: save it as grey or"
+        refused("Label " + label("a") + " is in colour. Labels need one integer class per pixel: save it as greyscale or"
                 + " with a palette. (ADG-215)");
     }
 
@@ -130,7 +130,7 @@ class LabelReaderTest {
         DatasetSummary.Site site = summary(LabelMapping.NONE);
 
         assertThat(site.foreground()).isEqualTo(1.0 / 16);
-        assertThat(site.notes()).containsExactly("1 labels say that 0 is white and are taken as stored");
+        assertThat(site.notes()).containsExactly("1 labels are WhiteIsZero TIFFs and are read without inversion");
     }
 
     @Test
@@ -170,7 +170,7 @@ class LabelReaderTest {
         TestImages.site(root.resolve("mercy"), 1);
 
         assertThatThrownBy(() -> DatasetFolder.open(root).with(LabelMapping.parse(List.of("Mercy:255=1"))))
-                .hasMessage("The rules for label values name the site Mercy, but " + root + " has only mercy. Use the"
+                .hasMessage("The label mapping names the site Mercy, but " + root + " has only mercy. Use the"
                         + " site's folder name in --label-map. (ADG-219)");
     }
 
@@ -178,8 +178,8 @@ class LabelReaderTest {
     void refusesWhatIsNoRule() {
         assertThatThrownBy(() -> LabelMapping.parse(List.of("255:1")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("\"255:1\" is not a --label-map rule; write VALUE=CLASS, such as 255=1, FROM-TO=CLASS for"
-                        + " a range, and SITE: before it for one site alone");
+                .hasMessage("\"255:1\" is not a valid --label-map rule; use VALUE=CLASS, such as 255=1, FROM-TO=CLASS for"
+                        + " a range, and the prefix SITE: for a single site");
     }
 
     private void pair(String name, java.awt.image.BufferedImage label) {

@@ -47,14 +47,14 @@ class NnUnetTest {
     }
 
     @Test
-    void testImagesWithoutLabelsAreLeftAside() throws IOException {
+    void testImagesWithoutLabelsAreSkipped() throws IOException {
         Path mercy = dataset("Dataset001_Mercy", "Tr", 5, "\"background\": 0, \"cell\": 1");
         TestImages.grey(mercy.resolve("imagesTs/t_0000.png"), 2, 1, 2, 3, 4);
 
         SiteFolder site = SiteFolder.open(mercy);
 
         assertThat(site.pairs(Split.TEST)).hasSize(1);
-        assertThat(site.leftAside().words()).isEqualTo("1 beside images and labels");
+        assertThat(site.leftAside().words()).isEqualTo("1 outside images and labels");
     }
 
     @Test
@@ -91,8 +91,8 @@ class NnUnetTest {
                     .isInstanceOf(DatasetException.class)
                     .hasMessage(
                             "Image " + mercy.resolve("imagesTr/c_0_0001.png") + " is an additional channel of case c_0,"
-                                    + " but only one file per case is supported, grey or RGB. Keep the channel that matters most, as"
-                                    + " c_0_0000. (ADG-222)");
+                                    + " but only one file per case is supported, grey or RGB. Keep the channel that"
+                                    + " matters most, as c_0_0000. (ADG-222)");
         }
 
         @Test
@@ -126,11 +126,11 @@ class NnUnetTest {
 
             assertThat(seriousWarnings())
                     .contains(
-                            "Site mercy: its dataset.json names no class of the label values 2. Name them, or map them"
+                            "Site mercy: its dataset.json has no class name for the label values 2. Name them, or map them"
                                     + " with --label-map.")
                     .contains(
-                            "Site mercy: nnU-Net ignores the pixels of label value 1, and here they would be a class. Make"
-                                    + " them background with --label-map 1=0, or another class.");
+                            "Site mercy: nnU-Net ignores the pixels of label value 1, but here they would form a"
+                                    + " class. Map them to the background with --label-map 1=0, or to another class.");
         }
 
         private List<String> seriousWarnings(String... rules) {

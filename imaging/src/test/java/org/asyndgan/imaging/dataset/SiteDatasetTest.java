@@ -38,8 +38,8 @@ class SiteDatasetTest {
         assertThatThrownBy(() -> WorkingCase.samples(file, 3, 30_000, 30_000))
                 .isInstanceOf(DatasetException.class)
                 .hasMessage(
-                        "Image " + root.resolve("0.png") + " is 30000 x 30000 pixels, more in 3 channels than can be"
-                                + " held at once. Cut it into smaller images, or use --image-fit resize. (ADG-206)");
+                        "Image " + root.resolve("0.png") + " is 30000 x 30000 pixels, which in 3 channels exceeds the"
+                                + " maximum array size. Split it into smaller images, or use --image-fit resize. (ADG-206)");
     }
 
     @Nested
@@ -150,7 +150,7 @@ class SiteDatasetTest {
 
         @Test
         void printsCountsOnly() {
-            assertThat(load(PLAIN)).hasToString("site " + root.getFileName() + ": 4 training and 1 test pairs");
+            assertThat(load(PLAIN)).hasToString("site " + root.getFileName() + ": 4 training and 1 test cases");
         }
 
         @Test
@@ -174,7 +174,7 @@ class SiteDatasetTest {
 
             refused(
                     () -> load(PLAIN),
-                    "Label " + root.resolve("labels/a.png") + " holds the value 128, which is not among the run's label"
+                    "Label " + root.resolve("labels/a.png") + " contains the value 128, which is not among the run's label"
                             + " values 0, 255. Every value is a class: use the same values at every site, or list them"
                             + " all in --image-labels. (ADG-207)");
         }
@@ -240,7 +240,7 @@ class SiteDatasetTest {
                     () -> load(PLAIN),
                     "File " + root.resolve("images/00.png")
                             + " cannot be read: it is not a PNG, TIFF or JPEG. Save it again"
-                            + " as PNG, TIFF or JPEG with 8 or 16 bits a sample. (ADG-206)");
+                            + " as PNG, TIFF or JPEG with 8 or 16 bits per sample. (ADG-206)");
         }
 
         private void refused(ThrowingCallable call, String message) {

@@ -61,7 +61,7 @@ class ImageDecoderTest {
 
         assertThatThrownBy(() -> ImageDecoder.read(file))
                 .isInstanceOf(UnreadableException.class)
-                .hasMessage("its samples are whole numbers of 12 bits, but only 8 or 16 are supported");
+                .hasMessage("its samples are integers of 12 bits, but only 8 or 16 are supported");
     }
 
     /** Its last tag, the length of the samples, would be two numbers beyond the end: the decoder fails by a cast. */
@@ -77,7 +77,7 @@ class ImageDecoderTest {
 
         assertThatThrownBy(() -> ImageDecoder.read(file))
                 .isInstanceOf(UnreadableException.class)
-                .hasMessage("it is truncated: it ends before its image does");
+                .hasMessage("it is truncated");
     }
 
     @Test
@@ -204,8 +204,8 @@ class ImageDecoderTest {
     void refusesWholeNumbersOf32Bits() {
         refused(
                 TiffBytes.of(1, 1, 32, 1, 0, 0, 0),
-                "its samples are whole numbers of 32 bits, but only 8 or 16 are supported",
-                "Save it again as PNG, TIFF or JPEG with 8 or 16 bits a sample.");
+                "its samples are integers of 32 bits, but only 8 or 16 are supported",
+                "Save it again as PNG, TIFF or JPEG with 8 or 16 bits per sample.");
     }
 
     @Test
@@ -213,11 +213,11 @@ class ImageDecoderTest {
         String remedy = "Save the relevant channel as grey, or three of them as RGB.";
         refused(
                 TiffBytes.of(1, 1, 8, 1, 2).tag(277, 2).tag(338, 0),
-                "it has 2 channels that are neither grey nor red, green and blue",
+                "it has 2 channels that are neither greyscale nor RGB",
                 remedy);
         refused(
                 TiffBytes.of(1, 1, 8, 1, 2, 3, 4, 5).tag(277, 5),
-                "it has 5 channels that are neither grey nor red, green and blue",
+                "it has 5 channels that are neither greyscale nor RGB",
                 remedy);
     }
 
@@ -240,7 +240,7 @@ class ImageDecoderTest {
         refused(
                 TiffBytes.of(1, 1, 8, 1, 2, 3, 4).tag(277, 4).tag(262, 5),
                 "its colours are CMYK",
-                "Convert it to RGB or grey, such as with ImageMagick: convert FILE -colorspace sRGB OUT.");
+                "Convert it to RGB or grey, for example with ImageMagick: convert FILE -colorspace sRGB OUT.");
     }
 
     @ParameterizedTest
@@ -265,7 +265,7 @@ class ImageDecoderTest {
         assertThatThrownBy(() -> ImageDecoder.read(file))
                 .isInstanceOfSatisfying(UnreadableException.class, refusal -> assertThat(refusal.remedy())
                         .isEqualTo("Copy it again from its source."))
-                .hasMessage("it is truncated: it ends before its image does");
+                .hasMessage("it is truncated");
     }
 
     private static byte[] noise(String kind) throws IOException {

@@ -31,7 +31,7 @@ public final class TiffBytes {
         tags.put(279, samples.length);
     }
 
-    /** @param samples row by row; bytes of 8 bits, or rows of packed bits */
+    /** Creates a TIFF from row-major samples: 8-bit values, or rows of packed bits. */
     public static TiffBytes of(int height, int width, int bits, int... samples) {
         byte[] bytes = new byte[samples.length];
         for (int i = 0; i < bytes.length; i++) {

@@ -78,6 +78,6 @@ class DihedralTest {
 
     @Test
     void refusesAnElementThatDoesNotExist() {
-        assertThatThrownBy(() -> new Dihedral(8)).hasMessage("A square has the symmetries 0 to 7, not 8");
+        assertThatThrownBy(() -> new Dihedral(8)).hasMessage("The symmetry index must be 0 to 7, not 8");
     }
 }

@@ -6,7 +6,9 @@ import org.junit.jupiter.api.Test;
 
 class MaskRecombinationTest {
 
-    /** A lesion at the same place beside the middle of its outline, cut where the outline ends; the old one is healed. */
+    /**
+     * A lesion at the same place beside the middle of its outline, cut where the outline ends; the old one is healed.
+     */
     @Test
     void putsTheLesionOfOneCaseIntoTheOutlineOfAnother() {
         LabelMap outline = mask(3, "0000", "0120", "0110", "0000");

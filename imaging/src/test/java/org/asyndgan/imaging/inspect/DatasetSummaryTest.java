@@ -49,7 +49,7 @@ class DatasetSummaryTest {
 
         assertThatThrownBy(this::summary)
                 .isInstanceOf(DatasetException.class)
-                .hasMessageStartingWith("The labels under " + root + " hold 128 different values beside 0, but each"
+                .hasMessageStartingWith("The labels under " + root + " contain 128 different values besides 0, but each"
                         + " value is a class and the limit is 128.");
     }
 
@@ -100,8 +100,8 @@ class DatasetSummaryTest {
         assertThatThrownBy(this::summary)
                 .isInstanceOf(DatasetException.class)
                 .hasMessage(
-                        "The labels under " + root + " hold only the value 0, the background. At least one label must"
-                                + " mark something with another value. (ADG-214)");
+                        "The labels under " + root + " contain only the value 0, the background. At least one label"
+                                + " must contain a foreground value. (ADG-214)");
     }
 
     @Test
@@ -113,11 +113,11 @@ class DatasetSummaryTest {
 
         assertThatThrownBy(this::summary)
                 .isInstanceOf(DatasetException.class)
-                .hasMessage("With label " + root.resolve("mercy/labels/a.png") + " the labels of its site hold 256"
-                        + " different values, but each value is a class and the limit is 128. If values number single objects"
-                        + " (instance masks), make them one class with --label-map 1-65535=1; if they are parts of an"
-                        + " anatomy, join or leave out some, such as with --label-map 1-90=1,91-65535=0; if the labels went"
-                        + " through a JPEG or were scaled, export them again with one value a class. (ADG-214)");
+                .hasMessage("With label " + root.resolve("mercy/labels/a.png") + ", the site's labels contain 256"
+                        + " different values, but each value is a class and the limit is 128. If the values are"
+                        + " instance ids, merge them with --label-map 1-65535=1; if they are anatomical structures,"
+                        + " merge or drop some, for example with --label-map 1-90=1,91-65535=0; if the labels were"
+                        + " JPEG-compressed or resized, export them again with one value per class. (ADG-214)");
     }
 
     private DatasetSummary summary() {

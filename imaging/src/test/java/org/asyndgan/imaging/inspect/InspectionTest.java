@@ -30,14 +30,14 @@ class InspectionTest {
         assertThat(inspection.isUsable()).isTrue();
         assertThat(inspection.lines().get(0))
                 .isEqualTo(
-                        SamplesTest.SAMPLES + ": 4 sites, 147 training and 39 test pairs, colour, label values 0, 255");
+                        SamplesTest.SAMPLES + ": 4 sites, 147 training and 39 test cases, colour, label values 0, 255");
         assertThat(inspection.lines().get(1))
                 .isEqualTo(
                         "  cytology: 39 train, 9 test; 128 x 128 px; 8 bits, 30 to 254; labels [0, 255], 5.3 % of the"
                                 + " pixels above 0");
         assertThat(inspection.all())
                 .last()
-                .isEqualTo("Grey where other sites are in colour: cytology, fluorescence-a, fluorescence-b.");
+                .isEqualTo("These sites are greyscale while others are in colour: cytology, fluorescence-a, fluorescence-b.");
     }
 
     @Test
@@ -45,7 +45,7 @@ class InspectionTest {
         assertThat(Inspection.of(SamplesTest.SAMPLES.resolve("tissue"), LabelMapping.NONE)
                         .all())
                 .last()
-                .isEqualTo("Nothing looks wrong.");
+                .isEqualTo("No problems found.");
     }
 
     @Test
@@ -58,7 +58,7 @@ class InspectionTest {
         assertThat(Inspection.of(root, LabelMapping.NONE).all())
                 .contains(
                         "Site mercy: 1 patients are both in and outside the test set; this leakage inflates test scores.",
-                        "Site mercy has 2 training pairs, few for a discriminator; use --image-fit crop with"
+                        "Site mercy has 2 training cases, which is few for a discriminator; use --image-fit crop with"
                                 + " --image-views above 1.");
     }
 
@@ -68,8 +68,8 @@ class InspectionTest {
 
         assertThat(inspection.isUsable()).isFalse();
         assertThat(inspection.all())
-                .containsExactly("Folder " + root + " holds no site. Each site is a folder with the folders images and"
-                        + " labels in it. (ADG-202)");
+                .containsExactly("Folder " + root + " contains no site. A site is a folder with the subfolders images"
+                        + " and labels. (ADG-202)");
     }
 
     @Nested
@@ -94,7 +94,7 @@ class InspectionTest {
             manifest("00.png,mercy,p1,train", "00.png,st-mary,p1,test");
 
             assertThat(serious())
-                    .containsExactly("1 patients have test pairs at one site and others at another; this leakage"
+                    .containsExactly("1 patients have test cases at one site and others at another; this leakage"
                             + " inflates test scores. If they are different people, give them different ids.");
         }
 
@@ -106,7 +106,7 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/labels/04.png"), 8, marked(255));
 
             assertThat(serious())
-                    .containsExactly("1 images are pixel for pixel the same in training and test; this leakage"
+                    .containsExactly("1 images are identical in the training and test sets; this leakage"
                             + " inflates test scores. Remove the duplicates.");
         }
 
@@ -126,9 +126,9 @@ class InspectionTest {
 
             assertThat(serious())
                     .containsExactly(
-                            "1 test images have, pixel for pixel, the mask of a training image, which suggests the same"
+                            "1 test images have exactly the same mask as a training image, which suggests the same"
                                     + " patient; this leakage inflates test scores. Give scans of one patient the same"
-                                    + " name in the column patient of a manifest.csv, or keep one scan of each.");
+                                    + " id in the patient column of manifest.csv, or keep one scan per patient.");
         }
 
         @Test
@@ -137,7 +137,7 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/images/04.png"), 8, image(2));
             TestImages.grey(root.resolve("mercy/labels/04.png"), 8, marked(255));
 
-            assertThat(inspection().lines()).contains("  The same picture twice: mercy/02 and mercy/04");
+            assertThat(inspection().lines()).contains("  Duplicate images: mercy/02 and mercy/04");
         }
 
         @Test
@@ -148,7 +148,7 @@ class InspectionTest {
             assertThat(serious())
                     .containsExactly(
                             "Sites mercy and st-mary have no label value above 0 in common ([0, 255] and [0, 1])."
-                                    + " If they mean the same classes, say so with --label-map, such as st-mary:1=255.");
+                                    + " If they mean the same classes, remap them with --label-map, such as st-mary:1=255.");
         }
 
         @Test
@@ -160,7 +160,7 @@ class InspectionTest {
             assertThat(serious())
                     .containsExactly(
                             "Site mercy stores the foreground as 1 in some labels and as 255 in others; if they are"
-                                    + " one class, say so with --label-map 255=1.");
+                                    + " one class, merge them with --label-map 255=1.");
         }
 
         @Test
@@ -171,7 +171,7 @@ class InspectionTest {
             }
 
             assertThat(serious())
-                    .containsExactly("Site mercy: every image has one value throughout. Export the images again.");
+                    .containsExactly("Site mercy: every image is constant. Export the images again.");
         }
 
         @Test
@@ -183,7 +183,7 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/labels/a.png"), 8, label);
 
             assertThat(serious())
-                    .containsExactly("Site mercy: no label holds 0, which is the background; map the background to 0"
+                    .containsExactly("Site mercy: no label contains 0, the background value; map the background to 0"
                             + " with --label-map, such as 1=0.");
         }
 
@@ -194,7 +194,7 @@ class InspectionTest {
 
             assertThat(serious())
                     .containsExactly(
-                            "Site st-mary: no label marks anything, so that its discriminator sees empty masks.");
+                            "Site st-mary: no label has any foreground, so its discriminator sees only empty masks.");
         }
 
         @Test
@@ -209,8 +209,8 @@ class InspectionTest {
 
             assertThat(serious())
                     .containsExactly(
-                            "Site mercy: the label values 40, 80, 120, 160 lie only between others, as the soft"
-                                    + " edges of a scaled mask do. Export the labels again without smoothing, or map them with"
+                            "Site mercy: the label values 40, 80, 120, 160 look like the interpolated edges of a"
+                                    + " resized mask. Export the labels again without smoothing, or map them with"
                                     + " --label-map, such as 1-127=0,128-255=255.");
         }
 
@@ -225,7 +225,7 @@ class InspectionTest {
 
             assertThat(serious())
                     .containsExactly(
-                            "Site mercy: label values lie close to 0 and to 255, which suggests JPEG artefacts."
+                            "Site mercy: label values cluster near 0 and 255, which suggests JPEG artefacts."
                                     + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255.");
             assertThat(Inspection.of(root, LabelMapping.parse(List.of("1-127=0", "128-255=255")))
                             .seriousWarnings())
@@ -239,8 +239,8 @@ class InspectionTest {
 
             assertThat(serious())
                     .containsExactly("Site mercy: the 13 label values look like instance ids, not"
-                            + " classes; make them one class with --label-map 1-65535=1. If they are parts of an anatomy, join"
-                            + " those that belong together, such as with --label-map 1-36=1,37-90=2.");
+                            + " classes; merge them with --label-map 1-65535=1. If they are anatomical structures,"
+                            + " group them, for example with --label-map 1-36=1,37-90=2.");
         }
 
         /** Squares of two pixels a side, numbered from 1. */
@@ -274,7 +274,7 @@ class InspectionTest {
         }
 
         assertThat(inspection().all())
-                .contains("Site mercy: 1 of 4 labels are marked all along their edge, the others are not; if they are"
+                .contains("Site mercy: 1 of 4 labels have foreground along the whole border, unlike the others; if they are"
                         + " inverted, export them again.");
     }
 
@@ -288,8 +288,9 @@ class InspectionTest {
 
         assertThat(inspection().all())
                 .contains(
-                        "Site mercy: if names that begin with P1 are one patient's, that patient is both in and"
-                                + " outside the test set, and so are 1 more; a column patient in a manifest.csv keeps patients together.");
+                        "Site mercy: if the files starting with P1 belong to one patient, that patient is both in and"
+                                + " outside the test set, and so are 1 more; a patient column in manifest.csv keeps"
+                                + " patients together.");
     }
 
     @Test
@@ -305,7 +306,7 @@ class InspectionTest {
     }
 
     @Test
-    void countsWhatIsLeftAsideByReason() throws IOException {
+    void countsSkippedFilesByReason() throws IOException {
         TestImages.site(root.resolve("mercy"), 1);
         Path images = root.resolve("mercy/images");
         Files.createFile(images.resolve(".DS_Store"));
@@ -318,14 +319,14 @@ class InspectionTest {
 
         assertThat(inspection().all())
                 .contains(
-                        "    left aside: 2 hidden, 1 broken links, 1 folders inside images and labels, 1 of other"
-                                + " types (.bmp 1), 1 beside images and labels",
+                        "    skipped: 2 hidden, 1 broken links, 1 folders inside images and labels, 1 of other"
+                                + " types (.bmp 1), 1 outside images and labels",
                         "  Folders that are not sites: results",
-                        "Site mercy: 1 images and labels are broken links and are left aside; fetch their content"
-                                + " first, such as with git annex get or dvc pull.",
-                        "Site mercy: 1 files are of types that are not read (.bmp 1) and are left aside; convert images"
+                        "Site mercy: 1 images and labels are broken links and are skipped; fetch their content first,"
+                                + " for example with git annex get or dvc pull.",
+                        "Site mercy: 1 files have unsupported types (.bmp 1) and are skipped; convert images"
                                 + " to PNG or TIFF.",
-                        "Site mercy: 1 folders inside images and labels are not looked into; move their files up and"
+                        "Site mercy: 1 folders inside images and labels are not searched; move their files up and"
                                 + " give them unique names.");
     }
 
@@ -347,8 +348,8 @@ class InspectionTest {
         assertThatThrownBy(() -> inspection().requireAccepted(false, "--ignore-warnings"))
                 .isInstanceOf(DatasetException.class)
                 .hasMessage("The data set can be used, but scores would be unreliable: Sites mercy and st-mary have no"
-                        + " label value above 0 in common ([0, 255] and [0, 1]). If they mean the same classes, say so"
-                        + " with --label-map, such as st-mary:1=255. Fix that, or continue with"
+                        + " label value above 0 in common ([0, 255] and [0, 1]). If they mean the same classes, remap"
+                        + " them with --label-map, such as st-mary:1=255. Fix that, or continue with"
                         + " --ignore-warnings. (ADG-220)");
         assertThatCode(() -> inspection().requireAccepted(true, "--ignore-warnings"))
                 .doesNotThrowAnyException();

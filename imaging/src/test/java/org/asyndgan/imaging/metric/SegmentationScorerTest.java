@@ -116,7 +116,7 @@ class SegmentationScorerTest {
 
     @Test
     void hasNoScoreWithoutImages() {
-        assertThatThrownBy(this::score).hasMessage("There is no score without test images; add one at least");
+        assertThatThrownBy(this::score).hasMessage("Cannot compute a score without test images; add at least one");
     }
 
     private SegmentationScore score() {

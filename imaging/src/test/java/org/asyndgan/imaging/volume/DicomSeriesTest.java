@@ -141,9 +141,8 @@ class DicomSeriesTest {
             assertThat(read().slices()).isEqualTo(1);
             assertThat(findings.unused().toString())
                     .isEqualTo(
-                            "1 hidden file (images/p1/.hidden), 1 file of another kind (images/p1/notes.txt), 1 folder"
-                                    + " that is not looked into (images/p1/further), 1 DICOM file without pixels"
-                                    + " (images/p1/DICOMDIR)");
+                            "1 hidden file (images/p1/.hidden), 1 unsupported file (images/p1/notes.txt), 1 unsearched"
+                                    + " folder (images/p1/further), 1 DICOM file without pixels (images/p1/DICOMDIR)");
         }
 
         @Test
@@ -198,7 +197,7 @@ class DicomSeriesTest {
             label(1, 1).write(labels("a"));
 
             assertThat(read().images()[0]).containsExactly(Float.NaN, -1000, Float.NaN, 0, 1, 2);
-            assertThat(findings.facts()).contains("p1: taken as padding: -2000");
+            assertThat(findings.facts()).contains("p1: treated as padding: -2000");
         }
 
         @Test
@@ -347,7 +346,7 @@ class DicomSeriesTest {
             Path file =
                     nifti(new int[] {3, 2, 3}, new float[] {-.25f, 0, 0, 99.9f, 0, -.5f, 0, 90, 0, 0, 2, 2}, VALUES);
 
-            refuses(doNotFit(file, "place: corresponding voxels are 0.10 mm apart"));
+            refuses(doNotFit(file, "position: corresponding voxels are 0.10 mm apart"));
         }
 
         @Test
@@ -356,7 +355,7 @@ class DicomSeriesTest {
             Path file = nifti(new int[] {3, 2, 3}, new float[12], VALUES);
 
             refuses("Volume " + folder.resolve("images/p1") + " and its labels " + file + " cannot be"
-                    + " aligned: only the volume says where its voxels lie. Save both with orientation and position."
+                    + " aligned: only the volume file has a position. Save both with orientation and position."
                     + " (ADG-631)");
         }
 
@@ -395,8 +394,8 @@ class DicomSeriesTest {
         @CsvSource(
                 delimiter = '|',
                 value = {
-                    "1.2.840.10008.1.2.2     | its bytes are ordered as explicit VR big endian",
-                    "1.2.840.10008.1.2.4.50  | it is compressed as JPEG baseline, with loss",
+                    "1.2.840.10008.1.2.2     | it is encoded as explicit VR big endian",
+                    "1.2.840.10008.1.2.4.50  | it is compressed as JPEG baseline, lossy",
                     "1.2.840.10008.1.2.4.80  | it is compressed as JPEG-LS lossless",
                     "1.2.840.10008.1.2.4.91  | it is compressed as JPEG 2000"
                 })
@@ -416,7 +415,7 @@ class DicomSeriesTest {
                     .write(images("a"));
             label(1, 1).write(labels("a"));
 
-            refuses("DICOM file " + file + " cannot be used: its compressed pixels end too early or are damaged."
+            refuses("DICOM file " + file + " cannot be used: its compressed pixel data is truncated or damaged."
                     + " (ADG-635)");
         }
 
@@ -436,8 +435,8 @@ class DicomSeriesTest {
             image(2, 20).position(-100, -90, 2).write(images("b"));
             label(1, 1).write(labels("a"));
 
-            refuses("DICOM folder " + folder.resolve("images/p1") + " cannot be used: its slices a and b lie at the"
-                    + " same place. Keep only the files of one volume. (ADG-635)");
+            refuses("DICOM folder " + folder.resolve("images/p1") + " cannot be used: its slices a and b have the same"
+                    + " position. Keep only the files of one volume. (ADG-635)");
         }
 
         @Test
@@ -448,7 +447,8 @@ class DicomSeriesTest {
 
             refuses(
                     "DICOM folder " + folder.resolve("images/p1") + " cannot be used: its slices b and a differ in"
-                            + " size, spacing, orientation or photometric interpretation. Keep only the files of one volume. (ADG-635)");
+                            + " size, spacing, orientation or photometric interpretation. Keep only the files of one"
+                            + " volume. (ADG-635)");
         }
 
         @Test
@@ -458,8 +458,8 @@ class DicomSeriesTest {
 
             refuses("DICOM file " + file
                     + " cannot be used: it is enhanced multi-frame DICOM, with several slices per file (here"
-                    + " 30). Write the series as NIfTI with dcm2niix -z y -o OUT IN, or export it as classic DICOM, one"
-                    + " slice a file. (ADG-635)");
+                    + " 30). Convert the series to NIfTI with dcm2niix -z y -o OUT IN, or export it as classic DICOM,"
+                    + " one slice per file. (ADG-635)");
         }
 
         @Test
@@ -467,9 +467,8 @@ class DicomSeriesTest {
             Path file = image(1, 10).text(0x00280004, "CS", "RGB").write(images("a"));
             label(1, 1).write(labels("a"));
 
-            refuses("DICOM file " + file + " cannot be used: its pixels are RGB, but only greys are read,"
-                    + " MONOCHROME1 and MONOCHROME2. Save colour pictures as PNG, TIFF or JPEG; they need no import."
-                    + " (ADG-635)");
+            refuses("DICOM file " + file + " cannot be used: its pixels are RGB, but only MONOCHROME1 and MONOCHROME2"
+                    + " are supported. Save colour images as PNG, TIFF or JPEG; they need no import. (ADG-635)");
         }
 
         @Test
@@ -479,7 +478,7 @@ class DicomSeriesTest {
             Files.write(file, Arrays.copyOf(whole, whole.length - 1));
             label(1, 1).write(labels("a"));
 
-            refuses("DICOM file " + file + " cannot be used: it ends too early or is damaged. (ADG-635)");
+            refuses("DICOM file " + file + " cannot be used: it is truncated or damaged. (ADG-635)");
         }
     }
 
@@ -538,7 +537,7 @@ class DicomSeriesTest {
             image(1, 10).write(images("a"));
             label(1, 1).position(-99, -90, 2).write(labels("a"));
 
-            refuses(doNotFit(folder.resolve("labels/p1"), "place: corresponding voxels are 1.00 mm apart"));
+            refuses(doNotFit(folder.resolve("labels/p1"), "position: corresponding voxels are 1.00 mm apart"));
         }
 
         @Test
@@ -557,10 +556,9 @@ class DicomSeriesTest {
             image(1, 10).without(0x00200032).write(images("a"));
             label(1, 1).without(0x00200032).write(labels("a"));
 
-            refuses("Volume " + folder.resolve("images/p1") + " and its labels " + folder.resolve("labels/p1") + " do"
-                    + " not say where their voxels lie (NIfTI: sform_code and qform_code are 0; DICOM: no position,"
+            refuses("Volume " + folder.resolve("images/p1") + " and its labels " + folder.resolve("labels/p1") + " have no spatial position (NIfTI: sform_code and qform_code are 0; DICOM: no position,"
                     + " orientation or pixel spacing). Save them with orientation and position, or, if you know that"
-                    + " they are stored alike, take them voxel by voxel with import --by-index. (ADG-631)");
+                    + " their voxel order is the same, match them with import --by-index. (ADG-631)");
         }
 
         @Test
@@ -569,8 +567,8 @@ class DicomSeriesTest {
             Path file = label(1, 1).text(0x00080060, "CS", "SEG").write(labels("a"));
 
             refuses("DICOM file " + file + " cannot be used: it is a segmentation object (DICOM SEG), which is not"
-                    + " read. Write it as NIfTI with segimage2itkimage of dcmqi (--outputType nii --mergeSegments) and"
-                    + " give that as the patient's labels. (ADG-635)");
+                    + " supported. Convert it to NIfTI with segimage2itkimage of dcmqi (--outputType nii"
+                    + " --mergeSegments) and use that as the patient's labels. (ADG-635)");
         }
 
         @Test
@@ -581,9 +579,9 @@ class DicomSeriesTest {
                     .text(0x00080060, "CS", "RTSTRUCT")
                     .write(labels("a"));
 
-            refuses("DICOM folder " + folder.resolve("labels/p1") + " cannot be used: it holds contours (RTSTRUCT) and"
-                    + " no pixels. Write them as NIfTI, with plastimatch convert or dcmrtstruct2nii, and give that as"
-                    + " the patient's labels. (ADG-635)");
+            refuses("DICOM folder " + folder.resolve("labels/p1") + " cannot be used: it contains contours (RTSTRUCT)"
+                    + " but no pixels. Convert them to NIfTI with plastimatch convert or dcmrtstruct2nii, and use that"
+                    + " as the patient's labels. (ADG-635)");
         }
 
         @Test
@@ -600,9 +598,8 @@ class DicomSeriesTest {
             image(1, 10).write(images("a"));
             label(1, 1).rescale(.5, 0).write(labels("a"));
 
-            refuses("The labels in " + folder.resolve("labels/p1") + " hold 0.5, but a label is a whole number of 0 to"
-                    + " 65535, its class (0.050 off at most). Save them as whole numbers without a scale, resampled by"
-                    + " nearest neighbour. (ADG-631)");
+            refuses("The labels in " + folder.resolve("labels/p1") + " contain 0.5, but labels must be integers from 0 to 65535 (tolerance 0.050). Save them as unscaled"
+ + " integers, resampled by nearest neighbour. (ADG-631)");
         }
     }
 
@@ -623,8 +620,9 @@ class DicomSeriesTest {
     }
 
     /**
-     * Six pixels of 16 bits as lossless JPEG (ITU-T T.81, annex H) with the first predictor: all are 2^15 but the second,
-     * which is one more. Differences are 0, 1, -1, 0, 0, 0; category 0 has the code 0 and category 1 the code 10.
+     * Six pixels of 16 bits as lossless JPEG (ITU-T T.81, annex H) with the first predictor: all are 2^15 but the
+     * second, which is one more. Differences are 0, 1, -1, 0, 0, 0; category 0 has the code 0 and category 1 the code
+     * 10.
      */
     private static byte[] losslessJpeg() {
         String hex = "ffd8" //

@@ -26,7 +26,7 @@ final class NiftiWriter {
     private boolean isPlaced = true;
     private int sliceAxis = -1;
 
-    /** @param values i runs fastest, then j, then k */
+    /** Creates a volume whose values vary fastest in i, then j, then k. */
     NiftiWriter(int width, int height, int depth, double... values) {
         this.size = new int[] {width, height, depth};
         this.values = values;

@@ -77,7 +77,7 @@ class VolumeImportTest {
             long before = threads.getCurrentThreadAllocatedBytes();
 
             assertThatThrownBy(() -> NiftiFile.read(file))
-                    .hasMessage("Volume " + file + " cannot be used: it ends too early or is damaged. (ADG-630)");
+                    .hasMessage("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-630)");
 
             // The header declares 1 GB.
             assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100_000_000);
@@ -106,8 +106,8 @@ class VolumeImportTest {
 
             assertThat(said.lines())
                     .contains(
-                            "Warning: patients without a slice of 10 labelled pixels (--least-labelled), of whom nothing was"
-                                    + " written: 1 (p2).");
+                            "Warning: patients without a slice of 10 labelled pixels (--least-labelled), which were"
+                                    + " skipped: 1 (p2).");
         }
 
         @Test
@@ -116,8 +116,8 @@ class VolumeImportTest {
             Path volume = folder.resolve("in/images/p1.nii");
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, folder.resolve("out")).take(volume))
-                    .hasMessage(volume + " is a single NIfTI volume. Name the folder above images/PATIENT.nii.gz and"
-                            + " labels/PATIENT.nii.gz. (ADG-634)");
+                    .hasMessage(volume + " is a single NIfTI volume. Specify the folder that contains"
+                            + " images/PATIENT.nii.gz and labels/PATIENT.nii.gz. (ADG-634)");
         }
 
         @Test
@@ -145,11 +145,11 @@ class VolumeImportTest {
             assertThat(report.lines())
                     .containsExactly(
                             "1 of 3 slices written to " + folder.resolve("out/ours"),
-                            "Left aside: 1 broken link (images/p2.nii.gz), 1 file of another kind (notes.txt).");
+                            "Skipped: 1 broken link (images/p2.nii.gz), 1 unsupported file (notes.txt).");
             assertThat(Files.readString(folder.resolve("out/ours/intake.txt")))
                     .contains(
-                            "p1: 12 x 12 x 3 voxels of 1.000 x 1.000 x 2.000 mm, cut axial\n",
-                            "left aside: 1 broken link (images/p2.nii.gz), 1 file of another kind (notes.txt)\n");
+                            "p1: 12 x 12 x 3 voxels of 1.000 x 1.000 x 2.000 mm, sliced axial\n",
+                            "skipped: 1 broken link (images/p2.nii.gz), 1 unsupported file (notes.txt)\n");
         }
 
         @Test
@@ -163,7 +163,7 @@ class VolumeImportTest {
             assertThat(intake.take(folder.resolve("in")).lines())
                     .containsExactly(
                             "1 of 3 slices written to " + folder.resolve("out/ours"),
-                            "Warning: labelled slices of patient p1 that show one value only and were left out: 1.");
+                            "Warning: labelled slices of patient p1 that are constant and were skipped: 1.");
         }
 
         @Test
@@ -176,14 +176,14 @@ class VolumeImportTest {
 
             assertThatThrownBy(() -> intake.take(folder.resolve("in")))
                     .isInstanceOf(CodedException.class)
-                    .hasMessage("None of the 3 slices of " + folder.resolve("in") + " is worth keeping: 1 with labels"
-                            + " show one value only, and the others have fewer than 10 labelled pixels. Look at the"
+                    .hasMessage("None of the 3 slices of " + folder.resolve("in") + " can be imported: 1 labelled"
+                            + " slices are constant, and the others have fewer than 10 labelled pixels. Check the"
                             + " images. (ADG-634)");
         }
 
         /**
-         * Slices 0 and 2 show up to 431, slice 1 shows 0 and 1: levels 0 and about 150 of 65535. In eight bits, 150 would be more
-         * than half of white.
+         * Slices 0 and 2 show up to 431, slice 1 shows 0 and 1: levels 0 and about 150 of 65535. In eight bits, 150
+         * would be more than half of white.
          */
         @Test
         void writesADarkSliceInAsManyBitsAsTheOthers() throws IOException {
@@ -233,7 +233,7 @@ class VolumeImportTest {
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, folder.resolve("out")).take(folder.resolve("in")))
                     .isInstanceOf(CodedException.class)
-                    .hasMessage("The folder " + folder.resolve("out/ours") + " is there already. Name another site or"
+                    .hasMessage("The folder " + folder.resolve("out/ours") + " already exists. Choose another site or"
                             + " folder, or replace it with --overwrite. (ADG-633)");
         }
 
@@ -269,8 +269,8 @@ class VolumeImportTest {
             Path former = folder.resolve("out/.ours.import-1.former");
 
             assertThat(StagedFolder.removeFormer(former))
-                    .contains("The folder that was replaced could not be removed (No such file or folder) and lies in "
-                            + former + "; nothing reads it, and it can be removed");
+                    .contains("The folder that was replaced could not be removed (No such file or folder) and remains at "
+                            + former + "; it is unused and can be deleted");
         }
 
         /** In a container the process of every import has the same number. */
@@ -298,8 +298,8 @@ class VolumeImportTest {
                             new VolumeImport(settings(false, true), folder.resolve("out")).take(folder.resolve("in")))
                     .isInstanceOf(CodedException.class)
                     .hasMessage("The folder " + folder.resolve("out/ours") + " was not written by an import: it has no"
-                            + " intake.txt. --overwrite replaces only what an import wrote; remove it yourself, or name"
-                            + " another site or folder. (ADG-633)");
+                            + " intake.txt. --overwrite replaces only what an import wrote; remove it yourself, or"
+                            + " choose another site or folder. (ADG-633)");
             assertThat(theirs).exists();
         }
 
@@ -310,9 +310,8 @@ class VolumeImportTest {
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, out).take(folder.resolve("in")))
                     .isInstanceOf(CodedException.class)
-                    .hasMessage("The slices cannot be written to " + out.resolve("ours") + ": Not a directory. Make"
-                            + " room or take another folder with --out; no folder of the site was left behind."
-                            + " (ADG-637)");
+                    .hasMessage("The slices cannot be written to " + out.resolve("ours") + ": Not a directory. Free up"
+                            + " space or choose another folder with --out. No partial output was left behind. (ADG-637)");
         }
     }
 
@@ -334,8 +333,8 @@ class VolumeImportTest {
             assertThat(said.lines())
                     .containsExactly(
                             "2 of 3 slices written to " + folder.resolve("out/ours"),
-                            "Warning: patients without a slice of 10 labelled pixels (--least-labelled), of whom nothing was"
-                                    + " written: 1 (patient-2).");
+                            "Warning: patients without a slice of 10 labelled pixels (--least-labelled), which were"
+                                    + " skipped: 1 (patient-2).");
             DatasetFolder read = DatasetFolder.open(folder.resolve("out"));
             assertThat(DatasetSummary.of(read).classes().toString()).isEqualTo("0, 4");
             assertThat(read.sites().get(0).pairs(Split.TEST))
@@ -393,7 +392,7 @@ class VolumeImportTest {
             assertThat(said.lines())
                     .containsExactly(
                             "1 of 1 slices written to " + folder.resolve("out/ours"),
-                            "Left aside: 1 group of the file that is not read (weight_maps).");
+                            "Skipped: 1 unused HDF5 group (weight_maps).");
             Raster image = raster("out/ours/images/00000.png");
             assertThat(image.getNumBands()).isEqualTo(3);
             assertThat(new int[] {image.getSample(1, 1, 0), image.getSample(1, 1, 2)})
@@ -411,7 +410,7 @@ class VolumeImportTest {
             assertThatThrownBy(() -> new VolumeImport(PLAIN, folder.resolve("out")).take(file))
                     .isInstanceOf(CodedException.class)
                     .hasMessage(
-                            "File " + file + " is not laid out as expected: it has the groups [volumes], but neither"
+                            "File " + file + " does not have the expected layout: it has the groups [volumes], but neither"
                                     + " train nor images and labels. Brain: train/SLICE/{t2, seg}; nuclei: images/NAME and"
                                     + " labels/NAME. (ADG-632)");
         }

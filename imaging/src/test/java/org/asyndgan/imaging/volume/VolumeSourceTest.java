@@ -120,7 +120,7 @@ class VolumeSourceTest {
             assertThat(read().slices()).isEqualTo(2);
 
             pair(volume(COUNT), volume(COUNT).affine(1, 0, 0, .101, 0, 1, 0, 0, 0, 0, 3, 0));
-            refuses("differ in place: corresponding voxels are 0.10 mm apart");
+            refuses("differ in position: corresponding voxels are 0.10 mm apart");
         }
 
         @Test
@@ -152,14 +152,14 @@ class VolumeSourceTest {
 
             assertThat(read(settings(Optional.empty(), true)).get(0).labels()[0])
                     .containsExactly(3, 4, 5, 0, 1, 2);
-            refuses("do not say where their voxels lie");
+            refuses("have no spatial position");
         }
 
         @Test
         void refusesAPlaceThatOnlyOneSideKnows() throws IOException {
             pair(volume(COUNT), volume(COUNT).unplaced());
 
-            refuses("only the volume says where its voxels lie");
+            refuses("only the volume file has a position");
         }
     }
 
@@ -192,7 +192,7 @@ class VolumeSourceTest {
             assertThat(read().slices()).isEqualTo(3);
             assertThat(findings.warnings())
                     .containsExactly(
-                            "The pictures of patient p1 are stretched: its voxels are 3.000 x 1.000 x 1.000 mm");
+                            "The slices of patient p1 are stretched: its voxels are 3.000 x 1.000 x 1.000 mm");
         }
 
         @Test
@@ -211,8 +211,8 @@ class VolumeSourceTest {
             pair("p2", other, other);
 
             refuses(
-                    "The slices of patient p1 are axial and those of patient p2 sagittal, but a network sees one plane at"
-                            + " a site. Import those of each plane from a folder of their own. Only nearly isotropic volumes can be"
+                    "The slices of patient p1 are axial and those of patient p2 sagittal, but a site must use a single"
+                            + " plane. Import each plane from a separate folder. Only nearly isotropic volumes can be"
                             + " resliced with --plane. (ADG-634)");
         }
 
@@ -234,9 +234,9 @@ class VolumeSourceTest {
 
             assertThatThrownBy(() -> read(settings(Optional.of(Plane.CORONAL), false)))
                     .isInstanceOf(CodedException.class)
-                    .hasMessage("Patient p1 cannot be cut coronal: its voxels are 1.000 x 1.000 x 3.000 mm, so that the"
-                            + " pixels would not be square. Import each plane from a separate folder, without --plane, or"
-                            + " resample the volume. (ADG-634)");
+                    .hasMessage("Patient p1 cannot be resliced as coronal: its voxels are 1.000 x 1.000 x 3.000 mm, so"
+                            + " the pixels would not be square. Import each plane from a separate folder, without"
+                            + " --plane, or resample the volume. (ADG-634)");
         }
     }
 
@@ -269,7 +269,7 @@ class VolumeSourceTest {
                             .scaled(step, 0));
 
             assertThat(read().labels()[0]).containsExactly(0, 0, 0, 2, 1, 0);
-            assertThat(findings.facts()).anyMatch(fact -> fact.endsWith("rounded to whole numbers, by up to 0.00392"));
+            assertThat(findings.facts()).anyMatch(fact -> fact.endsWith("rounded to integers, by up to 0.00392"));
         }
 
         @Test
@@ -284,7 +284,7 @@ class VolumeSourceTest {
         void andRefusesWhatIsNoClass(double value) throws IOException {
             pair(volume(COUNT), volume(0, value, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
 
-            refuses("but a label is a whole number of 0 to 65535, its class (0.001 off at most)");
+            refuses("(tolerance 0.001)");
         }
     }
 
@@ -328,8 +328,8 @@ class VolumeSourceTest {
             volume(COUNT).write(folder.resolve("images/p1.nii.gz"));
 
             refuses("Both " + folder.resolve("images/p1.nii") + " and " + folder.resolve("images/p1.nii.gz")
-                    + " would be of the patient p1. Names that differ in their ending or in their Unicode form alone are"
-                    + " one name; leave one of the two. (ADG-631)");
+                    + " map to the patient p1. Names that differ only in extension or Unicode normalisation count as"
+                    + " equal; keep only one. (ADG-631)");
         }
 
         @Test
@@ -346,9 +346,9 @@ class VolumeSourceTest {
             read();
 
             assertThat(findings.unused().toString())
-                    .isEqualTo("1 hidden file (images/.p3.nii), 1 broken link (images/p4.nii), 1 file of another kind"
-                            + " (images/p5.mha), 2 folders that are not looked into (imagesTs, images/more), 1 DICOM"
-                            + " file outside of a patient's folder (images/loose.dcm), 1 label without an image"
+                    .isEqualTo("1 hidden file (images/.p3.nii), 1 broken link (images/p4.nii), 1 unsupported file"
+                            + " (images/p5.mha), 2 unsearched folders (imagesTs, images/more), 1 DICOM"
+                            + " file outside a patient folder (images/loose.dcm), 1 label without an image"
                             + " (labels/p2.nii)");
         }
 
@@ -359,7 +359,7 @@ class VolumeSourceTest {
 
             refuses("Volume " + folder.resolve("images/p1.nii") + " has no labels: there is no p1.nii or .nii.gz and no"
                     + " folder p1 with DICOM files in " + folder.resolve("labels")
-                    + ", but one of P1. Add it, or remove the volume. (ADG-631)");
+                    + ", but there is one for P1. Add it, or remove the volume. (ADG-631)");
         }
 
         @Test
@@ -376,20 +376,20 @@ class VolumeSourceTest {
             volume(COUNT).write(folder.resolve("labels/p1.nii"));
 
             refuses("Volume " + folder.resolve("images/p1_0000.nii")
-                    + " has no labels of its name, but there are some of p1:"
-                    + " the suffix is nnU-Net's channel number. Keep one modality of each, and give the volumes the"
+                    + " has no matching labels, but there are labels for p1:"
+                    + " the suffix is nnU-Net's channel number. Keep one modality per patient, and give the volumes the"
                     + " names of their labels. (ADG-631)");
         }
 
         @Test
-        void andLeavesNoLabelsAsideWhoseImageIsOfAnotherForm() throws IOException {
+        void aLabelWhoseImageHasAnUnsupportedFormat() throws IOException {
             pair(volume(COUNT), volume(COUNT));
             volume(COUNT).write(folder.resolve("labels/p2.nii"));
             Files.writeString(folder.resolve("images/p2.hdr"), "");
 
-            refuses("The image of " + folder.resolve("labels/p2.nii") + " is not read: "
+            refuses("The image of " + folder.resolve("labels/p2.nii") + " cannot be imported: "
                     + folder.resolve("images/p2.hdr")
-                    + " is no NIfTI file. Save it as p2.nii.gz in " + folder.resolve("images")
+                    + " is not a NIfTI file. Save it as p2.nii.gz in " + folder.resolve("images")
                     + ", or remove the label. (ADG-631)");
         }
 
@@ -399,9 +399,8 @@ class VolumeSourceTest {
             Files.writeString(folder.resolve("images/p1.hdr"), "");
 
             refuses("There is nothing to import in " + folder.resolve("images")
-                    + ": no PATIENT.nii or .nii.gz (pairs of"
-                    + " .hdr and .img are not read), and no folder PATIENT with DICOM files in it. Left aside: 1 file"
-                    + " of another kind (images/p1.hdr). (ADG-634)");
+                    + ": no PATIENT.nii or .nii.gz (.hdr/.img pairs are not supported), and no folder PATIENT with"
+                    + " DICOM files in it. Skipped: 1 unsupported file (images/p1.hdr). (ADG-634)");
         }
     }
 
@@ -423,7 +422,7 @@ class VolumeSourceTest {
             byte[] whole = Files.readAllBytes(file);
             Files.write(file, Arrays.copyOf(whole, whole.length - 1));
 
-            refuses("Volume " + file + " cannot be used: it ends too early or is damaged. (ADG-630)");
+            refuses("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-630)");
         }
 
         /** A byte of the check sum that gzip has behind its content: the content itself still comes out whole. */
@@ -439,7 +438,7 @@ class VolumeSourceTest {
             damaged[damaged.length - 8] ^= 1;
             Files.write(file, damaged);
 
-            refuses("Volume " + file + " cannot be used: it ends too early or is damaged. (ADG-630)");
+            refuses("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-630)");
         }
 
         /** A slope that is no number means none; one that is does not go without its intercept. */
@@ -450,7 +449,7 @@ class VolumeSourceTest {
 
             pair(volume(COUNT), volume(COUNT).scaled(2, Double.NaN));
             refuses("Volume " + folder.resolve("labels/p1.nii")
-                    + " cannot be used: its values would be rescaled by 2.0 and NaN. (ADG-630)");
+                    + " cannot be used: it has an invalid rescale slope or intercept: 2.0 and NaN. (ADG-630)");
         }
 
         @Test
@@ -458,7 +457,7 @@ class VolumeSourceTest {
             pair(volume(COUNT).type(128, 3, (buffer, value) -> buffer.put(new byte[3])), volume(COUNT));
 
             refuses("Volume " + folder.resolve("images/p1.nii")
-                    + " cannot be used: its voxels are colours (type 128); save one value a voxel. (ADG-630)");
+                    + " cannot be used: its voxels are colours (type 128); save one value per voxel. (ADG-630)");
         }
     }
 
@@ -477,8 +476,8 @@ class VolumeSourceTest {
 
         assertThat(read().slices()).isEqualTo(2);
         assertThat(findings.warnings())
-                .containsExactly("The sform and the qform of " + file + " differ in place: corresponding voxels are"
-                        + " 5.00 mm apart. The sform was taken");
+                .containsExactly("The sform and the qform of " + file + " differ in position: corresponding voxels are"
+                        + " 5.00 mm apart. The sform is used");
     }
 
     private static NiftiWriter volume(double... values) {
@@ -510,7 +509,7 @@ class VolumeSourceTest {
         return scans;
     }
 
-    /** @param message the whole of it, or what it is about */
+    /** Expects an error that contains this text. */
     private void refuses(String message) {
         assertThatThrownBy(() -> read(PLAIN)).isInstanceOf(CodedException.class).hasMessageContaining(message);
     }

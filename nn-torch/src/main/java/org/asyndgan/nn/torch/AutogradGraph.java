@@ -6,7 +6,7 @@ import org.bytedeco.pytorch.Tensor;
 import org.bytedeco.pytorch.TensorVector;
 import org.bytedeco.pytorch.global.torch;
 
-/** The autograd graph of one forward pass. It gives gradients any number of times, until it is released. */
+/** The autograd graph of one forward pass. It can be backpropagated repeatedly until it is released. */
 final class AutogradGraph {
 
     private final Retained retained = new Retained();

@@ -14,9 +14,9 @@ import org.bytedeco.pytorch.global.torch.ScalarType;
 /**
  * Checks oneDNN's convolution gradients on this CPU against float64, which libtorch computes without oneDNN.
  *
- * <p>oneDNN 3.7.1 gives wrong input gradients on some processors. On an AMD EPYC of family 26 (AVX-512) in a virtual machine a
- * quarter of 2,400 shapes lacked a tap of the kernel, with one thread and with two, and with its AVX2 code too; outputs and weight
- * gradients were right. Without oneDNN all of them are.
+ * <p>oneDNN 3.7.1 computes wrong input gradients on some processors. On a virtualised AMD EPYC of family 26 (AVX-512),
+ * a quarter of 2,400 shapes missed one kernel tap, with one or two threads and also with AVX2 code. Outputs and weight
+ * gradients were correct, and so was everything without oneDNN.
  */
 final class ConvolutionCheck {
 
@@ -33,7 +33,7 @@ final class ConvolutionCheck {
 
     private ConvolutionCheck() {}
 
-    /** Turns oneDNN and NNPACK off if the check fails; runs once in a process. */
+    /** Turns oneDNN and NNPACK off if the check fails; runs once per process. */
     static synchronized void configure(Context context) {
         if (!isConfigured) {
             // On an unsupported processor NNPACK prints a warning at every convolution.
@@ -61,7 +61,7 @@ final class ConvolutionCheck {
         return true;
     }
 
-    @SuppressWarnings("try") // the scope frees what is made in it
+    @SuppressWarnings("try") // the scope frees the tensors created in it
     private static boolean isRight(int kernel, int stride, int channels, int side) {
         try (var scope = new PointerScope()) {
             Tensor x = wave(BATCH, channels, side, side);

@@ -8,7 +8,7 @@ import org.bytedeco.pytorch.Tensor;
 import org.bytedeco.pytorch.global.torch.ScalarType;
 
 /**
- * Draws dropout's factors on the device, bit-identical to {@link Dropout#draw}.
+ * Samples the dropout mask on the device, bit-identical to {@link Dropout#sampleMask}.
  *
  * <p>The same SplitMix64 as {@link CounterRandom}, on all positions at once. Each 64-bit word gives four
  * 16-bit numbers, in little-endian order.
@@ -34,7 +34,7 @@ final class DeviceDropout {
     /**
      * The factor of each element of a batch.
      *
-     * @param elements of one sample
+     * @param elements the element count of one sample
      * @return [B, elements]
      */
     static Tensor factors(Libtorch libtorch, Dropout layer, long[] sampleSeeds, long elements) {

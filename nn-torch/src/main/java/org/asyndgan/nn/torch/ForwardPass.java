@@ -39,7 +39,7 @@ final class ForwardPass {
     private final TorchWeights weights;
     private final long[] sampleSeeds;
 
-    /** @param sampleSeeds one for each row, or none to turn dropout and noise off */
+    /** Creates a pass with one seed per sample, or with none to turn dropout and noise off. */
     ForwardPass(Libtorch libtorch, TorchWeights weights, long[] sampleSeeds) {
         this.libtorch = libtorch;
         this.weights = weights;
@@ -98,25 +98,25 @@ final class ForwardPass {
     }
 
     private static Tensor convolve(Conv2d.Geometry geometry, Tensor x, Tensor kernel, TensorOptional bias) {
-        int margin = geometry.margin();
-        boolean reflects = geometry.padding() == Padding.REFLECT && margin > 0;
-        Tensor padded = reflects ? reflect(reflect(x, WIDTH, margin), HEIGHT, margin) : x;
-        long[] zeros = pair(reflects ? 0 : margin);
+        int padding = geometry.padding();
+        boolean reflects = geometry.paddingMode() == Padding.REFLECT && padding > 0;
+        Tensor padded = reflects ? reflect(reflect(x, WIDTH, padding), HEIGHT, padding) : x;
+        long[] zeros = pair(reflects ? 0 : padding);
         return torch.convolution(padded, kernel, bias, pair(geometry.stride()), zeros, pair(1), false, pair(0), 1);
     }
 
     /** Reflection padding along one axis. It is made of slices, whose gradient is deterministic on every device. */
-    private static Tensor reflect(Tensor x, int axis, int margin) {
-        Tensor before = x.narrow(axis, 1, margin).flip(axis);
-        Tensor after = x.narrow(axis, x.size(axis) - 1 - margin, margin).flip(axis);
+    private static Tensor reflect(Tensor x, int axis, int padding) {
+        Tensor before = x.narrow(axis, 1, padding).flip(axis);
+        Tensor after = x.narrow(axis, x.size(axis) - 1 - padding, padding).flip(axis);
         return torch.cat(new TensorVector(before, x, after), axis);
     }
 
     private Tensor convolveTransposed(ConvTranspose2d layer, Tensor x) {
         Tensor kernel = weights.leaf(layer.weight());
         long[] stride = pair(ConvTranspose2d.STRIDE);
-        long[] margin = pair(ConvTranspose2d.MARGIN);
-        return torch.convolution(x, kernel, bias(layer.bias()), stride, margin, pair(1), true, pair(1), 1);
+        long[] padding = pair(ConvTranspose2d.PADDING);
+        return torch.convolution(x, kernel, bias(layer.bias()), stride, padding, pair(1), true, pair(1), 1);
     }
 
     private TensorOptional bias(Optional<Parameter> bias) {
@@ -130,8 +130,8 @@ final class ForwardPass {
     /**
      * W / σ, where σ = uᵀ W v is the largest singular value.
      *
-     * <p>Power iteration finds u and v as in the nd4j backend: in float64, from a constant vector. Autograd takes them as
-     * constants.
+     * <p>Power iteration finds u and v as in the nd4j backend: in float64, from a constant vector. Autograd takes them
+     * as constants.
      */
     private Tensor spectralNorm(SpectralConv2d layer) {
         Tensor w = weights.leaf(layer.convolution().weight());
@@ -152,8 +152,8 @@ final class ForwardPass {
     }
 
     /**
-     * Instance norm as PyTorch computes it: batch norm of one sample with B · C channels. Group norm would leave rounding
-     * errors in the zero gradient of a 1 × 1 map, which Adam scales up to full steps.
+     * Instance norm as PyTorch computes it: batch norm of one sample with B · C channels. Group norm would leave
+     * rounding errors in the zero gradient of a 1 × 1 map, which Adam scales up to full steps.
      */
     private Tensor instanceNorm(InstanceNorm layer, Tensor x) {
         Tensor merged = x.contiguous().view(1, -1, x.size(HEIGHT), x.size(WIDTH));
@@ -176,7 +176,10 @@ final class ForwardPass {
         };
     }
 
-    /** 0 or 1 / (1 − p) for each element. A GPU draws them itself: the paper's generator needs 9 million an image. */
+    /**
+     * 0 or 1 / (1 − p) per element. Sampled on the GPU if there is one: the paper's generator needs 9 million per
+     * image.
+     */
     private Tensor dropoutFactors(Dropout layer, Tensor x) {
         if (libtorch.isOnGpu()) {
             return DeviceDropout.factors(libtorch, layer, sampleSeeds, x.numel() / x.size(0))
@@ -184,7 +187,7 @@ final class ForwardPass {
         }
         float[] factors = new float[Math.toIntExact(x.numel())];
         int plane = Math.toIntExact(x.size(HEIGHT) * x.size(WIDTH));
-        layer.draw(sampleSeeds, Math.toIntExact(x.size(CHANNELS)), plane, factors);
+        layer.sampleMask(sampleSeeds, Math.toIntExact(x.size(CHANNELS)), plane, factors);
         return libtorch.upload(factors, factors.length).view_as(x);
     }
 
@@ -192,7 +195,7 @@ final class ForwardPass {
         int perRow = Math.toIntExact(layer.maps() * x.size(HEIGHT) * x.size(WIDTH));
         float[] noise = new float[Math.toIntExact(x.size(0) * perRow)];
         for (int row = 0; row < sampleSeeds.length; row++) {
-            layer.draw(sampleSeeds[row], perRow, noise, row * perRow);
+            layer.sample(sampleSeeds[row], perRow, noise, row * perRow);
         }
         return libtorch.upload(noise, x.size(0), layer.maps(), x.size(HEIGHT), x.size(WIDTH));
     }

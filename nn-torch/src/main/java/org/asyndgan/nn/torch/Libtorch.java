@@ -22,8 +22,8 @@ import org.bytedeco.pytorch.global.torch.ScalarType;
 /**
  * Loads libtorch for one device, in deterministic mode, and copies tensors to and from the device.
  *
- * <p>In this mode libtorch refuses operations that are not deterministic. oneDNN is off where {@link ConvolutionCheck} finds
- * its gradients wrong. Copies to and from a GPU use pinned memory.
+ * <p>In this mode libtorch rejects non-deterministic operations. oneDNN is disabled if {@link ConvolutionCheck} fails.
+ * Copies to and from a GPU use pinned memory.
  */
 final class Libtorch {
 
@@ -53,12 +53,12 @@ final class Libtorch {
     /**
      * Loads the native libraries.
      *
-     * @param type of all numbers: float32, or float64 to compare derivatives
+     * @param type the element type: float32, or float64 for gradient checks
      * @throws CodedException ADG-639 if there is no such device, or the natives cannot be loaded
      */
     static Libtorch load(String device, ScalarType type) {
         setUnlessGiven("org.bytedeco.javacpp.maxBytes", "0");
-        // Tensors are freed by their owner; JavaCPP's own limit would stop at the heap's size.
+        // Tensors are freed explicitly; by default JavaCPP would limit native memory by the heap size.
         setUnlessGiven("org.bytedeco.javacpp.maxPhysicalBytes", "0");
         try {
             if (device.equals(CUDA)) {
@@ -82,7 +82,7 @@ final class Libtorch {
                     ErrorCode.LIBTORCH_NOT_LOADED,
                     "libtorch cannot be loaded: " + e.getMessage() + ". It needs glibc 2.35 or later"
                             + (device.equals(CUDA) ? ", CUDA 13 and cuDNN 9" : "")
-                            + "; see docs/gpu.md, or leave --engine out.",
+                            + "; see docs/gpu.md, or omit --engine.",
                     e);
         }
     }
@@ -107,8 +107,8 @@ final class Libtorch {
     private static CodedException noGpu(LinkageError cause) {
         return new CodedException(
                 ErrorCode.LIBTORCH_NOT_LOADED,
-                "libtorch sees no CUDA device here" + (cause == null ? "" : " (" + cause.getMessage() + ")")
-                        + "; leave --device cuda out to compute on the CPU, or see docs/gpu.md for what a GPU needs.",
+                "libtorch found no CUDA device" + (cause == null ? "" : " (" + cause.getMessage() + ")")
+                        + "; omit --device cuda to run on the CPU, or see docs/gpu.md for the GPU requirements.",
                 cause);
     }
 
@@ -123,7 +123,7 @@ final class Libtorch {
         return version == null ? "of an unknown version" : version;
     }
 
-    /** Such as {@code libtorch 2.10.0-1.5.13 CPU AVX2}. */
+    /** Returns a description, such as {@code libtorch 2.10.0-1.5.13 CPU AVX2}. */
     String describe() {
         return description;
     }
@@ -137,7 +137,7 @@ final class Libtorch {
     }
 
     /**
-     * Does the work, then frees every tensor that it made and did not retain.
+     * Runs the work, then frees every tensor that it created and did not retain.
      *
      * @throws OutOfMemoryError if the device has no memory left
      */
@@ -211,7 +211,7 @@ final class Libtorch {
                 new TensorOptions(ScalarType.Long).device(new DeviceOptional(device)));
     }
 
-    /** Copies as float32. The copy to a GPU is asynchronous; libtorch keeps the host's buffer until it ends. */
+    /** Copies as float32. The copy to a GPU is asynchronous; libtorch keeps the host buffer until it completes. */
     private Tensor transfer(float[] values, long... shape) {
         int size = 1;
         for (long length : shape) {
@@ -224,7 +224,7 @@ final class Libtorch {
         return host.to(device, ScalarType.Float, true, false, null);
     }
 
-    /** Copies a tensor of the device to an array. */
+    /** Copies a device tensor to an array. */
     float[] download(Tensor values) {
         Tensor exact = values.to(ScalarType.Float).contiguous();
         long[] length = {exact.numel()};

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bytedeco.pytorch.Tensor;
 
-/** Tensors that outlive the scope in which they were made, until they are released together. */
+/** Tensors that outlive the scope that created them, until they are released together. */
 final class Retained {
 
     private final List<Tensor> held = new ArrayList<>();

@@ -9,7 +9,7 @@ import org.asyndgan.nn.backend.NetworkDefinition;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.backend.Weights;
 
-/** One network on the device: its weights, the last forward pass and the kept ones. */
+/** One network on the device: its weights, the last forward pass and the saved passes. */
 final class TorchExecution implements Execution {
 
     private final Libtorch libtorch;
@@ -25,7 +25,7 @@ final class TorchExecution implements Execution {
         this.libtorch = libtorch;
         this.network = network;
         this.weights = new TorchWeights(
-                libtorch, network.parameters().tensors(), network.parameters().draw(seed));
+                libtorch, network.parameters().tensors(), network.parameters().initialValues(seed));
     }
 
     @Override
@@ -38,7 +38,7 @@ final class TorchExecution implements Execution {
         });
     }
 
-    /** Refuses a wrong shape with the layer's own message instead of libtorch's. */
+    /** Rejects an invalid shape with the layer's error message instead of libtorch's. */
     private void requireFit(FloatTensor input) {
         String shape = Arrays.toString(input.shape());
         if (!checkedShapes.contains(shape)) {

@@ -21,10 +21,7 @@ final class TorchVector implements StoredVector {
 
     private boolean isClosed;
 
-    /**
-     * @param numbers owned by this vector
-     * @param open the network's open vectors; this one is among them until it is closed
-     */
+    /** Takes ownership of {@code numbers} and stays registered in {@code open} until it is closed. */
     TorchVector(Libtorch libtorch, VectorLayout layout, Set<TorchVector> open, Tensor numbers, Object content) {
         this.libtorch = libtorch;
         this.layout = layout;

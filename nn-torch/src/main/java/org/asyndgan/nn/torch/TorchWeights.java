@@ -43,8 +43,8 @@ final class TorchWeights implements Weights, AutoCloseable {
     }
 
     /**
-     * {@code variable_data} shares the memory but not autograd's version counter. A kept pass therefore stays valid when the
-     * weights change and are restored; the network checks that they were.
+     * {@code variable_data} shares the memory but not autograd's version counter. A saved pass therefore stays valid
+     * when the weights change and are restored; the network checks that they were.
      */
     private Tensor newLeaf(Parameter parameter) {
         Tensor leaf = VectorLayout.view(values, parameter).variable_data().set_requires_grad(true);

@@ -9,8 +9,8 @@ import org.bytedeco.pytorch.global.torch;
 /**
  * The layout of a network's flat vectors on the device.
  *
- * <p>Each parameter has its declared offset. A convolution's kernel is [out, in, kH, kW] on the device and [kH, kW, in, out] on
- * the host; upload and download permute it.
+ * <p>Each parameter has its declared offset. A convolution's kernel is [out, in, kH, kW] on the device and
+ * [kH, kW, in, out] on the host; upload and download permute it.
  */
 final class VectorLayout {
 
@@ -31,7 +31,7 @@ final class VectorLayout {
         this.count = tensors.stream().mapToInt(Parameter::size).sum();
     }
 
-    /** Elements of a vector. */
+    /** The element count of a vector. */
     long count() {
         return count;
     }

@@ -48,7 +48,9 @@ class AutogradGraphTest {
     private static final int CHANNELS = 3;
     static final long[] SEEDS = {5, 6};
 
-    /** A short step drowns a derivative of 0 in rounding, a long one steps over a kink; a wrong derivative fails both. */
+    /**
+     * A short step drowns a derivative of 0 in rounding, a long one steps over a kink; a wrong derivative fails both.
+     */
     private static final double[] STEPS = {1e-6, 6e-6};
 
     private static final double TOLERANCE = 1e-5;
@@ -91,11 +93,11 @@ class AutogradGraphTest {
                                 new Pointwise(Activation.LEAKY_RELU))));
     }
 
-    private static TestedLayer convolution(int kernel, int stride, int margin, Padding padding) {
+    private static TestedLayer convolution(int kernel, int stride, int padding, Padding paddingMode) {
         return new TestedLayer(
-                "convolution " + kernel + ", " + stride + ", " + margin + ", " + padding,
+                "convolution " + kernel + ", " + stride + ", " + padding + ", " + paddingMode,
                 8,
-                v -> new Conv2d(v, "a", new Geometry(CHANNELS, 4, kernel, stride, margin, padding), true, WEIGHTS));
+                v -> new Conv2d(v, "a", new Geometry(CHANNELS, 4, kernel, stride, padding, paddingMode), true, WEIGHTS));
     }
 
     private static Stream<TestedLayer> joins() {
@@ -198,7 +200,7 @@ class AutogradGraphTest {
         DifferenceCheck(TestedLayer kind) {
             libtorch = Libtorch.load("cpu", ScalarType.Double);
             layer = kind.layer().apply(vector);
-            weights = new TorchWeights(libtorch, vector.tensors(), vector.draw(7));
+            weights = new TorchWeights(libtorch, vector.tensors(), vector.initialValues(7));
             pass = new ForwardPass(libtorch, weights, SEEDS);
             x = random(11, 2, CHANNELS, kind.size(), kind.size() + 4);
             Tensor y = forward();
@@ -257,12 +259,12 @@ class AutogradGraphTest {
 
         private Tensor random(long seed, long... shape) {
             var random = new CounterRandom(seed, 0);
-            Tensor drawn = libtorch.empty(shape);
-            DoublePointer data = drawn.data_ptr_double();
-            for (long i = 0; i < drawn.numel(); i++) {
+            Tensor initial = libtorch.empty(shape);
+            DoublePointer data = initial.data_ptr_double();
+            for (long i = 0; i < initial.numel(); i++) {
                 data.put(i, random.gaussian(i));
             }
-            return drawn;
+            return initial;
         }
 
         @Override

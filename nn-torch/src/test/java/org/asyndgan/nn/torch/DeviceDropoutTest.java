@@ -22,7 +22,7 @@ class DeviceDropoutTest {
     void drawsWhatTheHostDraws(double rate) {
         var layer = new Dropout(rate, 4);
         float[] expected = new float[SEEDS.length * CHANNELS * PLANE];
-        layer.draw(SEEDS, CHANNELS, PLANE, expected);
+        layer.sampleMask(SEEDS, CHANNELS, PLANE, expected);
 
         Libtorch libtorch = Libtorch.load("cpu", ScalarType.Float);
         try (var scope = new PointerScope()) {

@@ -24,8 +24,8 @@ class DeviceTest {
 
         assertThatThrownBy(() -> Engine.use("torch", "cuda"))
                 .isInstanceOf(CodedException.class)
-                .hasMessage("libtorch sees no CUDA device here; leave --device cuda out to compute on the CPU, or see"
-                        + " docs/gpu.md for what a GPU needs. (ADG-639)");
+                .hasMessage("libtorch found no CUDA device; omit --device cuda to run on the CPU, or see docs/gpu.md"
+                        + " for the GPU requirements. (ADG-639)");
     }
 
     @Test

@@ -36,8 +36,8 @@ public enum AdversarialLoss {
     LEAST_SQUARES {
         @Override
         double loss(double z, boolean real) {
-            double miss = real ? z - 1 : z;
-            return miss * miss;
+            double error = real ? z - 1 : z;
+            return error * error;
         }
 
         @Override
@@ -79,7 +79,7 @@ public enum AdversarialLoss {
 
     /** ∂{@link #value}/∂logits, of the same shape. */
     public FloatTensor gradient(FloatTensor logits, boolean real) {
-        return slopes(logits, z -> derivative(z, real));
+        return derivatives(logits, z -> derivative(z, real));
     }
 
     /** The mean loss of the generator on its synthetic images. */
@@ -89,7 +89,7 @@ public enum AdversarialLoss {
 
     /** ∂{@link #generatorValue}/∂logits, of the same shape. */
     public FloatTensor generatorGradient(FloatTensor logits) {
-        return slopes(logits, this::generatorDerivative);
+        return derivatives(logits, this::generatorDerivative);
     }
 
     abstract double loss(double z, boolean real);
@@ -112,11 +112,11 @@ public enum AdversarialLoss {
         return sum / logits.size();
     }
 
-    private static FloatTensor slopes(FloatTensor logits, DoubleUnaryOperator slope) {
-        float[] slopes = new float[logits.size()];
-        for (int i = 0; i < slopes.length; i++) {
-            slopes[i] = (float) (slope.applyAsDouble(logits.at(i)) / slopes.length);
+    private static FloatTensor derivatives(FloatTensor logits, DoubleUnaryOperator derivative) {
+        float[] derivatives = new float[logits.size()];
+        for (int i = 0; i < derivatives.length; i++) {
+            derivatives[i] = (float) (derivative.applyAsDouble(logits.at(i)) / derivatives.length);
         }
-        return FloatTensor.adopt(slopes, logits.shape());
+        return FloatTensor.adopt(derivatives, logits.shape());
     }
 }

@@ -19,7 +19,7 @@ import org.asyndgan.base.FloatTensor;
  */
 public record DiceCeLoss(double crossEntropy, double dice) {
 
-    /** Both in equal parts. */
+    /** Weighs both terms equally. */
     public static final DiceCeLoss BOTH = new DiceCeLoss(1, 1);
 
     private static final double SMOOTHING = 1;

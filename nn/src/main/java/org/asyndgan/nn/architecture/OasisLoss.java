@@ -61,7 +61,7 @@ public final class OasisLoss implements DiscriminatorLoss {
         this.patches = patches;
         double all = Arrays.stream(pixels).sum();
         long present = Arrays.stream(pixels).filter(count -> count > 0).count();
-        // Σ f · (1 / f) / present = 1 over the classes that are there.
+        // Σ f · (1 / f) / present = 1, summed over the classes that occur.
         this.weights = Arrays.stream(pixels)
                 .mapToDouble(count -> count == 0 ? 1 : Math.min(MAX_CLASS_WEIGHT, all / ((double) count * present)))
                 .toArray();
@@ -83,7 +83,7 @@ public final class OasisLoss implements DiscriminatorLoss {
 
     @Override
     public Result ofGenerator(FloatTensor logits, FloatTensor masks) {
-        PixelLoss ofPixels = synthetic == Synthetic.ONE_CLASS ? this::ofReal : this::ofShareOfReal;
+        PixelLoss ofPixels = synthetic == Synthetic.ONE_CLASS ? this::ofReal : this::realRatioLoss;
         return evaluate(logits, masks, ofPixels, loss -> {
             FloatTensor map = patchMap(logits);
             return new Result(loss.generatorValue(map), loss.generatorGradient(map));
@@ -112,6 +112,8 @@ public final class OasisLoss implements DiscriminatorLoss {
     @FunctionalInterface
     private interface PixelLoss {
         /**
+         * Returns the loss.
+         *
          * @param target class of the mask
          * @param probabilities of all classes; overwritten with the gradient with respect to their logits
          */
@@ -136,15 +138,15 @@ public final class OasisLoss implements DiscriminatorLoss {
         return value;
     }
 
-    private double ofShareOfReal(int target, double[] probabilities) {
+    private double realRatioLoss(int target, double[] probabilities) {
         int opposite = weights.length + target;
         double weight = weights[target];
         double real = Math.max(Double.MIN_NORMAL, probabilities[target]);
-        double share = real / (real + probabilities[opposite]);
+        double ratio = real / (real + probabilities[opposite]);
         Arrays.fill(probabilities, 0);
-        probabilities[target] = weight * (share - 1);
-        probabilities[opposite] = weight * (1 - share);
-        return -weight * log(share);
+        probabilities[target] = weight * (ratio - 1);
+        probabilities[opposite] = weight * (1 - ratio);
+        return -weight * log(ratio);
     }
 
     private static double log(double probability) {
@@ -183,10 +185,10 @@ public final class OasisLoss implements DiscriminatorLoss {
         int expected = maps + (patches.isPresent() ? 1 : 0);
         if (logits.rank() != 4 || logits.dim(1) != expected) {
             throw new IllegalArgumentException(
-                    "Logits " + logits + " must be [B, " + expected + ", H, W]: one map each of "
-                            + weights.length + " classes and of being synthetic"
-                            + (synthetic == Synthetic.ONE_CLASS ? "" : " in each")
-                            + (patches.isPresent() ? ", and one of patches" : ""));
+                    "Logits " + logits + " must be [B, " + expected + ", H, W]: one channel for each of "
+                            + weights.length + " real classes and one synthetic channel"
+                            + (synthetic == Synthetic.ONE_CLASS ? "" : " per class")
+                            + (patches.isPresent() ? ", and one for the patch head" : ""));
         }
     }
 

@@ -7,7 +7,7 @@ import org.asyndgan.nn.network.Network;
  * Hyperparameters of a {@link SegmentingDiscriminator}.
  *
  * @param inputChannels channels of the image alone, C
- * @param classes of the masks, K
+ * @param classes mask classes K
  * @param width feature maps of the first convolution, doubled at each of the two lower levels
  * @param kind any but {@link DiscriminatorKind#PATCH}
  */

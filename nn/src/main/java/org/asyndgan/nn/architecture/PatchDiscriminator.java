@@ -25,7 +25,7 @@ import org.asyndgan.nn.network.MemoryEstimate;
 public final class PatchDiscriminator extends LayeredNetwork {
 
     private static final int KERNEL = 4;
-    private static final int MARGIN = 1;
+    private static final int PADDING = 1;
     private static final int MAX_DOUBLINGS = 3;
 
     /** Initialises weights from the seed: convolutions N(0, 0.02²), norm scales N(1, 0.02²), biases 0. */
@@ -41,20 +41,20 @@ public final class PatchDiscriminator extends LayeredNetwork {
     private static Layer layers(PatchSettings settings, ParameterVector vector) {
         List<Layer> layers = new ArrayList<>();
         int width = settings.width();
-        var first = Geometry.strided(settings.inputChannels(), width, KERNEL, 2, MARGIN);
+        var first = Geometry.strided(settings.inputChannels(), width, KERNEL, 2, PADDING);
         layers.add(conv(vector, 0, first));
         layers.add(new Pointwise(Activation.LEAKY_RELU));
         int module = 2;
         for (int layer = 1; layer <= settings.layers(); layer++) {
             int wider = settings.width() << Math.min(layer, MAX_DOUBLINGS);
             int stride = layer < settings.layers() ? 2 : 1;
-            var geometry = Geometry.strided(width, wider, KERNEL, stride, MARGIN);
+            var geometry = Geometry.strided(width, wider, KERNEL, stride, PADDING);
             layers.add(conv(vector, module, geometry));
             layers.add(new InstanceNorm(vector, "model." + (module + 1), wider, Activation.LEAKY_RELU, Init.SCALE));
             module += 3; // convolution, norm, activation
             width = wider;
         }
-        var last = Geometry.strided(width, 1, KERNEL, 1, MARGIN);
+        var last = Geometry.strided(width, 1, KERNEL, 1, PADDING);
         layers.add(conv(vector, module, last));
         return new Sequential(layers);
     }

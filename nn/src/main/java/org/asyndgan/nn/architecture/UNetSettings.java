@@ -6,7 +6,7 @@ package org.asyndgan.nn.architecture;
  * @param inputChannels channels of the image, C
  * @param classes K, including the background
  * @param width feature maps of the topmost level, doubled at every level below
- * @param depth times the image is halved, at least 1; its height and width must be divisible by 2^depth
+ * @param depth the number of downsampling steps, at least 1; height and width must be divisible by 2^depth
  */
 public record UNetSettings(int inputChannels, int classes, int width, int depth) {
 

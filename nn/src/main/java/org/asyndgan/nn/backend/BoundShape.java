@@ -10,7 +10,7 @@ import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.Signal;
 import org.asyndgan.nn.layer.Stage;
 
-/** A pool of activation buffers for one input shape: one set for the next pass and one per kept pass. */
+/** A pool of activation buffers for one input shape: one set for the next pass and one per saved pass. */
 final class BoundShape implements AutoCloseable {
 
     private final Layer layer;
@@ -29,12 +29,12 @@ final class BoundShape implements AutoCloseable {
         return !free.isEmpty();
     }
 
-    /** Whether no pass of this shape is kept. */
+    /** Whether no pass of this shape is saved. */
     boolean isIdle() {
         return free.size() == all.size();
     }
 
-    /** The buffers for the next pass; reused until that pass is kept. */
+    /** The buffers for the next pass; reused until that pass is saved. */
     Bound next() {
         if (free.isEmpty()) {
             Bound more = bind();
@@ -79,6 +79,6 @@ final class BoundShape implements AutoCloseable {
         shared.close();
     }
 
-    /** The layer with memory for one pass. */
+    /** A layer bound to the buffers of one pass. */
     record Bound(BoundShape shape, Workspace workspace, Signal input, Stage stage) {}
 }

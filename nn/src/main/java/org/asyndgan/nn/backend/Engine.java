@@ -16,10 +16,10 @@ import org.asyndgan.nn.kernel.Threads;
  */
 public final class Engine {
 
-    /** Names the backend: {@code nd4j}, or {@code torch} where its module is on the class path. */
+    /** The system property for the backend: {@code nd4j}, or {@code torch} if its module is on the class path. */
     public static final String BACKEND = "asyndgan.engine.backend";
 
-    /** Names the device: {@code cpu} or {@code cuda}. */
+    /** The system property for the device: {@code cpu} or {@code cuda}. */
     public static final String DEVICE = "asyndgan.engine.device";
 
     private static final String CPU = "cpu";
@@ -45,7 +45,7 @@ public final class Engine {
      */
     public static synchronized void use(String name, String device) {
         if (!device.equals(CPU) && !device.equals(CUDA)) {
-            throw refused("The engine computes on cpu or cuda, not on " + device
+            throw refused("The device must be cpu or cuda, not " + device
                     + "; set asyndgan.engine.device (--device).");
         }
         if (name.equals(Nd4jBackend.NAME)) {
@@ -70,7 +70,7 @@ public final class Engine {
     private static void requireCpu(String device) {
         if (!device.equals(CPU)) {
             throw refused("The engine nd4j has no device " + device + " to choose: a -Pcuda build uses an older GPU"
-                    + " automatically. Use --engine torch for a current GPU, or leave --device out.");
+                    + " automatically. Use --engine torch for a current GPU, or omit --device.");
         }
     }
 
@@ -100,7 +100,7 @@ public final class Engine {
     /**
      * Sets the number of threads, for all networks from their next pass on.
      *
-     * @param count at least 1; workers that share a machine should take their share of its cores
+     * @param count at least 1; workers on the same machine should divide its cores between them
      */
     public static void useThreads(int count) {
         Threads.use(count);

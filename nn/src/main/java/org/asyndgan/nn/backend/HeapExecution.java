@@ -14,7 +14,7 @@ import org.asyndgan.nn.layer.Stage.Wanted;
 /** Runs a network on the nd4j backend. Caches buffers per input shape, and copies inputs and outputs. */
 final class HeapExecution implements Execution {
 
-    /** Shapes whose buffers are kept; a run alternates between a few batch sizes. */
+    /** The number of shapes whose buffers are cached; a run alternates between a few batch sizes. */
     private static final int SHAPES_KEPT = 4;
 
     private final Layer layer;

@@ -17,7 +17,7 @@ import org.asyndgan.nn.layer.Signal;
 public record NetworkDefinition(String name, int channels, ParameterVector parameters, Layer layer) {
 
     /**
-     * The shape of the output [B', C', H', W'] for an input of one shape; computes nothing.
+     * Infers the output shape [B', C', H', W'] without running the network.
      *
      * @throws IllegalArgumentException if a layer rejects its input shape
      */

@@ -5,6 +5,8 @@ package org.asyndgan.nn.backend;
 public interface SampleGradientConsumer {
 
     /**
+     * Receives one sample's gradient.
+     *
      * @param row the sample's index, ascending from 0
      * @param gradient one element per parameter; read-only and valid only during this call
      */

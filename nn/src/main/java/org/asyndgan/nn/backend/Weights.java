@@ -6,16 +6,16 @@ public interface Weights {
     /** Identity token of the values: replaced on every change, restored when a stored vector is assigned. */
     Object content();
 
-    /** A copy of the values, in the order of the declarations. */
+    /** A copy of the values, in declaration order. */
     float[] values();
 
-    /** @param values as many as there are weights; copied */
+    /** Copies in one value per weight. */
     void assign(float[] values);
 
     /** A copy of the gradient. */
     float[] gradients();
 
-    /** @param gradients as many as there are weights; copied */
+    /** Copies in one gradient element per weight. */
     void assignGradients(float[] gradients);
 
     void zeroGradients();
@@ -23,7 +23,7 @@ public interface Weights {
     /** Copies the current values within backend memory. */
     StoredVector stored();
 
-    /** @param values as many as there are weights; not to be changed afterwards */
+    /** Moves one value per weight to backend memory; the caller must not modify the array afterwards. */
     StoredVector store(float[] values);
 
     /** Replaces the values. Does nothing if the vector is an unchanged copy of the current ones. */
@@ -35,7 +35,7 @@ public interface Weights {
     /** Adam's moments and update rule (Kingma and Ba 2015), in backend memory. */
     interface Moments {
 
-        /** Takes one step and leaves the gradient as it is. */
+        /** Takes one step; does not modify the gradient. */
         void descend(AdamStep step);
 
         /** A copy of m. */

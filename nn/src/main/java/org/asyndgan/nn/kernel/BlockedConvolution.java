@@ -23,7 +23,7 @@ import org.bytedeco.javacpp.PointerScope;
 final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
     private static final int BLOCK = 16;
-    /** Rows and columns of y that one tile of Winograd's algorithm gives. */
+    /** The side length of a Winograd output tile. */
     private static final int TILE = 4;
     /** With fewer tiles, direct convolution is as fast as Winograd. */
     private static final int MIN_TILES = 32;
@@ -94,7 +94,9 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
         return NativeLibrary.hasBlockedConvolutions() && shape.inputs() >= BLOCK;
     }
 
-    /** Names the buffers that a shape shares. oneDNN zeroes the padding only once, so no other shape may write there. */
+    /**
+     * Names the buffers that a shape shares. oneDNN zeroes the padding only once, so no other shape may write there.
+     */
     private static String sharing(ConvolutionShape shape) {
         return shape.inputs() % BLOCK == 0 && shape.outputs() % BLOCK == 0 ? "" : shape.toString();
     }
@@ -116,7 +118,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
         }
     }
 
-    /** With one block of inputs or outputs, its transforms cost more than they save. */
+    /** With only one block of input or output channels, Winograd's transforms cost more than they save. */
     private static boolean suitsWinograd(ConvolutionShape shape) {
         Pair padding = shape.padding();
         return shape.stride().equals(new Pair(1, 1))
@@ -173,7 +175,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
         scope.close();
     }
 
-    /** Layouts of all operands, and which algorithm computes what. */
+    /** The operand layouts and the algorithm of each pass. */
     private static final class Plan {
 
         final memory.desc plainInput;

@@ -15,13 +15,13 @@ final class ColumnsAsChannelsWeight {
     private final float[] scratch;
     private long version = -1;
 
-    ColumnsAsChannelsWeight(Workspace workspace, ParameterVector parameters, Parameter weight, ColumnsAsChannels fold) {
+    ColumnsAsChannelsWeight(Workspace workspace, ParameterVector parameters, Parameter weight, ColumnsAsChannels layout) {
         this.parameters = parameters;
         this.weight = weight;
         this.kernel = weight.shape().get(0);
         this.inputs = weight.shape().get(2);
         this.outputs = weight.shape().get(3);
-        long[] shape = fold == ColumnsAsChannels.INPUTS
+        long[] shape = layout == ColumnsAsChannels.INPUTS
                 ? new long[] {kernel, 1, (long) inputs * kernel, outputs}
                 : new long[] {kernel, 1, inputs, (long) kernel * outputs};
         this.value = workspace.array(shape);
@@ -47,14 +47,14 @@ final class ColumnsAsChannelsWeight {
             for (int v = 0; v < kernel; v++) {
                 for (int c = 0; c < inputs; c++) {
                     int from = weight.offset() + position(u, v, c);
-                    System.arraycopy(parameters.values(), from, scratch, folded(u, v, c), outputs);
+                    System.arraycopy(parameters.values(), from, scratch, packed(u, v, c), outputs);
                 }
             }
         }
         value.load(0, scratch, 0, scratch.length);
     }
 
-    /** Unfolds the native gradient and adds it to the network's gradient. */
+    /** Unpacks the native gradient and adds it to the network's gradient. */
     void addGradient() {
         gradient.store(0, scratch, 0, scratch.length);
         float[] sums = parameters.gradients();
@@ -62,7 +62,7 @@ final class ColumnsAsChannelsWeight {
             for (int v = 0; v < kernel; v++) {
                 for (int c = 0; c < inputs; c++) {
                     int to = weight.offset() + position(u, v, c);
-                    int from = folded(u, v, c);
+                    int from = packed(u, v, c);
                     for (int o = 0; o < outputs; o++) {
                         sums[to + o] += scratch[from + o];
                     }
@@ -76,8 +76,8 @@ final class ColumnsAsChannelsWeight {
         return ((u * kernel + v) * inputs + c) * outputs;
     }
 
-    /** The same offset in either folded layout. */
-    private int folded(int u, int v, int c) {
+    /** The same offset in either packed layout. */
+    private int packed(int u, int v, int c) {
         return ((u * inputs + c) * kernel + v) * outputs;
     }
 }

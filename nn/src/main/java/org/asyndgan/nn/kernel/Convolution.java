@@ -13,13 +13,13 @@ public final class Convolution {
 
     private final ParameterVector parameters;
     private final Parameter weight;
-    private final Optional<ColumnsAsChannelsWeight> folded;
+    private final Optional<ColumnsAsChannelsWeight> packed;
     private final NativeArray input;
     private final NativeArray inputGradient;
     private final NativeArray output;
     private final ConvolutionKernel kernel;
 
-    /** @param keepsInput whether the input needs a dedicated buffer that lasts until the backward pass */
+    /** Binds a convolution; with {@code keepsInput} the input buffer stays valid until the backward pass. */
     public Convolution(
             Workspace workspace,
             ConvolutionShape shape,
@@ -30,16 +30,16 @@ public final class Convolution {
         this(workspace, shape, parameters, weight, Optional.empty(), bias, keepsInput);
     }
 
-    /** A kH × 1 convolution whose kernel columns are folded into input or output channels. */
-    public static Convolution folded(
+    /** A kH × 1 convolution whose kernel columns are packed into input or output channels. */
+    public static Convolution packed(
             Workspace workspace,
             ConvolutionShape shape,
             ParameterVector parameters,
             Parameter weight,
-            ColumnsAsChannels fold,
+            ColumnsAsChannels layout,
             Optional<Parameter> bias) {
-        var folded = new ColumnsAsChannelsWeight(workspace, parameters, weight, fold);
-        return new Convolution(workspace, shape, parameters, weight, Optional.of(folded), bias, true);
+        var packed = new ColumnsAsChannelsWeight(workspace, parameters, weight, layout);
+        return new Convolution(workspace, shape, parameters, weight, Optional.of(packed), bias, true);
     }
 
     private Convolution(
@@ -47,12 +47,12 @@ public final class Convolution {
             ConvolutionShape shape,
             ParameterVector parameters,
             Parameter weight,
-            Optional<ColumnsAsChannelsWeight> folded,
+            Optional<ColumnsAsChannelsWeight> packed,
             Optional<Parameter> bias,
             boolean keepsInput) {
         this.parameters = parameters;
         this.weight = weight;
-        this.folded = folded;
+        this.packed = packed;
         long[] in = {shape.batch(), shape.inputs(), shape.height(), shape.width()};
         long[] out = {shape.batch(), shape.outputs(), shape.outputHeight(), shape.outputWidth()};
         this.input = keepsInput ? workspace.array(in) : workspace.staging("input", in);
@@ -62,20 +62,20 @@ public final class Convolution {
     }
 
     private ConvolutionKernel kernel(Workspace workspace, ConvolutionShape shape, Optional<Parameter> bias) {
-        INDArray w = folded.map(ColumnsAsChannelsWeight::value).orElseGet(() -> parameters.nativeValue(weight));
-        INDArray dw = folded.map(ColumnsAsChannelsWeight::gradient).orElseGet(() -> parameters.nativeGradient(weight));
+        INDArray w = packed.map(ColumnsAsChannelsWeight::value).orElseGet(() -> parameters.nativeValue(weight));
+        INDArray dw = packed.map(ColumnsAsChannelsWeight::gradient).orElseGet(() -> parameters.nativeGradient(weight));
         var operands =
                 new ConvolutionKernel.Operands(input, w, bias.map(parameters::nativeValue), output, inputGradient, dw);
         return BlockedConvolution.fits(shape) && !NativeLibrary.isOnGpu()
                 ? workspace.own(new BlockedConvolution(workspace, shape, operands))
-                : new Nd4jConvolution(workspace, shape, parameters, weight, folded.isPresent(), operands);
+                : new Nd4jConvolution(workspace, shape, parameters, weight, packed.isPresent(), operands);
     }
 
     private ConvolutionKernel measured(Workspace workspace, ConvolutionShape shape) {
         if (BlockedConvolution.fits(shape)) {
             BlockedConvolution.measure(workspace, shape);
         } else {
-            Nd4jConvolution.measure(workspace, shape, folded.isPresent());
+            Nd4jConvolution.measure(workspace, shape, packed.isPresent());
         }
         return null;
     }
@@ -92,7 +92,7 @@ public final class Convolution {
 
     /** Computes y from x. */
     public void forward() {
-        folded.ifPresent(ColumnsAsChannelsWeight::refresh);
+        packed.ifPresent(ColumnsAsChannelsWeight::refresh);
         kernel.forward();
     }
 
@@ -118,20 +118,17 @@ public final class Convolution {
 
     /** Computes ∂L/∂x and ∂L/∂w from x and ∂L/∂y. */
     public void backward() {
-        folded.ifPresent(ColumnsAsChannelsWeight::refresh);
+        packed.ifPresent(ColumnsAsChannelsWeight::refresh);
         kernel.backward();
     }
 
-    /**
-     * Computes ∂L/∂x from ∂L/∂y where ∂L/∂w is not wanted; overwrites what {@link #addWeightGradient}
-     * would add.
-     */
+    /** Computes only ∂L/∂x from ∂L/∂y; overwrites the weight gradient that {@link #addWeightGradient} would add. */
     public void backwardInput() {
-        folded.ifPresent(ColumnsAsChannelsWeight::refresh);
+        packed.ifPresent(ColumnsAsChannelsWeight::refresh);
         kernel.backwardInput();
     }
 
-    /** Computes ∂L/∂w from x and ∂L/∂y where ∂L/∂x is not wanted, as in a network's first layer. */
+    /** Computes only ∂L/∂w from x and ∂L/∂y, as in a network's first layer. */
     public void backwardWeight() {
         kernel.backwardWeight();
     }
@@ -148,6 +145,6 @@ public final class Convolution {
 
     /** Adds ∂L/∂w of the last backward call to the network's gradient. */
     public void addWeightGradient() {
-        folded.ifPresentOrElse(ColumnsAsChannelsWeight::addGradient, () -> parameters.collectGradient(weight));
+        packed.ifPresentOrElse(ColumnsAsChannelsWeight::addGradient, () -> parameters.collectGradient(weight));
     }
 }

@@ -4,7 +4,7 @@ package org.asyndgan.nn.kernel;
  * Sizes of a convolution [B, I, H, W] → [B, O, H', W'], H' = ⌊(H + 2p − k) / s⌋ + 1 and W' alike.
  *
  * @param kernel rows and columns
- * @param stride down and across
+ * @param stride vertical and horizontal
  * @param padding zeros added above and below, left and right
  */
 public record ConvolutionShape(

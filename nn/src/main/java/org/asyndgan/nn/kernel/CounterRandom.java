@@ -13,7 +13,7 @@ public final class CounterRandom {
 
     private final long start;
 
-    /** @param stream selects an independent sequence of the seed, such as a layer's index */
+    /** Creates one of a seed's independent streams, selected for example by a layer's index. */
     public CounterRandom(long seed, long stream) {
         this.start = mix(seed ^ mix(stream + GOLDEN));
     }

@@ -16,7 +16,7 @@ public final class FeatureMaps {
     private final int height;
     private final int width;
 
-    /** @param isMeasured true for a memory estimate, which allocates nothing */
+    /** Allocates the maps, unless {@code isMeasured} is set for a memory estimate. */
     FeatureMaps(int batch, int channels, int height, int width, boolean isMeasured) {
         this.batch = batch;
         this.channels = channels;

@@ -25,7 +25,7 @@ public final class NativeLibrary {
      * System property that names a folder of unpacked native libraries, with the subfolder {@code common} and one per
      * build, such as {@code onednn-avx512}. Missing libraries are unpacked from the jars.
      */
-    private static final String MACHINE_CODE = "org.asyndgan.machine-code";
+    private static final String NATIVE_FOLDER = "org.asyndgan.machine-code";
 
     /** The thread count last set from this thread; OpenMP stores it per calling thread. */
     private static final ThreadLocal<Integer> OMP_THREADS = ThreadLocal.withInitial(() -> 0);
@@ -72,7 +72,7 @@ public final class NativeLibrary {
      * <p>nd4j-cuda-11.6 has binaries for compute capabilities 3.7 to 8.6 and no PTX for later ones; code for 8.6 also
      * runs on 8.9.
      */
-    static Optional<String> faultOfDevice(String name, int major, int minor) {
+    static Optional<String> deviceError(String name, int major, int minor) {
         boolean tooOld = major < 3 || (major == 3 && minor < 7);
         if (!tooOld && major <= 8) {
             return Optional.empty();
@@ -133,7 +133,7 @@ public final class NativeLibrary {
             setUnlessGiven("org.bytedeco.javacpp.maxBytes", "0");
             setUnlessGiven("org.bytedeco.javacpp.maxPhysicalBytes", "0");
             setUnlessGiven(EXTENSION, BEST_BUILD);
-            Optional.ofNullable(System.getProperty(MACHINE_CODE)).map(Path::of).ifPresent(Native::lookIn);
+            Optional.ofNullable(System.getProperty(NATIVE_FOLDER)).map(Path::of).ifPresent(Native::lookIn);
             boolean onCpu = Nd4j.getEnvironment().isCPU();
             NativeOps ops = NativeOpsHolder.getInstance().getDeviceNativeOps();
             if (!onCpu) {
@@ -144,10 +144,10 @@ public final class NativeLibrary {
 
         private static void requireSupportedDevices(NativeOps ops) {
             for (int device = 0; device < ops.getAvailableDevices(); device++) {
-                Optional<String> fault = faultOfDevice(
+                Optional<String> error = deviceError(
                         ops.getDeviceName(device), ops.getDeviceMajor(device), ops.getDeviceMinor(device));
-                if (fault.isPresent()) {
-                    throw new CodedException(ErrorCode.GPU_UNSUPPORTED, fault.get(), null);
+                if (error.isPresent()) {
+                    throw new CodedException(ErrorCode.GPU_UNSUPPORTED, error.get(), null);
                 }
             }
         }

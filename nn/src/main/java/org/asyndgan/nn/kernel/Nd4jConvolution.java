@@ -10,7 +10,7 @@ final class Nd4jConvolution implements ConvolutionKernel {
     private final ConvolutionShape shape;
     private final ParameterVector parameters;
     private final Parameter weight;
-    private final boolean isFolded;
+    private final boolean isPacked;
     private final Operands operands;
     private final Operation forward;
     private final Operation backward;
@@ -18,19 +18,19 @@ final class Nd4jConvolution implements ConvolutionKernel {
     private Operation backwardInput;
     private PhaseGradient phases;
 
-    /** @param isFolded whether the weight operand is the folded kH × 1 copy of the parameter */
+    /** Binds the operations; {@code isPacked} means that the weight operand is the packed kH × 1 copy. */
     Nd4jConvolution(
             Workspace workspace,
             ConvolutionShape shape,
             ParameterVector parameters,
             Parameter weight,
-            boolean isFolded,
+            boolean isPacked,
             Operands operands) {
         this.workspace = workspace;
         this.shape = shape;
         this.parameters = parameters;
         this.weight = weight;
-        this.isFolded = isFolded;
+        this.isPacked = isPacked;
         this.operands = operands;
         INDArray x = operands.input().array();
         INDArray w = operands.weight();
@@ -49,8 +49,8 @@ final class Nd4jConvolution implements ConvolutionKernel {
     }
 
     /** Adds this kernel's scratch buffers to a memory estimate. */
-    static void measure(Workspace workspace, ConvolutionShape shape, boolean isFolded) {
-        if (!isFolded && PhaseGradient.fits(shape)) {
+    static void measure(Workspace workspace, ConvolutionShape shape, boolean isPacked) {
+        if (!isPacked && PhaseGradient.fits(shape)) {
             PhaseGradient.measure(workspace, shape);
         }
     }
@@ -82,12 +82,12 @@ final class Nd4jConvolution implements ConvolutionKernel {
     }
 
     /**
-     * The native backward operation always computes both gradients. At stride 1 ∂L/∂x is itself a convolution, of ∂L/∂y with the
-     * kernel rotated by 180°, and at stride 2 four interleaved ones, which halves the work.
+     * The native backward operation always computes both gradients. Computing only ∂L/∂x halves the work: it is one
+     * convolution of ∂L/∂y with the kernel rotated by 180° at stride 1, and four interleaved ones at stride 2.
      */
     @Override
     public void backwardInput() {
-        if (!isFolded && PhaseGradient.fits(shape)) {
+        if (!isPacked && PhaseGradient.fits(shape)) {
             if (phases == null) {
                 phases = new PhaseGradient(
                         workspace, shape, parameters, weight, operands.output(), operands.inputGradient());
@@ -95,20 +95,20 @@ final class Nd4jConvolution implements ConvolutionKernel {
             phases.run();
             return;
         }
-        if (!shape.stride().equals(new Pair(1, 1)) || isFolded) {
+        if (!shape.stride().equals(new Pair(1, 1)) || isPacked) {
             backward();
             return;
         }
         if (backwardInput == null) {
             rotated = new RotatedKernel(workspace, parameters, weight);
-            var margin = new Pair(
+            var padding = new Pair(
                     shape.kernel().down() - 1 - shape.padding().down(),
                     shape.kernel().across() - 1 - shape.padding().across());
             backwardInput = workspace.own(new Operation(
                     "conv2d",
                     new INDArray[] {operands.output().array(), rotated.value()},
                     new INDArray[] {operands.inputGradient().array()},
-                    arguments(margin)));
+                    arguments(padding)));
         }
         rotated.refresh();
         backwardInput.run();

@@ -78,7 +78,7 @@ final class OneDnn {
             this.operation = operation;
         }
 
-        /** @param role one of {@code DNNL_ARG_…} */
+        /** Binds an operand to one of the {@code DNNL_ARG_…} roles. */
         Call with(int role, memory operand) {
             operands.put(role, operand);
             return this;

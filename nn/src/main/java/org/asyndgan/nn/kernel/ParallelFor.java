@@ -113,7 +113,7 @@ public final class ParallelFor {
         }
     }
 
-    /** A thread that waits for jobs as long as the process lives. */
+    /** A daemon thread that waits for jobs. */
     private static final class Helper {
 
         private volatile Job job;

@@ -9,7 +9,8 @@ import org.nd4j.linalg.api.ndarray.INDArray;
  * A network's parameters as one flat vector, with their gradient and a native copy for convolutions.
  *
  * <p>Layers declare their tensors, then {@link #initialize} allocates the vector on the heap. After {@link #changed()},
- * the next {@link #publish()} updates the native copy. Other backends use only the declarations and {@link #draw}.
+ * the next {@link #publish()} updates the native copy. Other backends use only the declarations and
+ * {@link #initialValues}.
  */
 public final class ParameterVector implements AutoCloseable {
 
@@ -34,29 +35,29 @@ public final class ParameterVector implements AutoCloseable {
         return parameter;
     }
 
-    /** Allocates the vector and draws every tensor from its own stream of the seed. */
+    /** Allocates the vector and samples every tensor from its own random stream. */
     public void initialize(long seed) {
-        values = draw(seed);
+        values = initialValues(seed);
         gradients = new float[count];
         mirror = NativeArray.allocate(count);
         gradientStaging = NativeArray.allocate(largest());
         gradientScratch = new float[largest()];
     }
 
-    /** Draws the initial values, each tensor from its own stream of the seed. */
-    public float[] draw(long seed) {
-        float[] drawn = new float[count];
+    /** Samples the initial values, each tensor from its own stream of the seed. */
+    public float[] initialValues(long seed) {
+        float[] initial = new float[count];
         for (int i = 0; i < tensors.size(); i++) {
-            fill(drawn, tensors.get(i), initializers.get(i), new CounterRandom(seed, i));
+            fill(initial, tensors.get(i), initializers.get(i), new CounterRandom(seed, i));
         }
-        return drawn;
+        return initial;
     }
 
-    private static void fill(float[] drawn, Parameter tensor, Initializer initializer, CounterRandom random) {
-        // One normal number costs as much as some hundred vectorised multiplications.
+    private static void fill(float[] initial, Parameter tensor, Initializer initializer, CounterRandom random) {
+        // One Gaussian sample costs about as much as a hundred vectorised multiplications.
         ParallelFor.share(tensor.size(), 100L * tensor.size(), (from, to) -> {
             for (int i = from; i < to; i++) {
-                drawn[tensor.offset() + i] = (float) initializer.at(random, i);
+                initial[tensor.offset() + i] = (float) initializer.at(random, i);
             }
         });
     }

@@ -20,10 +20,7 @@ public final class SampleGradientKernel {
     private final NativeArray outputGradient;
     private final Operation product;
 
-    /**
-     * @param shape of a batch of one, without padding
-     * @param weight [kH, kW, I, O]
-     */
+    /** Binds the kernel to an unpadded shape of batch size 1 and a weight [kH, kW, I, O]. */
     public SampleGradientKernel(
             Workspace workspace, ConvolutionShape shape, ParameterVector parameters, Parameter weight) {
         this.parameters = parameters;

@@ -26,7 +26,7 @@ public final class SpectralNorm {
     private double sigma = 1;
     private long version = -1;
 
-    /** @param weight [kH, kW, in, out] */
+    /** Creates the estimator for a weight [kH, kW, in, out]. */
     public SpectralNorm(ParameterVector parameters, Parameter weight, int iterations) {
         this.parameters = parameters;
         this.weight = weight;
@@ -75,7 +75,7 @@ public final class SpectralNorm {
         }
     }
 
-    /** Divides a vector by its length, which it returns. */
+    /** Normalises a vector in place and returns its previous norm. */
     private static double normalize(double[] vector) {
         double squares = 0;
         for (double element : vector) {

@@ -12,7 +12,7 @@ public final class Threads {
         return count;
     }
 
-    /** @param wanted at least 1; applies from the next pass */
+    /** Sets the count, at least 1, from the next pass on. */
     public static void use(int wanted) {
         if (wanted < 1) {
             throw new IllegalArgumentException("The engine cannot run on " + wanted + " threads; set at least 1");
@@ -20,7 +20,7 @@ public final class Threads {
         count = wanted;
     }
 
-    /** Such as {@code 2 threads}. */
+    /** Returns a description, such as {@code 2 threads}. */
     public static String describe() {
         return count + (count == 1 ? " thread" : " threads");
     }

@@ -13,7 +13,7 @@ import org.asyndgan.base.ErrorCode;
 /**
  * The buffers of one network for one input shape: allocated at binding, reused by every pass, freed together.
  *
- * <p>Each kept pass has a {@link #child} workspace for its activations. Children share the parent's scratch and
+ * <p>Each saved pass has a {@link #child} workspace for its activations. Children share the parent's scratch and
  * gradient buffers.
  *
  * <p>A {@link #measuring} workspace only counts bytes; layers bound to it cannot run.

@@ -36,7 +36,7 @@ public record ConcatInput(Layer inner) implements Layer {
             if (factor < 1 || f.height() * factor != x.height() || f.width() * factor != x.width()) {
                 throw new IllegalArgumentException("Maps of " + x.height() + " × " + x.width()
                         + " pixels cannot be concatenated with maps of " + f.height() + " × " + f.width()
-                        + ", which must be a whole number of times smaller");
+                        + ", which must be smaller by an integer factor");
             }
             this.output = Signal.allocate(workspace, x.batch(), f.channels() + x.channels(), f.height(), f.width());
         }

@@ -39,12 +39,12 @@ public final class Conv2d implements Layer {
         return geometry;
     }
 
-    /** [kH, kW, I, O]. */
+    /** The weight, [kH, kW, I, O]. */
     public Parameter weight() {
         return weight;
     }
 
-    /** [O], if the convolution has one. */
+    /** The bias [O], if there is one. */
     public Optional<Parameter> bias() {
         return bias.parameter();
     }
@@ -54,9 +54,9 @@ public final class Conv2d implements Layer {
      *
      * @param inputs channels I
      * @param outputs channels O
-     * @param margin padding width p on each side
+     * @param padding padding width p on each side
      */
-    public record Geometry(int inputs, int outputs, int kernel, int stride, int margin, Padding padding) {
+    public record Geometry(int inputs, int outputs, int kernel, int stride, int padding, Padding paddingMode) {
 
         /** Stride 1 with zero padding that preserves height and width. */
         public static Geometry same(int inputs, int outputs, int kernel) {
@@ -75,15 +75,15 @@ public final class Conv2d implements Layer {
         }
 
         /** Uses zero padding. */
-        public static Geometry strided(int inputs, int outputs, int kernel, int stride, int margin) {
-            return new Geometry(inputs, outputs, kernel, stride, margin, Padding.ZERO);
+        public static Geometry strided(int inputs, int outputs, int kernel, int stride, int padding) {
+            return new Geometry(inputs, outputs, kernel, stride, padding, Padding.ZERO);
         }
     }
 
     @Override
     public Stage bind(Workspace workspace, Signal input) {
         requireChannels(geometry.inputs(), input.value());
-        if (geometry.padding() == Padding.REFLECT) {
+        if (geometry.paddingMode() == Padding.REFLECT) {
             requireMirror(input.value());
         }
         if (geometry.kernel() > 1 && geometry.inputs() <= FewChannelInput.MAX_CHANNELS) {
@@ -103,10 +103,10 @@ public final class Conv2d implements Layer {
     }
 
     private void requireMirror(FeatureMaps x) {
-        int margin = geometry.margin();
-        if (x.height() <= margin || x.width() <= margin) {
+        int padding = geometry.padding();
+        if (x.height() <= padding || x.width() <= padding) {
             throw new IllegalArgumentException("A map of " + x.height() + " × " + x.width()
-                    + " pixels cannot be mirrored " + margin + " pixels deep; use larger images");
+                    + " pixels is too small for reflection padding of " + padding + " pixels; use larger images");
         }
     }
 
@@ -123,11 +123,11 @@ public final class Conv2d implements Layer {
         Bound(Workspace workspace, Signal input) {
             this.input = input;
             FeatureMaps x = input.value();
-            this.border = geometry.padding() == Padding.REFLECT && geometry.margin() > 0
+            this.border = geometry.paddingMode() == Padding.REFLECT && geometry.padding() > 0
                     ? Optional.of(Padder.around(workspace, geometry, x, x.batch()))
                     : Optional.empty();
             ConvolutionShape shape = border.map(mirrored -> geometry.over(mirrored.padded(), 0))
-                    .orElseGet(() -> geometry.over(x, geometry.margin()));
+                    .orElseGet(() -> geometry.over(x, geometry.padding()));
             this.convolution = new Convolution(workspace, shape, parameters, weight, bias.parameter(), true);
             this.output = Signal.allocate(
                     workspace, x.batch(), geometry.outputs(), shape.outputHeight(), shape.outputWidth());

@@ -21,7 +21,7 @@ public final class ConvTranspose2d implements Layer {
 
     public static final int KERNEL = 3;
     public static final int STRIDE = 2;
-    public static final int MARGIN = 1;
+    public static final int PADDING = 1;
 
     private final int inputs;
     private final int outputs;
@@ -39,12 +39,12 @@ public final class ConvTranspose2d implements Layer {
         this.bias = Bias.declare(parameters, name, outputs, biased);
     }
 
-    /** [3, 3, O, I]. */
+    /** The weight, [3, 3, O, I]. */
     public Parameter weight() {
         return weight;
     }
 
-    /** [O], if the layer has one. */
+    /** The bias [O], if there is one. */
     public Optional<Parameter> bias() {
         return bias.parameter();
     }
@@ -76,12 +76,12 @@ public final class ConvTranspose2d implements Layer {
                     2 * x.width(),
                     KERNEL,
                     STRIDE,
-                    MARGIN);
+                    PADDING);
             this.adjoint = new Convolution(workspace, shape, parameters, weight, Optional.empty(), false);
             this.output = Signal.allocate(workspace, x.batch(), outputs, 2 * x.height(), 2 * x.width());
             this.sampleGradient = new SampleGradient(
                     workspace,
-                    Conv2d.Geometry.strided(/* inputs= */ outputs, /* outputs= */ inputs, KERNEL, STRIDE, MARGIN),
+                    Conv2d.Geometry.strided(/* inputs= */ outputs, /* outputs= */ inputs, KERNEL, STRIDE, PADDING),
                     parameters,
                     weight,
                     output.gradient(),

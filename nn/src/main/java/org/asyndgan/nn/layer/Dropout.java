@@ -31,10 +31,10 @@ public record Dropout(double rate, int number) implements Layer {
      * @param sampleSeeds one per sample
      * @param factors [B, C, H, W]
      */
-    public void draw(long[] sampleSeeds, int channels, int plane, float[] factors) {
+    public void sampleMask(long[] sampleSeeds, int channels, int plane, float[] factors) {
         ParallelFor.share(sampleSeeds.length * channels, 8L * factors.length, (from, to) -> {
             for (int p = from; p < to; p++) {
-                draw(sampleSeeds[p / channels], p % channels * plane, plane, factors, p * plane);
+                sampleMask(sampleSeeds[p / channels], p % channels * plane, plane, factors, p * plane);
             }
         });
     }
@@ -52,9 +52,9 @@ public record Dropout(double rate, int number) implements Layer {
     /**
      * The factors of elements {@code first} to {@code first + length} of one sample.
      *
-     * <p>Four elements from each 64 random bits: an element stays if its 16 bits reach p · 2¹⁶.
+     * <p>Each 64-bit random word serves four elements. An element is kept if its 16 bits are at least p · 2¹⁶.
      */
-    private void draw(long sampleSeed, int first, int length, float[] factors, int at) {
+    private void sampleMask(long sampleSeed, int first, int length, float[] factors, int at) {
         var random = new CounterRandom(sampleSeed, number);
         int threshold = threshold();
         float kept = kept();
@@ -97,7 +97,7 @@ public record Dropout(double rate, int number) implements Layer {
                 FeatureMaps y = output.value();
                 ParallelFor.share(y.planes(), 8L * y.size(), (from, to) -> {
                     for (int p = from; p < to; p++) {
-                        draw(
+                        sampleMask(
                                 sampleSeeds[p / y.channels()],
                                 p % y.channels() * y.plane(),
                                 y.plane(),

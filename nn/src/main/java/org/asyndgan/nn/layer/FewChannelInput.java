@@ -17,7 +17,7 @@ import org.asyndgan.nn.kernel.Workspace;
  */
 final class FewChannelInput implements Stage {
 
-    /** With more channels, the native convolution vectorises well without folding. */
+    /** With more channels, the native convolution vectorises well without packing. */
     static final int MAX_CHANNELS = 8;
 
     private final Signal input;
@@ -43,7 +43,7 @@ final class FewChannelInput implements Stage {
         int k = geometry.kernel();
         this.border = Padder.around(workspace, geometry, x, x.batch());
         FeatureMaps padded = border.padded();
-        // Refuses maps that are smaller than the kernel.
+        // Rejects maps that are smaller than the kernel.
         ConvolutionShape whole = geometry.over(padded, 0);
         this.columns = workspace.scratch(x.batch(), k * x.channels(), padded.height(), whole.outputWidth());
         var shape = new ConvolutionShape(
@@ -56,7 +56,7 @@ final class FewChannelInput implements Stage {
                 new Pair(geometry.stride(), 1),
                 new Pair(0, 0));
         this.convolution =
-                Convolution.folded(workspace, shape, parameters, weight, ColumnsAsChannels.INPUTS, bias.parameter());
+                Convolution.packed(workspace, shape, parameters, weight, ColumnsAsChannels.INPUTS, bias.parameter());
         this.output =
                 Signal.allocate(workspace, x.batch(), geometry.outputs(), shape.outputHeight(), shape.outputWidth());
         this.sampleGradient =
@@ -117,7 +117,7 @@ final class FewChannelInput implements Stage {
                 for (int p = from; p < to; p++) {
                     convolution.storeInputGradient(p * size, columns.values(), p * size, size);
                     gather(p);
-                    border.fold(input.gradient(), p);
+                    border.unpadGradient(input.gradient(), p);
                 }
             });
         }

@@ -18,7 +18,7 @@ import org.asyndgan.nn.kernel.Workspace;
  */
 final class FewChannelOutput implements Stage {
 
-    /** With more channels, the native convolution vectorises well without folding. */
+    /** With more channels, the native convolution vectorises well without packing. */
     static final int MAX_CHANNELS = 4;
 
     private final Signal input;
@@ -43,7 +43,7 @@ final class FewChannelOutput implements Stage {
         FeatureMaps x = input.value();
         this.border = Padder.around(workspace, geometry, x, x.batch());
         FeatureMaps padded = border.padded();
-        // Refuses maps that are smaller than the kernel.
+        // Rejects maps that are smaller than the kernel.
         ConvolutionShape whole = geometry.over(padded, 0);
         var shape = new ConvolutionShape(
                 x.batch(),
@@ -56,7 +56,7 @@ final class FewChannelOutput implements Stage {
                 new Pair(0, 0));
         this.columns = workspace.scratch(x.batch(), shape.outputs(), shape.outputHeight(), shape.outputWidth());
         this.convolution =
-                Convolution.folded(workspace, shape, parameters, weight, ColumnsAsChannels.OUTPUTS, Optional.empty());
+                Convolution.packed(workspace, shape, parameters, weight, ColumnsAsChannels.OUTPUTS, Optional.empty());
         this.output =
                 Signal.allocate(workspace, x.batch(), geometry.outputs(), whole.outputHeight(), whole.outputWidth());
         this.sampleGradient =

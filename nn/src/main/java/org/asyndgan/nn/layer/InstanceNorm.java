@@ -43,12 +43,12 @@ public final class InstanceNorm implements Layer {
         return activation;
     }
 
-    /** γ, [C]. */
+    /** The scale γ, [C]. */
     public Parameter scale() {
         return scale;
     }
 
-    /** β, [C]. */
+    /** The shift β, [C]. */
     public Parameter shift() {
         return shift;
     }

@@ -26,7 +26,7 @@ public record Noise(int maps, int number) implements Layer {
      *
      * @param length Z · H · W
      */
-    public void draw(long sampleSeed, int length, float[] target, int at) {
+    public void sample(long sampleSeed, int length, float[] target, int at) {
         var random = new CounterRandom(sampleSeed, number);
         for (int i = 0; i < length; i++) {
             target[at + i] = (float) random.gaussian(i);
@@ -59,14 +59,14 @@ public record Noise(int maps, int number) implements Layer {
             FeatureMaps x = input.value();
             FeatureMaps y = output.value();
             int given = x.channels() * x.plane();
-            int drawn = maps * x.plane();
+            int noiseSize = maps * x.plane();
             for (int row = 0; row < x.batch(); row++) {
-                int at = row * (given + drawn);
+                int at = row * (given + noiseSize);
                 System.arraycopy(x.values(), row * given, y.values(), at, given);
                 if (sampleSeeds.length == 0) {
-                    Arrays.fill(y.values(), at + given, at + given + drawn, 0);
+                    Arrays.fill(y.values(), at + given, at + given + noiseSize, 0);
                 } else {
-                    draw(sampleSeeds[row], drawn, y.values(), at + given);
+                    sample(sampleSeeds[row], noiseSize, y.values(), at + given);
                 }
             }
         }
@@ -75,9 +75,9 @@ public record Noise(int maps, int number) implements Layer {
         public void backward(Wanted wanted) {
             FeatureMaps dx = input.gradient();
             int given = dx.channels() * dx.plane();
-            int drawn = maps * dx.plane();
+            int noiseSize = maps * dx.plane();
             for (int row = 0; row < dx.batch(); row++) {
-                System.arraycopy(output.gradient().values(), row * (given + drawn), dx.values(), row * given, given);
+                System.arraycopy(output.gradient().values(), row * (given + noiseSize), dx.values(), row * given, given);
             }
         }
 

@@ -19,14 +19,14 @@ record Padder(Padding kind, int padding, FeatureMaps padded) {
 
     /** Creates a padder for maps shaped like x, with scratch for {@code rows} samples. */
     static Padder around(Workspace workspace, Conv2d.Geometry geometry, FeatureMaps x, int rows) {
-        int margin = geometry.margin();
+        int padding = geometry.padding();
         return new Padder(
-                geometry.padding(),
-                margin,
-                workspace.scratch(rows, x.channels(), x.height() + 2 * margin, x.width() + 2 * margin));
+                geometry.paddingMode(),
+                padding,
+                workspace.scratch(rows, x.channels(), x.height() + 2 * padding, x.width() + 2 * padding));
     }
 
-    /** Pads x and hands it to a convolution. */
+    /** Pads x and loads it into a convolution. */
     void load(FeatureMaps x, Convolution convolution) {
         int plane = padded.plane();
         ParallelFor.share(x.planes(), padded.size(), (from, to) -> {
@@ -37,13 +37,13 @@ record Padder(Padding kind, int padding, FeatureMaps padded) {
         });
     }
 
-    /** Fetches the gradient of the padded input and folds the border back into dx. */
+    /** Fetches the gradient of the padded input and backpropagates it through the padding into dx. */
     void store(Convolution convolution, FeatureMaps dx) {
         int plane = padded.plane();
         ParallelFor.share(dx.planes(), padded.size(), (from, to) -> {
             for (int p = from; p < to; p++) {
                 convolution.storeInputGradient(p * plane, padded.values(), p * plane, plane);
-                fold(dx, p);
+                unpadGradient(dx, p);
             }
         });
     }
@@ -87,8 +87,8 @@ record Padder(Padding kind, int padding, FeatureMaps padded) {
         return p * padded.plane() + (row + padding) * padded.width() + padding;
     }
 
-    /** Folds map p of the scratch, a gradient, back into dx. */
-    void fold(FeatureMaps dx, int p) {
+    /** Backpropagates the gradient in map p of the scratch through the padding into dx. */
+    void unpadGradient(FeatureMaps dx, int p) {
         int start = p * dx.plane();
         for (int row = 0; row < dx.height(); row++) {
             System.arraycopy(padded.values(), inner(p, row), dx.values(), start + row * dx.width(), dx.width());

@@ -19,10 +19,7 @@ final class SampleGradient {
     private Padder border;
     private SampleGradientKernel product;
 
-    /**
-     * @param x the input buffer, filled by the forward pass
-     * @param dy the ∂L/∂y buffer, filled by the backward pass
-     */
+    /** Binds the input buffer x and the ∂L/∂y buffer, which the forward and backward passes fill. */
     SampleGradient(
             Workspace workspace,
             Conv2d.Geometry geometry,

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.nn.kernel.Workspace;
 
-/** Layers one after the other: y = fₙ(… f₂(f₁(x))). */
+/** Applies layers in sequence: y = fₙ(… f₂(f₁(x))). */
 public record Sequential(List<Layer> layers) implements Layer {
 
     public Sequential {

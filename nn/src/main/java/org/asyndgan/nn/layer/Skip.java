@@ -29,7 +29,7 @@ public record Skip(Layer inner) implements Layer {
             FeatureMaps f = inner.output().value();
             if (f.plane() != x.plane()) {
                 throw new IllegalArgumentException("A map of " + x.height() + " × " + x.width()
-                        + " pixels comes back from the level below as " + f.height() + " × " + f.width()
+                        + " pixels is returned by the inner layer as " + f.height() + " × " + f.width()
                         + "; height and width must be divisible by 2 at every level");
             }
             this.output = Signal.allocate(workspace, x.batch(), x.channels() + f.channels(), x.height(), x.width());

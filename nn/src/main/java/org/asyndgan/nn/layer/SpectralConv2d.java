@@ -11,8 +11,8 @@ import org.asyndgan.nn.kernel.Workspace;
 /**
  * A convolution whose weight is divided by its largest singular value σ (Miyato et al. 2018): y = (x ⋆ w) / σ + bias.
  *
- * <p>Backward, with u and v the singular vectors, held constant as usual, and G = ∂L/∂(w/σ): ∂L/∂w = (G − ⟨G, w/σ⟩ u vᵀ) / σ, where
- * ⟨G, w/σ⟩ = Σ ∂L/∂y · (y − bias).
+ * <p>Backward, with u and v the singular vectors, held constant as usual, and G = ∂L/∂(w/σ): ∂L/∂w = (G − ⟨G, w/σ⟩ u
+ * vᵀ) / σ, where ⟨G, w/σ⟩ = Σ ∂L/∂y · (y − bias).
  */
 public final class SpectralConv2d implements Layer {
 
@@ -26,7 +26,7 @@ public final class SpectralConv2d implements Layer {
         this(parameters, name, geometry, weights, SpectralNorm.ITERATIONS);
     }
 
-    /** @param iterations power iterations for σ */
+    /** Uses a custom number of power iterations for σ. */
     public SpectralConv2d(
             ParameterVector parameters, String name, Conv2d.Geometry geometry, Initializer weights, int iterations) {
         this.convolution = new Conv2d(parameters, name, geometry, false, weights);
@@ -40,7 +40,7 @@ public final class SpectralConv2d implements Layer {
         return convolution;
     }
 
-    /** [O]. */
+    /** The bias, [O]. */
     public Parameter bias() {
         return bias.parameter().orElseThrow();
     }

@@ -4,7 +4,7 @@ import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Workspace;
 
-/** Each element repeated as a 2 × 2 square (nearest neighbour): [B, C, H, W] → [B, C, 2H, 2W]. */
+/** Nearest-neighbour upsampling by a factor of 2: [B, C, H, W] → [B, C, 2H, 2W]. */
 public record Upsample() implements Layer {
 
     @Override

@@ -15,11 +15,11 @@ public final class Adam implements Optimizer {
     private final Weights.Moments moments;
     private long steps;
 
-    /** @param parameters of a network of this engine */
+    /** Creates an optimiser for the parameters of a {@link LayeredNetwork}. */
     public Adam(Parameters parameters, AdamSettings settings) {
         if (!(parameters instanceof NetworkParameters ofNetwork)) {
             throw new IllegalArgumentException(
-                    "Adam changes parameters in place, so it needs those of a network of this engine");
+                    "Adam updates parameters in place, so it needs the parameters of a LayeredNetwork");
         }
         this.count = parameters.count();
         this.settings = settings;

@@ -1,7 +1,7 @@
 package org.asyndgan.nn.network;
 
 /**
- * Constants of Adam (Kingma and Ba 2015, arXiv:1412.6980).
+ * Hyperparameters of Adam (Kingma and Ba 2015, arXiv:1412.6980).
  *
  * @param beta1 decay of the first moment, in [0, 1)
  * @param beta2 decay of the second moment, in [0, 1)

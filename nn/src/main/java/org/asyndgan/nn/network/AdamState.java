@@ -7,7 +7,7 @@ package org.asyndgan.nn.network;
  * @param firstMoment m, one element per parameter
  * @param secondMoment v, one element per parameter
  */
-@SuppressWarnings("ArrayRecordComponent") // handed over whole between optimiser and snapshot, never compared
+@SuppressWarnings("ArrayRecordComponent") // passed between optimiser and snapshot, never compared
 public record AdamState(long steps, float[] firstMoment, float[] secondMoment) {
 
     @Override

@@ -22,7 +22,7 @@ public class LayeredNetwork implements Network {
     private final NetworkDefinition declaration;
     private final Execution execution;
     private final NetworkParameters parameters;
-    private final SavedPassBudget keptPassBudget;
+    private final SavedPassBudget savedPassBudget;
 
     /** The last forward pass; null if none is available for a backward pass. */
     private Evaluation last;
@@ -40,25 +40,25 @@ public class LayeredNetwork implements Network {
         this.declaration = new NetworkDefinition(name, channels, vector, layer.apply(vector));
         this.execution = Engine.backend().open(declaration, seed);
         this.parameters = new NetworkParameters(vector.tensors(), execution.weights());
-        this.keptPassBudget = new SavedPassBudget(declaration);
+        this.savedPassBudget = new SavedPassBudget(declaration);
     }
 
     @Override
     public final FloatTensor forward(FloatTensor input, long... sampleSeeds) {
         requireOpen();
-        requireFit(input, sampleSeeds);
+        requireValidInput(input, sampleSeeds);
         last = null;
         FloatTensor output;
         try {
             output = execution.forward(input, sampleSeeds);
         } catch (OutOfMemoryError e) {
-            throw noMemory(input, e);
+            throw outOfMemory(input, e);
         }
         last = new Evaluation(input, output, execution.weights().content());
         return output;
     }
 
-    private void requireFit(FloatTensor input, long[] sampleSeeds) {
+    private void requireValidInput(FloatTensor input, long[] sampleSeeds) {
         int channels = declaration.channels();
         if (input.rank() != 4 || input.dim(0) < 1 || input.dim(1) != channels) {
             throw new IllegalArgumentException("The " + name() + " takes [B, " + channels + ", H, W] with B at least 1,"
@@ -71,7 +71,7 @@ public class LayeredNetwork implements Network {
         }
     }
 
-    private CodedException noMemory(FloatTensor input, OutOfMemoryError exhausted) {
+    private CodedException outOfMemory(FloatTensor input, OutOfMemoryError exhausted) {
         MemoryEstimate need = need(
                 declaration.parameters(), declaration.layer(), input.dim(0), input.dim(1), input.dim(2), input.dim(3));
         return new CodedException(
@@ -84,11 +84,11 @@ public class LayeredNetwork implements Network {
     @Override
     public final Optional<SavedPass> keep() {
         requireOpen();
-        return last != null && keptPassBudget.hasRoomFor(last.inputShape) ? Optional.of(keepLast()) : Optional.empty();
+        return last != null && savedPassBudget.hasRoomFor(last.inputShape) ? Optional.of(keepLast()) : Optional.empty();
     }
 
     private SavedPass keepLast() {
-        SavedPass kept = new Kept(last, execution.keep(), keptPassBudget.take(last.inputShape));
+        SavedPass kept = new Kept(last, execution.keep(), savedPassBudget.take(last.inputShape));
         last = null;
         return kept;
     }
@@ -171,7 +171,7 @@ public class LayeredNetwork implements Network {
         }
     }
 
-    /** A forward pass that gradients can be asked for. */
+    /** A forward pass that can be backpropagated. */
     private static final class Evaluation {
 
         private final int[] inputShape;
@@ -192,7 +192,7 @@ public class LayeredNetwork implements Network {
         private final Evaluation evaluation;
         private final Execution.Kept activations;
         private final MemoryEstimate memory;
-        private boolean isOver;
+        private boolean isReleased;
 
         Kept(Evaluation evaluation, Execution.Kept activations, MemoryEstimate memory) {
             this.evaluation = evaluation;
@@ -203,8 +203,8 @@ public class LayeredNetwork implements Network {
         @Override
         public Optional<SavedPass> resume() {
             requireOpen();
-            if (isOver) {
-                throw new IllegalStateException("This pass of the " + name() + " is no longer kept");
+            if (isReleased) {
+                throw new IllegalStateException("This pass of the " + name() + " was already resumed or closed");
             }
             Optional<SavedPass> before = last == null ? Optional.empty() : Optional.of(keepLast());
             end();
@@ -214,13 +214,13 @@ public class LayeredNetwork implements Network {
         }
 
         private void end() {
-            isOver = true;
-            keptPassBudget.release(memory);
+            isReleased = true;
+            savedPassBudget.release(memory);
         }
 
         @Override
         public void close() {
-            if (!isOver && !closed) {
+            if (!isReleased && !closed) {
                 end();
                 activations.release();
             }

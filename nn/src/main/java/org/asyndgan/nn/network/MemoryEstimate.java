@@ -20,10 +20,10 @@ public record MemoryEstimate(long heapBytes, long nativeBytes) {
 
     private static final double MEBIBYTE = 1 << 20;
 
-    /** Kept passes may use a quarter of the spare heap; images, snapshots and older weights need the rest. */
+    /** Saved passes may use a quarter of the spare heap; images, snapshots and older weights need the rest. */
     private static final int PARTS_OF_HEAP = 4;
 
-    /** Kept passes may use an eighth of the spare physical memory, which other processes share. */
+    /** Saved passes may use an eighth of the spare physical memory, which other processes share. */
     private static final int PARTS_OF_MACHINE = 8;
 
     public MemoryEstimate plus(MemoryEstimate other) {
@@ -59,25 +59,25 @@ public record MemoryEstimate(long heapBytes, long nativeBytes) {
                 && leavesRoomFor(more, Runtime.getRuntime().maxMemory(), physicalBytes());
     }
 
-    boolean leavesRoomFor(MemoryEstimate more, long mostHeapBytes, long physicalBytes) {
-        return more.heapBytes <= (mostHeapBytes - heapBytes) / PARTS_OF_HEAP
+    boolean leavesRoomFor(MemoryEstimate more, long maxHeapBytes, long physicalBytes) {
+        return more.heapBytes <= (maxHeapBytes - heapBytes) / PARTS_OF_HEAP
                 && more.heapBytes + more.nativeBytes <= (physicalBytes - heapBytes - nativeBytes) / PARTS_OF_MACHINE;
     }
 
-    Optional<String> shortage(long mostHeapBytes, long physicalBytes) {
-        if (heapBytes > mostHeapBytes) {
+    Optional<String> shortage(long maxHeapBytes, long physicalBytes) {
+        if (heapBytes > maxHeapBytes) {
             return Optional.of("Networks and images need " + mebibytes(heapBytes) + " of heap, but this JVM may use "
-                    + mebibytes(mostHeapBytes) + "; give Java more with JDK_JAVA_OPTIONS=-Xmx" + gibibytes(heapBytes)
+                    + mebibytes(maxHeapBytes) + "; raise the limit with JDK_JAVA_OPTIONS=-Xmx" + gibibytes(heapBytes)
                     + "g, or use smaller batches or images");
         }
         if (heapBytes + nativeBytes > physicalBytes) {
             return Optional.of("Networks and images need " + this + ", but this machine or container has "
-                    + mebibytes(physicalBytes) + " in all; use smaller batches or images");
+                    + mebibytes(physicalBytes) + " in total; use smaller batches or images");
         }
         return Optional.empty();
     }
 
-    /** Such as {@code 812 MiB of heap and 301 MiB of native memory}. */
+    /** Returns a description, such as {@code 812 MiB of heap and 301 MiB of native memory}. */
     @Override
     public String toString() {
         return mebibytes(heapBytes) + " of heap and " + mebibytes(nativeBytes) + " of native memory";

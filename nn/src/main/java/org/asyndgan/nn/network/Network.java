@@ -22,10 +22,7 @@ public interface Network extends AutoCloseable {
      */
     FloatTensor forward(FloatTensor input, long... sampleSeeds);
 
-    /**
-     * ∂L/∂input from ∂L/∂output, shaped like the input of the last forward pass; leaves the parameter
-     * gradients alone.
-     */
+    /** Computes ∂L/∂input from ∂L/∂output of the last forward pass. Does not change the parameter gradients. */
     FloatTensor inputGradient(FloatTensor outputGradient);
 
     /** Adds ∂L/∂parameters from ∂L/∂output of the last forward pass to the parameter gradients. */
@@ -38,8 +35,8 @@ public interface Network extends AutoCloseable {
     void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use);
 
     /**
-     * Saves the activations of the last forward pass for later. A backward pass then needs {@link SavedPass#resume} or a
-     * new forward pass.
+     * Saves the activations of the last forward pass for later. A backward pass then needs {@link SavedPass#resume} or
+     * a new forward pass.
      *
      * @return empty if memory is short or there is no pass; otherwise the caller resumes or closes it
      */

@@ -77,7 +77,7 @@ public interface Parameters {
     /** {@link #firstNonFinite} as a message suffix in parentheses; empty if all values are finite. */
     default String originOfNonFinite() {
         return firstNonFinite()
-                .map(first -> " (it began with the " + first + ")")
+                .map(first -> " (originating in the " + first + ")")
                 .orElse("");
     }
 
@@ -99,7 +99,7 @@ public interface Parameters {
      */
     record NonFinite(String tensor, boolean isGradient) {
 
-        /** Completes "… is not finite", such as {@code gradient of model.1.weight}. */
+        /** Returns a phrase for error messages, such as {@code gradient of model.1.weight}. */
         @Override
         public String toString() {
             return (isGradient ? "gradient of " : "value of ") + tensor;

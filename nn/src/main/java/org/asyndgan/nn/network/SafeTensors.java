@@ -25,8 +25,8 @@ import org.asyndgan.base.FloatTensor;
  * A {@code .safetensors} file: a length (64-bit little-endian), a JSON header that names each tensor's type, shape and
  * byte range, and the tensors' bytes.
  *
- * <p>Tensors are written and read one at a time, so a file may be larger than memory. They hold 32-bit floats; a reader
- * leaves out tensors of other types.
+ * <p>Tensors are written and read one at a time, so a file may be larger than memory. Only float32 is supported;
+ * tensors of other types are skipped.
  */
 public final class SafeTensors {
 
@@ -55,9 +55,9 @@ public final class SafeTensors {
     }
 
     /**
-     * Writes tensors in the order of their shapes.
+     * Writes tensors in the iteration order of {@code shapes}.
      *
-     * @param values gives the elements of a tensor by its name, row-major, as many as its shape has
+     * @param values returns a tensor's elements by name, row-major
      */
     public static void write(
             Path file, Map<String, int[]> shapes, Function<String, float[]> values, Map<String, String> metadata)
@@ -76,7 +76,7 @@ public final class SafeTensors {
         }
     }
 
-    /** Writes floats as a file holds them: little-endian, without a length. */
+    /** Writes raw little-endian floats, without a length prefix. */
     public static void writeFloats(OutputStream out, float[] values) throws IOException {
         ByteBuffer bytes = littleEndian(FLOATS_AT_ONCE * Float.BYTES);
         for (int from = 0; from < values.length; from += FLOATS_AT_ONCE) {
@@ -118,7 +118,7 @@ public final class SafeTensors {
     }
 
     /**
-     * Reads the header alone and compares it with the file's size. The file does not stay open.
+     * Reads only the header and validates it against the file size. The file does not stay open.
      *
      * @throws IOException if the file cannot be read or has another format
      */
@@ -136,7 +136,7 @@ public final class SafeTensors {
             opened.index(JSON.readTree(in.readNBytes((int) length)), Long.BYTES + length, size);
             return opened;
         } catch (JsonProcessingException | IllegalArgumentException | ArithmeticException e) {
-            throw malformed(file, "its header does not describe its content", e);
+            throw malformed(file, "its header does not match its content", e);
         }
     }
 
@@ -164,7 +164,7 @@ public final class SafeTensors {
         }
     }
 
-    /** The free text of the header, by name; may be empty. */
+    /** The header's {@code __metadata__} entries; may be empty. */
     public Map<String, String> metadata() {
         return Collections.unmodifiableMap(metadata);
     }

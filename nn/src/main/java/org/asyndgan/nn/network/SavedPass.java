@@ -13,7 +13,7 @@ public interface SavedPass extends AutoCloseable {
      * Makes this the network's last forward pass again. Its backward pass needs the parameters that it was computed
      * with.
      *
-     * @return the previous last pass, if any, which is now kept instead
+     * @return the previous last pass, if any, which is now saved instead
      * @throws IllegalStateException if it was already resumed or closed
      */
     Optional<SavedPass> resume();

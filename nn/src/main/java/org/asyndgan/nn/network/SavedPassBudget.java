@@ -9,7 +9,7 @@ import org.asyndgan.nn.backend.NetworkDefinition;
 import org.asyndgan.nn.kernel.Workspace;
 import org.asyndgan.nn.layer.Signal;
 
-/** Limits the memory that a network's kept passes may use. */
+/** Limits the memory that a network's saved passes may use. */
 final class SavedPassBudget {
 
     private static final MemoryEstimate NOTHING = new MemoryEstimate(0, 0);
@@ -17,7 +17,7 @@ final class SavedPassBudget {
     private final NetworkDefinition network;
     private final Map<String, MemoryEstimate> ofPass = new HashMap<>();
 
-    /** The network's own need at the largest input shape so far. */
+    /** The network's own memory estimate at the largest input shape so far. */
     private MemoryEstimate ofNetwork = NOTHING;
 
     private MemoryEstimate taken = NOTHING;

@@ -20,7 +20,7 @@ class EngineTest {
     void refusesADeviceThatIsNone() {
         assertThatThrownBy(() -> Engine.use("nd4j", "tpu"))
                 .isInstanceOf(CodedException.class)
-                .hasMessage("The engine computes on cpu or cuda, not on tpu; set asyndgan.engine.device (--device)."
+                .hasMessage("The device must be cpu or cuda, not tpu; set asyndgan.engine.device (--device)."
                         + " (ADG-638)");
     }
 
@@ -29,6 +29,6 @@ class EngineTest {
         assertThatThrownBy(() -> Engine.use("nd4j", "cuda"))
                 .isInstanceOf(CodedException.class)
                 .hasMessage("The engine nd4j has no device cuda to choose: a -Pcuda build uses an older GPU"
-                        + " automatically. Use --engine torch for a current GPU, or leave --device out. (ADG-638)");
+                        + " automatically. Use --engine torch for a current GPU, or omit --device. (ADG-638)");
     }
 }

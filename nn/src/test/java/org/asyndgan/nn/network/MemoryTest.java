@@ -64,11 +64,11 @@ class MemoryTest {
 
         assertThat(need.shortage(1000 * MEBIBYTE, 2000 * MEBIBYTE)).isEmpty();
         assertThat(need.shortage(512 * MEBIBYTE, 2000 * MEBIBYTE))
-                .contains("Networks and images need 800 MiB of heap, but this JVM may use 512 MiB; give Java more with"
-                        + " JDK_JAVA_OPTIONS=-Xmx1g, or use smaller batches or images");
+                .contains("Networks and images need 800 MiB of heap, but this JVM may use 512 MiB; raise the limit"
+                        + " with JDK_JAVA_OPTIONS=-Xmx1g, or use smaller batches or images");
         assertThat(need.shortage(1000 * MEBIBYTE, 1024 * MEBIBYTE))
                 .contains("Networks and images need 800 MiB of heap and 300 MiB of native memory, but this machine or"
-                        + " container has 1024 MiB in all; use smaller batches or images");
+                        + " container has 1024 MiB in total; use smaller batches or images");
     }
 
     @Test
@@ -78,8 +78,8 @@ class MemoryTest {
         // 3000 MiB and a quarter to spare are 3.7 GiB.
         assertThat(need.shortage(1000 * MEBIBYTE, 9000 * MEBIBYTE))
                 .contains(
-                        "Networks and images need 3000 MiB of heap, but this JVM may use 1000 MiB; give Java more with"
-                                + " JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images");
+                        "Networks and images need 3000 MiB of heap, but this JVM may use 1000 MiB; raise the limit"
+                                + " with JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images");
     }
 
     @Test

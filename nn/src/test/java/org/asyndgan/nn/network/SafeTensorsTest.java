@@ -72,7 +72,7 @@ class SafeTensorsTest {
 
         assertThatThrownBy(() -> SafeTensors.read(file))
                 .isInstanceOf(IOException.class)
-                .hasMessage("File " + file + " is not a .safetensors file: its header does not describe its content."
+                .hasMessage("File " + file + " is not a .safetensors file: its header does not match its content."
                         + " Export or download it again.");
     }
 

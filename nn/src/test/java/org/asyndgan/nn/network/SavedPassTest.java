@@ -166,7 +166,7 @@ class SavedPassTest {
             for (SavedPass over : List.of(closed, resumed)) {
                 assertThatThrownBy(over::resume)
                         .isInstanceOf(IllegalStateException.class)
-                        .hasMessage("This pass of the generator is no longer kept");
+                        .hasMessage("This pass of the generator was already resumed or closed");
             }
         }
     }

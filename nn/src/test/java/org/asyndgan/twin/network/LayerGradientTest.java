@@ -40,14 +40,14 @@ class LayerGradientTest {
 
         @ParameterizedTest
         @CsvSource({"1, 1, 0", "3, 1, 1", "3, 2, 1", "4, 2, 1", "4, 1, 1", "7, 1, 3"})
-        void paddedWithZeros(int kernel, int stride, int margin) {
-            check(v -> new Conv2d(v, "a", Geometry.strided(CHANNELS, 4, kernel, stride, margin), true, WEIGHTS), 8, 6);
+        void paddedWithZeros(int kernel, int stride, int padding) {
+            check(v -> new Conv2d(v, "a", Geometry.strided(CHANNELS, 4, kernel, stride, padding), true, WEIGHTS), 8, 6);
         }
 
         @ParameterizedTest
         @CsvSource({"3, 1, 1", "7, 1, 3", "3, 2, 1"})
-        void paddedByReflection(int kernel, int stride, int margin) {
-            var geometry = new Geometry(CHANNELS, 4, kernel, stride, margin, Padding.REFLECT);
+        void paddedByReflection(int kernel, int stride, int padding) {
+            var geometry = new Geometry(CHANNELS, 4, kernel, stride, padding, Padding.REFLECT);
 
             check(v -> new Conv2d(v, "a", geometry, false, WEIGHTS), 5, 6);
         }
@@ -165,10 +165,10 @@ class LayerGradientTest {
     /** With rounds enough to find the singular vectors, which the layer then takes for constant. */
     @ParameterizedTest
     @CsvSource({"3, 1, 1", "4, 2, 1"})
-    void aConvolutionWithSpectralNorm(int kernel, int stride, int margin) {
+    void aConvolutionWithSpectralNorm(int kernel, int stride, int padding) {
         check(
                 v -> Sequential.of(
-                        new SpectralConv2d(v, "a", Geometry.strided(CHANNELS, 4, kernel, stride, margin), WEIGHTS, 400),
+                        new SpectralConv2d(v, "a", Geometry.strided(CHANNELS, 4, kernel, stride, padding), WEIGHTS, 400),
                         new Pointwise(Activation.LEAKY_RELU)),
                 8,
                 6);
