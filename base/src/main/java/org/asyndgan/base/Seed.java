@@ -43,7 +43,8 @@ public record Seed(long value) {
         return order;
     }
 
-    private static long mix(long z) {
+    /** SplitMix64's finaliser, a bijection that decorrelates neighbouring values. */
+    public static long mix(long z) {
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
         z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
         return z ^ (z >>> 31);

@@ -5,16 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
@@ -83,7 +81,7 @@ final class RunData {
         } else {
             Files.createSymbolicLink(folder.resolve(file), real);
         }
-        return sha256(folder.resolve(file)) + BETWEEN + file;
+        return Sha256.hex(Files.readAllBytes(folder.resolve(file))) + BETWEEN + file;
     }
 
     /**
@@ -109,7 +107,7 @@ final class RunData {
     private static void requireUnchanged(Path file, String sum) throws IOException {
         String problem;
         try {
-            problem = sha256(file).equals(sum) ? "" : " has changed";
+            problem = Sha256.hex(Files.readAllBytes(file)).equals(sum) ? "" : " has changed";
         } catch (NoSuchFileException e) {
             problem = " has been removed";
         }
@@ -119,14 +117,6 @@ final class RunData {
                     ErrorCode.RUN_DATA_CHANGED,
                     "File " + original + problem
                             + " since the run started. Restore it, or start a new run.");
-        }
-    }
-
-    private static String sha256(Path file) throws IOException {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

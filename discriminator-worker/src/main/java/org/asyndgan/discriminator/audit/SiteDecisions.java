@@ -2,11 +2,8 @@ package org.asyndgan.discriminator.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.worker.WorkerException;
 
@@ -29,13 +27,7 @@ public record SiteDecisions(AuditLog log) {
 
     /** The hash that identifies a run, as {@code sha256sum run.json} prints it. */
     public static String sha256(RunSettings run) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256")
-                            .digest(run.toJson().getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JVM has SHA-256", e);
-        }
+        return Sha256.hex(run.toJson().getBytes(UTF_8));
     }
 
     /**

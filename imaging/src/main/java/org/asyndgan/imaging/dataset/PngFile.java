@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.FileErrors;
 
 /** Writes images and label maps as the files that {@link SiteDataset} reads. */
@@ -54,26 +54,9 @@ public final class PngFile {
             // Encode in memory: ImageIO does not report a full or read-only disk.
             ByteArrayOutputStream encoded = new ByteArrayOutputStream();
             ImageIO.write(image, "png", encoded);
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            writeWhole(file, encoded.toByteArray());
+            AtomicFile.write(file, temporary -> Files.write(temporary, encoded.toByteArray()));
         } catch (IOException e) {
             throw new UncheckedIOException("The image cannot be written to " + file + ": " + FileErrors.reason(e), e);
-        }
-    }
-
-    /** Writes atomically, so that a full disk leaves no truncated image. */
-    private static void writeWhole(Path file, byte[] bytes) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        try {
-            Files.write(fresh, bytes);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            try {
-                Files.deleteIfExists(fresh);
-            } catch (IOException kept) {
-                e.addSuppressed(kept);
-            }
-            throw e;
         }
     }
 }

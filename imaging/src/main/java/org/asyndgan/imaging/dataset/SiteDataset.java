@@ -1,7 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HexFormat;
@@ -9,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.asyndgan.base.Seed;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
@@ -215,23 +216,16 @@ public final class SiteDataset {
         return new View(window, settings.augmentation().sample(random));
     }
 
-    /** The SplitMix64 finaliser; it decorrelates neighbouring seeds. */
+    /** Decorrelates neighbouring seeds. */
     private static long mixed(long bits) {
-        long z = bits * 0x9E3779B97F4A7C15L;
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
+        return Seed.mix(bits * 0x9E3779B97F4A7C15L);
     }
 
     /** Hexadecimal SHA-256 of all training samples at working size; it never leaves the site. */
     public String fingerprint() {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            train.forEach(working -> working.addTo(digest));
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java runtime has SHA-256", e);
-        }
+        MessageDigest digest = Sha256.newDigest();
+        train.forEach(working -> working.addTo(digest));
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     @Override

@@ -3,11 +3,11 @@ package org.asyndgan.imaging.inspect;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
@@ -53,14 +53,10 @@ final class DuplicateImages {
     }
 
     static BigInteger digest(RawImage image) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(image.toString().getBytes(StandardCharsets.UTF_8));
-            image.digestInto(digest);
-            return new BigInteger(1, digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
-        }
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(image.toString().getBytes(StandardCharsets.UTF_8));
+        image.digestInto(digest);
+        return new BigInteger(1, digest.digest());
     }
 
     /** Names the first few duplicates. */

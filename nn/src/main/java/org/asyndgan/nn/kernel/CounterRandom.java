@@ -1,5 +1,7 @@
 package org.asyndgan.nn.kernel;
 
+import org.asyndgan.base.Seed;
+
 /**
  * A counter-based random generator: each number is a pure function of seed, stream and position, so it does not depend
  * on call order, thread or machine.
@@ -15,7 +17,7 @@ public final class CounterRandom {
 
     /** Creates one of a seed's independent streams, selected for example by a layer's index. */
     public CounterRandom(long seed, long stream) {
-        this.start = mix(seed ^ mix(stream + GOLDEN));
+        this.start = Seed.mix(seed ^ Seed.mix(stream + GOLDEN));
     }
 
     /** The state before position 0, for a device that computes {@link #bits} itself. */
@@ -25,7 +27,7 @@ public final class CounterRandom {
 
     /** 64 random bits. */
     public long bits(long position) {
-        return mix(start + (position + 1) * GOLDEN);
+        return Seed.mix(start + (position + 1) * GOLDEN);
     }
 
     /** Uniform in [0, 1). */
@@ -37,11 +39,5 @@ public final class CounterRandom {
     public double gaussian(long position) {
         double radius = StrictMath.sqrt(-2 * StrictMath.log(1 - uniform(2 * position)));
         return radius * StrictMath.cos(2 * Math.PI * uniform(2 * position + 1));
-    }
-
-    private static long mix(long value) {
-        long z = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
     }
 }
