@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
 
 /**
  * A table of plain text that is written as HTML, Markdown or CSV.
@@ -50,9 +51,9 @@ public record TextTable(List<String> header, List<List<String>> rows) {
         return lines().mapToInt(row -> row.get(column).length()).reduce(3, Math::max);
     }
 
-    /** Nothing is quoted, so no cell may hold a comma. */
     String csv() {
-        return lines().map(row -> String.join(",", row) + "\n").collect(Collectors.joining());
+        return lines().map(row -> CSVFormat.RFC4180.format(row.toArray()) + "\n")
+                .collect(Collectors.joining());
     }
 
     private Stream<List<String>> lines() {

@@ -28,7 +28,8 @@ class ModuleDirectionsTest {
             .because("its numbers must be checked without a GAN or Kafka");
 
     @ArchTest
-    static final ArchRule imaging = knowsOnly("imaging", JACKSON, "com.twelvemonkeys..", "io.jhdf..")
+    static final ArchRule imaging = knowsOnly(
+                    "imaging", JACKSON, "com.twelvemonkeys..", "io.jhdf..", "org.apache.commons.csv")
             .because("data sets, images and metrics need no network");
 
     @ArchTest

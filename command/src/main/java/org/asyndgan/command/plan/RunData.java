@@ -8,6 +8,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.QuoteMode;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
@@ -28,6 +30,8 @@ final class RunData {
 
     private static final String SUMS = "SHA256SUMS";
     private static final String BETWEEN = "  ";
+    private static final CSVFormat QUOTED =
+            CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).build();
 
     private RunData() {}
 
@@ -52,8 +56,8 @@ final class RunData {
                     String image = name + ending(pair.image());
                     sums.add(keep(pair.image(), fresh, site.name() + "/images/" + image, run));
                     sums.add(keep(pair.label(), fresh, site.name() + "/labels/" + name + ending(pair.label()), run));
-                    manifest.add(quoted(image) + "," + site.name() + "," + pair.split() + ","
-                            + quoted(pair.patient().orElse("")));
+                    manifest.add(QUOTED.format(image) + "," + site.name() + "," + pair.split() + ","
+                            + QUOTED.format(pair.patient().orElse("")));
                 }
                 if (!site.classes().isEmpty()) {
                     new DatasetJson(
@@ -123,9 +127,5 @@ final class RunData {
     private static String ending(Path file) {
         String name = file.getFileName().toString();
         return name.substring(name.lastIndexOf('.'));
-    }
-
-    private static String quoted(String text) {
-        return "\"" + text.replace("\"", "\"\"") + "\"";
     }
 }

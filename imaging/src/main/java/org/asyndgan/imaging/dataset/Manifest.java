@@ -1,19 +1,23 @@
 package org.asyndgan.imaging.dataset;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 import org.asyndgan.base.ErrorCode;
 
 /**
@@ -33,6 +37,11 @@ final class Manifest {
     private static final List<String> PATIENT_ALIASES =
             List.of("patient_id", "patientid", "subject", "subject_id", "participant_id", "case", "case_id");
     private static final Pattern PADDING = Pattern.compile("^\\s+|\\s+$", Pattern.UNICODE_CHARACTER_CLASS);
+    private static final CSVFormat FORMAT = CSVFormat.RFC4180
+            .builder()
+            .setIgnoreSurroundingSpaces(true)
+            .setTrim(true)
+            .build();
     private static final String SPLIT = "split";
     private static final String FOLD = "fold";
     private static final List<String> KNOWN_COLUMNS = List.of("file", "site", SPLIT, PATIENT, FOLD, "");
@@ -70,26 +79,40 @@ final class Manifest {
     }
 
     private static Manifest read(Path path) {
-        List<String> lines = lines(path);
-        List<String> header = lines.isEmpty() ? List.of() : header(path, lines.get(0));
-        if (!header.contains("file")) {
+        String text = text(path).replaceFirst("^\uFEFF", "");
+        long line = 1;
+        try (CSVParser parser = CSVParser.parse(text, FORMAT)) {
+            Iterator<CSVRecord> records = parser.iterator();
+            List<String> header = records.hasNext() ? header(path, records.next()) : List.of();
+            if (!header.contains("file")) {
+                throw new DatasetException(
+                        ErrorCode.MANIFEST_INVALID,
+                        "Manifest " + path + " has no file column in its header." + otherSeparator(text)
+                                + " The supported columns are file, site, split and patient, separated by commas.");
+            }
+            List<Row> rows = new ArrayList<>();
+            // hasNext() parses a record, so its first line is noted beforehand.
+            line = parser.getCurrentLineNumber() + 1;
+            while (records.hasNext()) {
+                List<String> fields = records.next().toList();
+                if (!fields.equals(List.of(""))) {
+                    rows.add(row(path, header, (int) line, fields));
+                }
+                line = parser.getCurrentLineNumber() + 1;
+            }
+            return new Manifest(path, header, List.copyOf(rows));
+        } catch (IOException | UncheckedIOException e) {
             throw new DatasetException(
                     ErrorCode.MANIFEST_INVALID,
-                    "Manifest " + path + " has no file column in its header." + otherSeparator(lines)
-                            + " The supported columns are file, site, split and patient, separated by commas.");
+                    "Line " + line + " of manifest " + path + " is not valid CSV. Check its double quotes."
+                            + otherSeparator(text),
+                    e);
         }
-        List<Row> rows = new ArrayList<>();
-        for (int i = 1; i < lines.size(); i++) {
-            if (!lines.get(i).isBlank()) {
-                rows.add(row(path, header, i + 1, fields(path, i + 1, lines.get(i))));
-            }
-        }
-        return new Manifest(path, header, List.copyOf(rows));
     }
 
-    private static List<String> lines(Path path) {
+    private static String text(Path path) {
         try {
-            return Files.readAllLines(path, StandardCharsets.UTF_8);
+            return Files.readString(path);
         } catch (CharacterCodingException e) {
             throw new DatasetException(
                     ErrorCode.MANIFEST_INVALID,
@@ -102,19 +125,17 @@ final class Manifest {
         }
     }
 
-    private static String otherSeparator(List<String> lines) {
-        String first = lines.isEmpty() ? "" : lines.get(0);
+    private static String otherSeparator(String text) {
+        String first = text.lines().findFirst().orElse("");
         if (first.contains(";")) {
             return " It seems to be separated by semicolons: save it with commas.";
         }
         return first.contains("\t") ? " It seems to be separated by tabs: save it with commas." : "";
     }
 
-    private static List<String> header(Path path, String line) {
-        String withoutMark = line.startsWith("\uFEFF") ? line.substring(1) : line;
-        List<String> names = new ArrayList<>(fields(path, 1, withoutMark).stream()
-                .map(field -> field.toLowerCase(Locale.ROOT))
-                .toList());
+    private static List<String> header(Path path, CSVRecord record) {
+        List<String> names = new ArrayList<>(record.toList());
+        names.replaceAll(name -> name.toLowerCase(Locale.ROOT));
         if (!names.contains(PATIENT)) {
             PATIENT_ALIASES.stream()
                     .filter(names::contains)
@@ -148,34 +169,6 @@ final class Manifest {
         byName.computeIfPresent(
                 PATIENT, (column, id) -> PADDING.matcher(composed(id)).replaceAll(""));
         return new Row(line, byName);
-    }
-
-    private static List<String> fields(Path path, int number, String line) {
-        List<String> fields = new ArrayList<>();
-        StringBuilder field = new StringBuilder();
-        boolean quoted = false;
-        for (int i = 0; i < line.length(); i++) {
-            char c = line.charAt(i);
-            if (c == '"' && quoted && i + 1 < line.length() && line.charAt(i + 1) == '"') {
-                field.append('"');
-                i++;
-            } else if (c == '"') {
-                quoted = !quoted;
-            } else if (c == ',' && !quoted) {
-                fields.add(field.toString().trim());
-                field.setLength(0);
-            } else {
-                field.append(c);
-            }
-        }
-        if (quoted) {
-            throw new DatasetException(
-                    ErrorCode.MANIFEST_INVALID,
-                    "Line " + number + " of manifest " + path + " ends inside double quotes: a field may not have line"
-                            + " breaks in it. Take them out of the field, or add the quote that is missing.");
-        }
-        fields.add(field.toString().trim());
-        return fields;
     }
 
     Path path() {

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.QuoteMode;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.DatasetJson;
@@ -30,6 +32,8 @@ public final class VolumeImport {
     private static final int CEILING = 65535;
     private static final double HEAD_ABOVE = 0.05;
     private static final int OUTLINE = 255;
+    private static final CSVFormat QUOTED =
+            CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).build();
 
     private final ImportSettings settings;
     private final StagedFolder target;
@@ -152,7 +156,7 @@ public final class VolumeImport {
         PngFile.write(target.resolve("images/" + name), levels, scan.channels(), scan.height(), scan.width(), true);
         PngFile.write(target.resolve("labels/" + name), labels, 1, scan.height(), scan.width());
         writtenPatients.add(scan.patient());
-        rows.add(name + "," + quoted(scan.patient()) + "," + z + "," + scan.split());
+        rows.add(name + "," + QUOTED.format(scan.patient()) + "," + z + "," + scan.split());
     }
 
     private static int labelled(int[] labels) {
@@ -218,10 +222,6 @@ public final class VolumeImport {
         return new int[] {
             y > 0 ? p - width : -1, y < height - 1 ? p + width : -1, x > 0 ? p - 1 : -1, x < width - 1 ? p + 1 : -1
         };
-    }
-
-    private static String quoted(String text) {
-        return "\"" + text.replace("\"", "\"\"") + "\"";
     }
 
     private void finish(Path from) throws IOException {

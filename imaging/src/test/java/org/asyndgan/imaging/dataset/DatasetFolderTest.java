@@ -451,15 +451,12 @@ class DatasetFolderTest {
         }
 
         @Test
-        void aLineBreakInsideAField() {
-            TestImages.site(root.resolve("mercy"), 1);
-            manifest("file,site,patient", "00.png,mercy,\"two", "lines\"");
+        void anUnclosedQuoteAfterAFieldWithALineBreak() {
+            TestImages.site(root.resolve("mercy"), 2);
+            manifest("file,site,note", "00.png,mercy,\"two", "lines\"", "", "01.png,mercy,\"open");
 
-            refused(
-                    () -> DatasetFolder.open(root),
-                    "Line 2 of manifest " + root.resolve("manifest.csv") + " ends inside double quotes: a field may not"
-                            + " have line breaks in it. Take them out of the field, or add the quote that is missing."
-                            + " (ADG-212)");
+            assertThatThrownBy(() -> DatasetFolder.open(root))
+                    .hasMessageContainingAll("Line 5 ", "double quotes", "ADG-212");
         }
 
         @Test
