@@ -103,8 +103,7 @@ public final class NiftiFile {
     private Volume read(InputStream in) throws IOException {
         ByteBuffer bytes = header(in);
         int length = bytes.capacity();
-        NiftiHeader header =
-                length == NiftiHeader.LENGTH_1 ? NiftiHeader.ofVersion1(bytes) : NiftiHeader.ofVersion2(bytes);
+        NiftiHeader header = NiftiHeader.of(bytes);
         int[] size = size(header);
         if (header.offset() < length) {
             throw broken("its data offset points inside the header", null);

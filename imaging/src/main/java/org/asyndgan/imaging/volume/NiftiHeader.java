@@ -1,12 +1,11 @@
 package org.asyndgan.imaging.volume;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A NIfTI header.
- *
- * <p>Offsets and field widths follow nifti1.h and nifti2.h.
+ * A parsed NIfTI-1 or NIfTI-2 header.
  *
  * @param dimensions [8], the number of axes and their lengths
  * @param type the datatype code
@@ -36,57 +35,18 @@ record NiftiHeader(
     /** A smaller a² is rounding error and counts as 0, as in nifti1_io.c. */
     private static final double HALF_TURN = 1e-7;
 
+    private static final int SLICE_DIM_SHIFT = 4;
+    private static final int SLICE_DIM_MASK = 3;
+    private static final int SPACE_UNITS_MASK = 7;
     private static final double METRES = 1000;
     private static final double MICROMETRES = 0.001;
 
-    /** @param header 348 bytes in the file's order */
-    static NiftiHeader ofVersion1(ByteBuffer header) {
-        long[] dimensions = new long[8];
-        double[] pixdim = new double[8];
-        for (int i = 0; i < dimensions.length; i++) {
-            dimensions[i] = header.getShort(40 + 2 * i);
-            pixdim[i] = header.getFloat(76 + 4 * i);
-        }
-        return of(
-                dimensions,
-                pixdim,
-                header.getShort(70),
-                (long) header.getFloat(108),
-                new double[] {header.getFloat(112), header.getFloat(116)},
-                new int[] {header.get(39), header.get(123), header.getShort(254), header.getShort(252)},
-                floats(header, 280, 12),
-                floats(header, 256, 6));
-    }
-
-    /** @param header 540 bytes in the file's order */
-    static NiftiHeader ofVersion2(ByteBuffer header) {
-        long[] dimensions = new long[8];
-        for (int i = 0; i < dimensions.length; i++) {
-            dimensions[i] = header.getLong(16 + 8 * i);
-        }
-        return of(
-                dimensions,
-                doubles(header, 104, 8),
-                header.getShort(12),
-                header.getLong(168),
-                doubles(header, 176, 2),
-                new int[] {header.get(524), header.getInt(500), header.getInt(348), header.getInt(344)},
-                doubles(header, 400, 12),
-                doubles(header, 352, 6));
-    }
-
-    private static NiftiHeader of(
-            long[] dimensions,
-            double[] pixdim,
-            int type,
-            long offset,
-            double[] scaling,
-            int[] codes,
-            double[] rows,
-            double[] quaternion) {
-        int slices = codes[0] >> 4 & 3;
+    /** Parses a header of {@link #LENGTH_1} or {@link #LENGTH_2} bytes in the file's byte order. */
+    static NiftiHeader of(ByteBuffer header) {
+        double[] pixdim = NiftiField.PIXDIM.getAll(header);
+        int sliceDim = (int) NiftiField.DIM_INFO.get(header) >> SLICE_DIM_SHIFT & SLICE_DIM_MASK;
         double unit =
-                switch (codes[1] & 7) {
+                switch ((int) NiftiField.XYZT_UNITS.get(header) & SPACE_UNITS_MASK) {
                     case 1 -> METRES;
                     case 3 -> MICROMETRES;
                     default -> 1;
@@ -96,32 +56,20 @@ record NiftiHeader(
             double stored = Math.abs(pixdim[axis + 1]) * unit;
             spacing[axis] = stored > 0 && Double.isFinite(stored) ? stored : 1;
         }
+        double[][] sform = toPatient(affine(NiftiField.SROW.getAll(header)), unit);
+        double[][] qform = toPatient(qformAffine(NiftiField.QUATERN.getAll(header), pixdim), unit);
         return new NiftiHeader(
-                dimensions,
-                type,
-                offset,
-                scaling[0],
-                scaling[1],
-                slices == 0 ? Optional.empty() : Optional.of(slices - 1),
-                codes[2] > 0 ? Optional.of(toPatient(affine(rows), unit)) : Optional.empty(),
-                codes[3] > 0 ? Optional.of(toPatient(turned(quaternion, pixdim), unit)) : Optional.empty(),
+                Arrays.stream(NiftiField.DIM.getAll(header))
+                        .mapToLong(length -> (long) length)
+                        .toArray(),
+                (int) NiftiField.DATATYPE.get(header),
+                (long) NiftiField.VOX_OFFSET.get(header),
+                NiftiField.SCL_SLOPE.get(header),
+                NiftiField.SCL_INTER.get(header),
+                sliceDim == 0 ? Optional.empty() : Optional.of(sliceDim - 1),
+                NiftiField.SFORM_CODE.get(header) > 0 ? Optional.of(sform) : Optional.empty(),
+                NiftiField.QFORM_CODE.get(header) > 0 ? Optional.of(qform) : Optional.empty(),
                 spacing);
-    }
-
-    private static double[] floats(ByteBuffer header, int at, int count) {
-        double[] values = new double[count];
-        for (int i = 0; i < count; i++) {
-            values[i] = header.getFloat(at + 4 * i);
-        }
-        return values;
-    }
-
-    private static double[] doubles(ByteBuffer header, int at, int count) {
-        double[] values = new double[count];
-        for (int i = 0; i < count; i++) {
-            values[i] = header.getDouble(at + 8 * i);
-        }
-        return values;
     }
 
     private static double[][] affine(double[] rows) {
@@ -133,7 +81,7 @@ record NiftiHeader(
     }
 
     /** The qform affine: the rotation of the quaternion (a, b, c, d), scaled by the voxel size, plus the offset. */
-    private static double[][] turned(double[] quaternion, double[] pixdim) {
+    private static double[][] qformAffine(double[] quaternion, double[] pixdim) {
         double b = quaternion[0];
         double c = quaternion[1];
         double d = quaternion[2];

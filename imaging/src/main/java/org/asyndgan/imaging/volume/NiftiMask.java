@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes a NIfTI label volume with the source volume's geometry, so that viewers overlay them. */
@@ -17,6 +18,9 @@ final class NiftiMask {
     private static final int LABELS = 1002;
     /** The four zero bytes after the header that indicate no extensions. */
     private static final int NO_EXTENSION = 4;
+
+    /** The unused Analyze fields after sizeof_hdr in NIfTI-1, from data_type to regular. */
+    private static final int ANALYZE_BYTES = 35;
 
     private NiftiMask() {}
 
@@ -31,25 +35,18 @@ final class NiftiMask {
         boolean isWide = largest > MAX_BYTE;
         int bytes = isWide ? Short.BYTES : 1;
         ByteBuffer header = NiftiFile.header(volume);
-        int offset = header.capacity() + NO_EXTENSION;
-        short type = (short) (isWide ? UINT16 : UINT8);
-        short bits = (short) (bytes * Byte.SIZE);
+        NiftiField.INTENT_CODE.set(header, LABELS);
+        NiftiField.DATATYPE.set(header, isWide ? UINT16 : UINT8);
+        NiftiField.BITPIX.set(header, bytes * Byte.SIZE);
+        NiftiField.VOX_OFFSET.set(header, header.capacity() + NO_EXTENSION);
+        NiftiField.SCL_SLOPE.set(header, 1);
+        Stream.of(NiftiField.SCL_INTER, NiftiField.INTENT_P, NiftiField.CAL_MAX, NiftiField.CAL_MIN)
+                .forEach(field -> field.set(header, 0));
+        // Text fields may identify a patient.
+        Stream.of(NiftiField.DESCRIP, NiftiField.AUX_FILE, NiftiField.INTENT_NAME)
+                .forEach(field -> field.set(header, 0));
         if (header.capacity() == NiftiHeader.LENGTH_1) {
-            clear(header, 4, 39);
-            header.putFloat(56, 0).putFloat(60, 0).putFloat(64, 0);
-            header.putShort(68, (short) LABELS).putShort(70, type).putShort(72, bits);
-            header.putFloat(108, offset).putFloat(112, 1).putFloat(116, 0);
-            header.putFloat(124, 0).putFloat(128, 0);
-            clear(header, 148, 252);
-            clear(header, 328, 344);
-        } else {
-            header.putShort(12, type).putShort(14, bits);
-            header.putDouble(80, 0).putDouble(88, 0).putDouble(96, 0);
-            header.putLong(168, offset).putDouble(176, 1).putDouble(184, 0);
-            header.putDouble(192, 0).putDouble(200, 0);
-            clear(header, 240, 344);
-            header.putInt(504, LABELS);
-            clear(header, 508, 524);
+            header.put(Integer.BYTES, new byte[ANALYZE_BYTES]);
         }
         ByteBuffer data = ByteBuffer.allocate(voxels.length * bytes).order(header.order());
         for (int value : voxels) {
@@ -70,12 +67,5 @@ final class NiftiMask {
         byte[] all = new byte[buffer.capacity()];
         buffer.get(0, all);
         return all;
-    }
-
-    /** Clears text fields, which may identify a patient. */
-    private static void clear(ByteBuffer header, int from, int to) {
-        for (int at = from; at < to; at++) {
-            header.put(at, (byte) 0);
-        }
     }
 }
