@@ -28,7 +28,7 @@ import org.asyndgan.nn.network.MemoryEstimate;
  */
 public final class ResnetGenerator extends LayeredNetwork {
 
-    private static final int HALVINGS = 2;
+    private static final int FIRST_BLOCK = 10;
     private static final int BORDER_KERNEL = 7;
     private static final int KERNEL = 3;
 
@@ -42,148 +42,97 @@ public final class ResnetGenerator extends LayeredNetwork {
         return need(vector -> new Builder(settings, vector).build(), batch, settings.inputChannels(), height, width);
     }
 
-    /** Numbers the modules as PyTorch's Sequential does, paddings and activations included. */
-    private static final class Builder {
-
-        private final ResnetSettings settings;
-        private final ParameterVector vector;
-        private final List<Layer> layers = new ArrayList<>();
-        private int module;
-
-        Builder(ResnetSettings settings, ParameterVector vector) {
-            this.settings = settings;
-            this.vector = vector;
-        }
+    /** Names are indices into PyTorch's Sequential, which also counts paddings and activations. */
+    private record Builder(ResnetSettings settings, ParameterVector vector) {
 
         Layer build() {
-            int widest = encode();
+            int width = settings.width();
+            int next = FIRST_BLOCK + settings.blocks();
             return switch (settings.decoder()) {
-                case TRANSPOSED -> transposed(widest);
-                case NEAREST -> nearest(widest);
-                case NEAREST_MASK -> nearestWithMask(widest);
+                case TRANSPOSED ->
+                    Sequential.of(
+                            encoder(width),
+                            transposed("model." + next, 4 * width, 2 * width),
+                            normRelu("model." + (next + 1), 2 * width),
+                            transposed("model." + (next + 3), 2 * width, width),
+                            normRelu("model." + (next + 4), width),
+                            conv("model." + (next + 7), width, settings.outputChannels(), BORDER_KERNEL),
+                            new Pointwise(Activation.TANH));
+                case NEAREST ->
+                    Sequential.of(
+                            encoder(width),
+                            new Upsample(),
+                            conv("model." + (next + 2), 4 * width, 2 * width, KERNEL),
+                            normRelu("model." + (next + 3), 2 * width),
+                            new Upsample(),
+                            conv("model." + (next + 7), 2 * width, width, KERNEL),
+                            normRelu("model." + (next + 8), width),
+                            conv("model." + (next + 11), width, settings.outputChannels(), BORDER_KERNEL),
+                            new Pointwise(Activation.TANH));
+                case NEAREST_MASK -> nearestWithMask(width, settings.inputChannels());
             };
         }
 
-        /** Adds the encoder and the residual blocks; returns their number of output channels. */
-        private int encode() {
-            int width = settings.width();
-            module = 1; // 0 is the padding
-            add(conv(Geometry.reflected(settings.inputChannels(), width, BORDER_KERNEL)));
-            addNorm(width);
-            for (int i = 0; i < HALVINGS; i++) {
-                add(conv(Geometry.strided(width, 2 * width, KERNEL, 2, 1)));
-                width *= 2;
-                addNorm(width);
-            }
+        private Layer encoder(int width) {
+            List<Layer> layers = new ArrayList<>(List.of(
+                    conv("model.1", settings.inputChannels(), width, BORDER_KERNEL),
+                    normRelu("model.2", width),
+                    strided("model.4", width, 2 * width),
+                    normRelu("model.5", 2 * width),
+                    strided("model.7", 2 * width, 4 * width),
+                    normRelu("model.8", 4 * width)));
             for (int block = 0; block < settings.blocks(); block++) {
-                layers.add(block(width, block));
-                module++;
+                layers.add(block(4 * width, block));
             }
-            return width;
-        }
-
-        private Layer transposed(int widest) {
-            int width = widest;
-            for (int i = 0; i < HALVINGS; i++) {
-                add(new ConvTranspose2d(vector, name(), width, width / 2, true, Init.CONVOLUTION));
-                width /= 2;
-                addNorm(width);
-            }
-            return finished(width);
-        }
-
-        private Layer nearest(int widest) {
-            int width = widest;
-            for (int i = 0; i < HALVINGS; i++) {
-                layers.add(new Upsample());
-                module += 2; // upsampling, padding
-                add(conv(Geometry.reflected(width, width / 2, KERNEL)));
-                width /= 2;
-                addNorm(width);
-            }
-            return finished(width);
-        }
-
-        private Layer finished(int width) {
-            module++; // padding
-            add(conv(Geometry.reflected(width, settings.outputChannels(), BORDER_KERNEL)));
-            layers.add(new Pointwise(Activation.TANH));
             return new Sequential(layers);
         }
 
-        /** Each {@link ConcatInput} wraps all earlier layers, so that its input is the mask. */
-        private Layer nearestWithMask(int widest) {
-            int width = widest;
-            int joined = settings.inputChannels();
-            Layer before = new Sequential(layers);
-            for (int i = 0; i < HALVINGS; i++) {
-                String name = "decoder." + i;
-                var geometry = Geometry.reflected(width + joined, width / 2, KERNEL);
-                width /= 2;
-                before = Sequential.of(
-                        new ConcatInput(Sequential.of(before, new Upsample())),
-                        new Conv2d(vector, name + ".0", geometry, true, Init.CONVOLUTION),
-                        norm(name + ".1", width, Activation.RELU));
+        private Layer block(int width, int number) {
+            String name = "model." + (FIRST_BLOCK + number) + ".conv_block.";
+            List<Layer> layers = new ArrayList<>();
+            layers.add(conv(name + 1, width, width, KERNEL));
+            layers.add(normRelu(name + 2, width));
+            if (settings.dropout() > 0) {
+                layers.add(new Dropout(settings.dropout(), number));
             }
+            int second = settings.dropout() > 0 ? 6 : 5;
+            layers.add(conv(name + second, width, width, KERNEL));
+            layers.add(new InstanceNorm(vector, name + (second + 1), width, Activation.NONE, Init.SCALE));
+            return new Residual(new Sequential(layers));
+        }
+
+        /** Each {@link ConcatInput} wraps all earlier layers, so that its input is the mask. */
+        private Layer nearestWithMask(int width, int mask) {
+            Layer half = Sequential.of(
+                    new ConcatInput(Sequential.of(encoder(width), new Upsample())),
+                    conv("decoder.0.0", 4 * width + mask, 2 * width, KERNEL),
+                    normRelu("decoder.0.1", 2 * width));
+            Layer full = Sequential.of(
+                    new ConcatInput(Sequential.of(half, new Upsample())),
+                    conv("decoder.1.0", 2 * width + mask, width, KERNEL),
+                    normRelu("decoder.1.1", width));
             return Sequential.of(
-                    new ConcatInput(before),
-                    new Conv2d(
-                            vector,
-                            "head.0",
-                            Geometry.reflected(width + joined, width, KERNEL),
-                            true,
-                            Init.CONVOLUTION),
+                    new ConcatInput(full),
+                    conv("head.0", width + mask, width, KERNEL),
                     new Pointwise(Activation.LEAKY_RELU),
-                    new Conv2d(
-                            vector,
-                            "head.2",
-                            Geometry.reflected(width, settings.outputChannels(), KERNEL),
-                            true,
-                            Init.CONVOLUTION),
+                    conv("head.2", width, settings.outputChannels(), KERNEL),
                     new Pointwise(Activation.TANH));
         }
 
-        private Layer block(int width, int number) {
-            String block = name() + ".conv_block.";
-            var inner = new ArrayList<Layer>();
-            int index = 1; // 0 is the padding
-            inner.add(convolution(block + index++, width));
-            inner.add(norm(block + index++, width, Activation.RELU));
-            index++; // ReLU
-            if (settings.dropout() > 0) {
-                inner.add(new Dropout(settings.dropout(), number));
-                index++;
-            }
-            index++; // padding
-            inner.add(convolution(block + index++, width));
-            inner.add(norm(block + index, width, Activation.NONE));
-            return new Residual(new Sequential(inner));
+        private Layer conv(String name, int inputs, int outputs, int kernel) {
+            return new Conv2d(vector, name, Geometry.reflected(inputs, outputs, kernel), true, Init.CONVOLUTION);
         }
 
-        private Layer convolution(String name, int width) {
-            return new Conv2d(vector, name, Geometry.reflected(width, width, KERNEL), true, Init.CONVOLUTION);
+        private Layer strided(String name, int inputs, int outputs) {
+            return new Conv2d(vector, name, Geometry.strided(inputs, outputs, KERNEL, 2, 1), true, Init.CONVOLUTION);
         }
 
-        private Layer conv(Geometry geometry) {
-            return new Conv2d(vector, name(), geometry, true, Init.CONVOLUTION);
+        private Layer transposed(String name, int inputs, int outputs) {
+            return new ConvTranspose2d(vector, name, inputs, outputs, true, Init.CONVOLUTION);
         }
 
-        private void addNorm(int width) {
-            add(norm(name(), width, Activation.RELU));
-            module++; // ReLU
-        }
-
-        private Layer norm(String name, int width, Activation activation) {
-            return new InstanceNorm(vector, name, width, activation, Init.SCALE);
-        }
-
-        private void add(Layer layer) {
-            layers.add(layer);
-            module++;
-        }
-
-        private String name() {
-            return "model." + module;
+        private Layer normRelu(String name, int width) {
+            return new InstanceNorm(vector, name, width, Activation.RELU, Init.SCALE);
         }
     }
 

@@ -33,6 +33,9 @@ public final class NativeLibrary {
     /** Cached, because it reads /proc/cpuinfo and every convolution needs it. */
     private static final String BEST_BUILD = bestBuild();
 
+    /** Set to false by nn/pom.xml in the tests' double-precision copy, because oneDNN has no 64-bit kernels. */
+    private static final boolean USE_BLOCKED_KERNEL = true;
+
     private NativeLibrary() {}
 
     /** One line for a start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx512, 2 threads}. */
@@ -50,9 +53,7 @@ public final class NativeLibrary {
 
     /** Whether {@link BlockedConvolution} is available; loads no library. */
     static boolean hasBlockedConvolutions() {
-        // False in the tests' double-precision copy of this class, which oneDNN does not support.
-        boolean isSingle = Float.BYTES == Integer.BYTES;
-        return isSingle && build().equals("onednn-avx512");
+        return USE_BLOCKED_KERNEL && build().equals("onednn-avx512");
     }
 
     /** Whether convolutions run on a GPU, so that their operands are copied there and back. */

@@ -6,6 +6,11 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 /** A convolution by ND4J's {@code conv2d} and {@code conv2d_bp}. */
 final class Nd4jConvolution implements ConvolutionKernel {
 
+    private static final int NO_DILATION = 1;
+    private static final int EXPLICIT_PADDING = 0;
+    private static final int MAPS_NCHW = 0;
+    private static final int WEIGHTS_HWIO = 0;
+
     private final Workspace workspace;
     private final ConvolutionShape shape;
     private final ParameterVector parameters;
@@ -35,7 +40,7 @@ final class Nd4jConvolution implements ConvolutionKernel {
         INDArray x = operands.input().array();
         INDArray w = operands.weight();
         INDArray y = operands.output().array();
-        long[] arguments = arguments(shape.padding());
+        long[] arguments = arguments(shape.kernel(), shape.stride(), shape.padding());
         this.forward = workspace.own(new Operation(
                 "conv2d",
                 operands.bias().map(b -> new INDArray[] {x, w, b}).orElseGet(() -> new INDArray[] {x, w}),
@@ -55,19 +60,20 @@ final class Nd4jConvolution implements ConvolutionKernel {
         }
     }
 
-    private long[] arguments(Pair padding) {
+    /** The positional integer arguments of {@code conv2d} and {@code conv2d_bp}. */
+    static long[] arguments(Pair kernel, Pair stride, Pair padding) {
         return new long[] {
-            shape.kernel().down(),
-            shape.kernel().across(),
-            shape.stride().down(),
-            shape.stride().across(),
+            kernel.down(),
+            kernel.across(),
+            stride.down(),
+            stride.across(),
             padding.down(),
             padding.across(),
-            1,
-            1,
-            0,
-            0,
-            0
+            NO_DILATION,
+            NO_DILATION,
+            EXPLICIT_PADDING,
+            MAPS_NCHW,
+            WEIGHTS_HWIO
         };
     }
 
@@ -108,7 +114,7 @@ final class Nd4jConvolution implements ConvolutionKernel {
                     "conv2d",
                     new INDArray[] {operands.output().array(), rotated.value()},
                     new INDArray[] {operands.inputGradient().array()},
-                    arguments(padding)));
+                    arguments(shape.kernel(), shape.stride(), padding)));
         }
         rotated.refresh();
         backwardInput.run();

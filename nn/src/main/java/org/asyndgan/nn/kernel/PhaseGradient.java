@@ -45,7 +45,8 @@ final class PhaseGradient {
         this.phases = phases(workspace, shape);
         this.phaseScratch = phaseScratch(workspace, shape);
         this.scratch = scratch(workspace, shape);
-        long[] arguments = {half, half, 1, 1, half - 1, half - 1, 1, 1, 0, 0, 0};
+        long[] arguments =
+                Nd4jConvolution.arguments(new Pair(half, half), new Pair(1, 1), new Pair(half - 1, half - 1));
         this.operation = workspace.own(new Operation(
                 "conv2d",
                 new INDArray[] {outputGradient.array(), value.array()},
