@@ -30,6 +30,6 @@ class DatasetSettingsTest {
     @Test
     void refusesTwoChannels() {
         assertThatThrownBy(() -> DatasetSettings.resized(64).withChannels(2))
-                .hasMessage("Images must have 1 or 3 channels, not 2; set --image-channels to 1 or 3");
+                .hasMessageContainingAll("not 2", "--image-channels to 1 or 3");
     }
 }

@@ -27,6 +27,11 @@ public enum AdversarialLoss {
             return real ? -sigmoid(-z) : sigmoid(z);
         }
 
+        @Override
+        double realness(double z) {
+            return sigmoid(z);
+        }
+
         private static double sigmoid(double z) {
             return z >= 0 ? 1 / (1 + Math.exp(-z)) : Math.exp(z) / (1 + Math.exp(z));
         }
@@ -44,6 +49,11 @@ public enum AdversarialLoss {
         double derivative(double z, boolean real) {
             return 2 * (real ? z - 1 : z);
         }
+
+        @Override
+        double realness(double z) {
+            return Math.max(0, Math.min(1, z));
+        }
     },
 
     /** Hinge (Lim and Ye 2017): real max(0, 1 − z), synthetic max(0, 1 + z); the generator minimises −z. */
@@ -59,6 +69,11 @@ public enum AdversarialLoss {
                 return 0;
             }
             return real ? -1 : 1;
+        }
+
+        @Override
+        double realness(double z) {
+            return Math.max(0, Math.min(1, (z + 1) / 2));
         }
 
         @Override
@@ -96,6 +111,9 @@ public enum AdversarialLoss {
 
     abstract double derivative(double z, boolean real);
 
+    /** Maps a logit to [0, 1], so that this loss's synthetic target is 0 and its real target is 1. */
+    abstract double realness(double z);
+
     double generatorLoss(double z) {
         return loss(z, true);
     }
@@ -104,7 +122,7 @@ public enum AdversarialLoss {
         return derivative(z, true);
     }
 
-    private static double mean(FloatTensor logits, DoubleUnaryOperator loss) {
+    static double mean(FloatTensor logits, DoubleUnaryOperator loss) {
         double sum = 0;
         for (int i = 0; i < logits.size(); i++) {
             sum += loss.applyAsDouble(logits.at(i));

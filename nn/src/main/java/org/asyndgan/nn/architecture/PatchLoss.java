@@ -17,10 +17,6 @@ public record PatchLoss(AdversarialLoss loss) implements DiscriminatorLoss {
 
     @Override
     public double realness(FloatTensor logits) {
-        double sum = 0;
-        for (int i = 0; i < logits.size(); i++) {
-            sum += 1 / (1 + Math.exp(-logits.at(i)));
-        }
-        return sum / logits.size();
+        return AdversarialLoss.mean(logits, loss::realness);
     }
 }

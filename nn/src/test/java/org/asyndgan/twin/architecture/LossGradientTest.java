@@ -77,6 +77,18 @@ class LossGradientTest {
         assertThat(loss.weights()).containsExactly(new double[] {1000 / 2880.0, 1000 / 117.0, 20, 1}, within(1e-12));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "LEAST_SQUARES, 1, 1", "LEAST_SQUARES, 0, 0", "LEAST_SQUARES, 0.5, 0.5", "LEAST_SQUARES, -2, 0",
+        "HINGE, 1, 1", "HINGE, -1, 0", "HINGE, 0, 0.5", "HINGE, 3, 1",
+        "CROSS_ENTROPY, 40, 1", "CROSS_ENTROPY, -40, 0", "CROSS_ENTROPY, 0, 0.5"
+    })
+    void patchRealnessFollowsTheTargetsOfTheLoss(AdversarialLoss loss, double logit, double expected) {
+        DoubleTensor logits = DoubleTensor.of(new double[] {logit, logit}, 1, 1, 1, 2);
+
+        assertThat(new PatchLoss(loss).realness(logits)).isCloseTo(expected, within(1e-12));
+    }
+
     @Test
     void realnessIsTheProbabilityOfNotBeingSynthetic() {
         var ofOneClass = new OasisLoss(OasisLoss.Synthetic.ONE_CLASS, new long[] {1, 1}, Optional.empty());
