@@ -27,21 +27,28 @@ public final class AtomicFile {
      * @throws IOException on failure; the target is unchanged and the temporary file is deleted
      */
     public static void write(Path target, Writing writing) throws IOException {
+        writeWithoutSync(target, temporary -> {
+            writing.to(temporary);
+            force(temporary, StandardOpenOption.WRITE);
+        });
+        try {
+            force(target.toAbsolutePath().getParent(), StandardOpenOption.READ);
+        } catch (IOException e) {
+            // Some platforms cannot open a folder to sync it.
+        }
+    }
+
+    /** Like {@link #write}, but not durable on power loss. For bulk output, where a sync per file is too slow. */
+    public static void writeWithoutSync(Path target, Writing writing) throws IOException {
         Path folder = target.toAbsolutePath().getParent();
         Path temporary = target.resolveSibling(target.getFileName() + TEMPORARY_SUFFIX);
         Files.createDirectories(folder);
         try {
             writing.to(temporary);
-            force(temporary, StandardOpenOption.WRITE);
             Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException | RuntimeException e) {
             remove(temporary, e);
             throw e;
-        }
-        try {
-            force(folder, StandardOpenOption.READ);
-        } catch (IOException e) {
-            // Some platforms cannot open a folder to sync it.
         }
     }
 

@@ -54,7 +54,7 @@ public final class PngFile {
             // Encode in memory: ImageIO does not report a full or read-only disk.
             ByteArrayOutputStream encoded = new ByteArrayOutputStream();
             ImageIO.write(image, "png", encoded);
-            AtomicFile.write(file, temporary -> Files.write(temporary, encoded.toByteArray()));
+            AtomicFile.writeWithoutSync(file, temporary -> Files.write(temporary, encoded.toByteArray()));
         } catch (IOException e) {
             throw new UncheckedIOException("The image cannot be written to " + file + ": " + FileErrors.reason(e), e);
         }
