@@ -12,6 +12,7 @@ import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.LineChart;
 import org.asyndgan.experiment.LineChart.Curve;
 import org.asyndgan.experiment.TextTable;
+import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.network.Network;
 
@@ -58,8 +59,9 @@ public record PrivacyAudit(
     /** Scores images with the discriminator itself, which never leaves a site (LOGAN, Hayes et al. 2019). */
     static Attack byDiscriminator(AuditedSite site) {
         RunSettings run = site.run();
+        // Cross-entropy's sigmoid does not clip, so large logits keep their order whatever loss trained D.
         DiscriminatorLoss loss =
-                run.discriminator().kind().loss(run.loss(), site.masks().pixels());
+                run.discriminator().kind().loss(AdversarialLoss.CROSS_ENTROPY, site.masks().pixels());
         return Attack.of("discriminator", site.members(), site.heldOut(), sample -> {
             FloatTensor input = DiscriminatorInput.real(run, List.of(sample)).tensor();
             return loss.realness(site.trained().forward(input));
