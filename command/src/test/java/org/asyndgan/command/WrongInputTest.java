@@ -41,7 +41,7 @@ class WrongInputTest {
 
         assertThat(told)
                 .isEqualTo(failure("There is no folder " + folder.resolve("nowhere")
-                        + ". Name a folder with images and labels in it, or one with several such folders, one a site."
+                        + ". Specify a folder with the subfolders images and labels, or a parent folder with one such folder per site."
                         + " (ADG-201)"));
     }
 
@@ -51,7 +51,7 @@ class WrongInputTest {
 
         assertThat(train(data))
                 .isEqualTo(failure("Image " + data.resolve("mercy/images/3.png")
-                        + " has no label: there is no 3 with an extension of PNG, TIFF or JPEG in "
+                        + " has no label: there is no 3 with a PNG, TIFF or JPEG extension in "
                         + data.resolve("mercy/labels") + ". Add the label, or remove the image. (ADG-204)"));
     }
 
@@ -73,7 +73,7 @@ class WrongInputTest {
 
         assertThat(train(data))
                 .isEqualTo(failure("Folder " + data.resolve("north/images")
-                        + " holds no PNG, TIFF or JPEG file. A site needs images, each with its label; ./asyndgan import creates"
+                        + " contains no PNG, TIFF or JPEG file. A site needs images, each with its label; ./asyndgan import creates"
                         + " them from NIfTI and DICOM files. (ADG-203)"));
     }
 
@@ -86,7 +86,7 @@ class WrongInputTest {
         assertThat(told.exitCode()).isEqualTo(1);
         assertThat(told.error())
                 .startsWith("File " + data.resolve("mercy/images/1.png") + " cannot be read: ")
-                .endsWith("Save it again as PNG, TIFF or JPEG with 8 or 16 bits a sample. (ADG-206)");
+                .endsWith("Save it again as PNG, TIFF or JPEG with 8 or 16 bits per sample. (ADG-206)");
     }
 
     @Test
@@ -97,7 +97,7 @@ class WrongInputTest {
 
         assertThat(told)
                 .isEqualTo(failure("Label " + folder.resolve("runs/first/data/mercy/labels/1.png")
-                        + " holds the value 7, which is not among the run's label values 0, 255. Every value is a class: use the"
+                        + " contains the value 7, which is not among the run's label values 0, 255. Every value is a class: use the"
                         + " same values at every site, or list them all in --image-labels. (ADG-207)"));
     }
 

@@ -25,7 +25,7 @@ class FailureTest {
         Throwable refused = catchThrowable(() -> new SiteId("Not A Site"));
 
         assertThat(Failure.of("site", refused).isExplained()).isFalse();
-        assertThat(Failure.of("site", refused).sentence()).contains("\"Not A Site\" cannot name a site");
+        assertThat(Failure.of("site", refused).sentence()).contains("\"Not A Site\" is not a valid site name");
     }
 
     @Test
@@ -44,8 +44,7 @@ class FailureTest {
     void saysHowToGiveJavaMoreMemory() {
         assertThat(Failure.of("site", new OutOfMemoryError("Java heap space")))
                 .isEqualTo(new Failure(
-                        "Memory ran out (Java heap space). Give Java more with JDK_JAVA_OPTIONS=-Xmx4g, or use smaller"
-                                + " batches or images; a worker's state is that of its last snapshot. (ADG-610)",
+                        "Out of memory (Java heap space). Raise the heap limit with JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images. A worker resumes from its last snapshot. (ADG-610)",
                         true));
     }
 
@@ -56,8 +55,7 @@ class FailureTest {
         assertThat(Failure.of("site", new DatasetException(ErrorCode.BROKER_FAILED, "The broker failed.", noexec)))
                 .isEqualTo(new Failure(
                         "A native library cannot be loaded (/tmp/libzstd-jni.so: failed to map segment). Libraries are"
-                                + " unpacked into the temporary folder and into ~/.javacpp; if those are full or forbid"
-                                + " programs (noexec), name others with JDK_JAVA_OPTIONS=\"-Djava.io.tmpdir=DIR"
+                                + " unpacked into the temporary folder and into ~/.javacpp; if those are full or mounted noexec, choose others with JDK_JAVA_OPTIONS=\"-Djava.io.tmpdir=DIR"
                                 + " -Dorg.bytedeco.javacpp.cachedir=DIR\". (ADG-619)",
                         true));
     }

@@ -61,7 +61,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
             notes.accept(forecast.describe(run) + "; adjust with --hours, --image-size or --steps");
         }
         run = withAugmentation(run, sites, images.pairs(Split.TRAIN));
-        notes.accept("Training images are used " + run.image().symmetry().words() + " (--image-symmetry)"
+        notes.accept("Augmentation: " + run.image().symmetry().words() + " (--image-symmetry)"
                 + (run.discriminator().augmented() ? ", with discriminator augmentation (--discriminator-augmented)" : ""));
         if (run.image().symmetry() == Augmentation.DIHEDRAL
                 && run.discriminator().kind() == DiscriminatorKind.CLASSWISE_PATCH) {

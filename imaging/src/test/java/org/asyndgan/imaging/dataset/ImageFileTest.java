@@ -55,7 +55,7 @@ class ImageFileTest {
         assertThat(samples(image)).containsExactly(1, 4, 2, 5, 3, 6);
     }
 
-    /** The device that is always full stands in for the disk. */
+    /** /dev/full simulates a full disk. */
     @Test
     void anImageIsWrittenWholeOrNotAtAll() throws IOException {
         Path full = Path.of("/dev/full");

@@ -59,7 +59,7 @@ class LabelReaderTest {
                 + " with one palette, or as grey. (ADG-216)");
     }
 
-    /** As tools write that keep the colours alone that a file shows; decoders fill the palette up. */
+    /** Some tools store only the colours that a file uses; decoders pad the palette. */
     @Test
     void takesTheLongestPaletteWhereSomeAreCutShort() {
         pair("a", TestImages.indexed(2, new int[] {0, 0xFF0000, 0xFF0000, 0xFF0000}, 0, 1, 0, 0));

@@ -112,7 +112,7 @@ class SiteDatasetTest {
                 seen.add(site.pair(0, seed).image());
             }
 
-            // 5 windows along the longer side; all rows are equal, so that of 8 symmetries 4 can be told.
+            // 5 crops along the longer side; all rows are equal, so only 4 of the 8 symmetries differ.
             assertThat(seen).hasSize(20);
         }
 
@@ -133,7 +133,7 @@ class SiteDatasetTest {
 
             SiteDataset site = load(resized);
 
-            // The test pair is 4.png, already of the right height: columns 2 to 9.
+            // The test case is 4.png, which already has the right height: columns 2 to 9.
             assertThat(site.testSamples()).hasSize(1);
             assertThat(firstSample(site.testSamples().get(0))).isEqualTo(40);
             assertThat(site.pair(4, 0).image().shape()).containsExactly(1, 8, 8);
@@ -251,7 +251,7 @@ class SiteDatasetTest {
     @Test
     void keepsThinMarksOfALabelWhenItShrinks() {
         int[] label = new int[32 * 32];
-        // Two pixels of 16 that a pixel of the result covers: an eighth, under a quarter: a speck.
+        // Two of the 16 source pixels under an output pixel: an eighth, below a quarter, so noise.
         label[0] = 255;
         label[1] = 255;
         // Four of 16: kept.
@@ -280,7 +280,7 @@ class SiteDatasetTest {
         // Kept: 3 pairs of 64 pixels in 2 bytes and 1. While one is read: twice 64 samples, 8 bytes a pixel for its
         // label.
         assertThat(CaseMemory.of(folder, PLAIN).loading()).isEqualTo(3 * 64 * 3 + 2 * 64 + 8 * 64);
-        // Scaled to 16 pixels a side the kept ones are four times as large.
+        // At 16 pixels per side the stored cases are four times as large.
         DatasetSettings scaled = new DatasetSettings(16, Fit.RESIZE, 0, 1, IntensityScaling.NONE, Augmentation.NONE);
         assertThat(CaseMemory.of(folder, scaled).loading()).isEqualTo(3 * 256 * 3 + 2 * 64 + 8 * 64);
     }

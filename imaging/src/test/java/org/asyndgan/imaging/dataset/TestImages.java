@@ -67,7 +67,7 @@ public final class TestImages {
         }
     }
 
-    /** A site of 8 x 8 grey pairs named 00, 01, …; each image is its number throughout, with one mark. */
+    /** A site of 8 x 8 grey cases named 00, 01, …; each image is filled with its number, with one mark. */
     public static void site(Path folder, int pairs) {
         for (int i = 0; i < pairs; i++) {
             int[] image = new int[64];

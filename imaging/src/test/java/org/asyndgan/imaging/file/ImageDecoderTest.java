@@ -64,7 +64,7 @@ class ImageDecoderTest {
                 .hasMessage("its samples are integers of 12 bits, but only 8 or 16 are supported");
     }
 
-    /** Its last tag, the length of the samples, would be two numbers beyond the end: the decoder fails by a cast. */
+    /** The last tag, the byte count, points past the end of the file, so the decoder fails with a cast error. */
     @Test
     void refusesATiffWhoseTagsAreCutOff() throws IOException {
         Path file = folder.resolve("a.tif");
@@ -221,7 +221,7 @@ class ImageDecoderTest {
                 remedy);
     }
 
-    /** The second one is a map of more light, which other programs do not show either. */
+    /** The second image is an HDR gain map, which viewers do not display either. */
     @Test
     void readsTheFirstOfTwoJpegsInAPhotograph() throws IOException {
         BufferedImage photograph = new BufferedImage(16, 8, BufferedImage.TYPE_BYTE_GRAY);

@@ -6,9 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class MaskRecombinationTest {
 
-    /**
-     * A lesion at the same place beside the middle of its outline, cut where the outline ends; the old one is healed.
-     */
+    /** The lesion keeps its offset from the centroid and is clipped to the outline; the old lesion is removed. */
     @Test
     void putsTheLesionOfOneCaseIntoTheOutlineOfAnother() {
         LabelMap outline = mask(3, "0000", "0120", "0110", "0000");

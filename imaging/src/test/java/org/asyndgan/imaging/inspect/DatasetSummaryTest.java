@@ -39,7 +39,7 @@ class DatasetSummaryTest {
         assertThat(summary().classes()).hasToString("0, 7");
     }
 
-    /** 1 to 128 are as many as there can be, but 0 is a class too. */
+    /** The values 1 to 128 reach the class limit, but 0 is a class too. */
     @Test
     void countsTheBackgroundThatDoesNotOccur() {
         int[] label = new int[128];

@@ -88,7 +88,7 @@ class InspectionTest {
 
         @Test
         void ofAPatientWhoTrainsAtOneSiteAndTestsAtAnother() throws IOException {
-            // The images of st-mary are told from those of mercy by one grey.
+            // The images of st-mary differ from those of mercy by one grey level.
             TestImages.site(root.resolve("mercy"), 1);
             sharpSite("st-mary", 90, 255);
             manifest("00.png,mercy,p1,train", "00.png,st-mary,p1,test");
@@ -100,7 +100,7 @@ class InspectionTest {
 
         @Test
         void ofOneImageInTrainingAndTest() {
-            // Five pairs: the fifth tests.
+            // Five cases: the fifth is the test case.
             TestImages.site(root.resolve("mercy"), 4);
             TestImages.grey(root.resolve("mercy/images/04.png"), 8, image(2));
             TestImages.grey(root.resolve("mercy/labels/04.png"), 8, marked(255));
@@ -199,7 +199,7 @@ class InspectionTest {
 
         @Test
         void ofLabelsWithSoftEdges() {
-            // A step from 0 to 200 drawn over four columns, as scaling draws it.
+            // A step from 0 to 200 spread over four columns, as interpolation produces.
             int[] label = new int[64];
             for (int p = 0; p < 64; p++) {
                 label[p] = new int[] {0, 0, 40, 80, 120, 160, 200, 200}[p % 8];
@@ -243,7 +243,7 @@ class InspectionTest {
                             + " group them, for example with --label-map 1-36=1,37-90=2.");
         }
 
-        /** Squares of two pixels a side, numbered from 1. */
+        /** Squares of 2 x 2 pixels, numbered from 1. */
         private void objects(String name, int count) {
             int[] label = new int[32 * 32];
             for (int object = 0; object < count; object++) {
@@ -363,7 +363,7 @@ class InspectionTest {
         Files.writeString(root.resolve("manifest.csv"), "file,site,patient,split\n" + String.join("\n", lines) + "\n");
     }
 
-    /** A site of one pair; its image is one grey with a mark, its label has one pixel of a value. */
+    /** A site with one case: a constant image with a mark, and a label with one foreground pixel. */
     private void sharpSite(String name, int grey, int value) {
         TestImages.grey(root.resolve(name + "/images/00.png"), 8, image(grey));
         TestImages.grey(root.resolve(name + "/labels/00.png"), 8, marked(value));

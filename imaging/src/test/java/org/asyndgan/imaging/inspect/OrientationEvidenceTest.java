@@ -84,7 +84,7 @@ class OrientationEvidenceTest {
         return OrientationEvidence.symmetryOf(List.of(survey.found()));
     }
 
-    /** The scene under blobs of its own that are as bright. */
+    /** The scene overlaid with random blobs of equal brightness. */
     private RawImage image(Scene scene) {
         double phase = random.nextDouble(7);
         double turn = random.nextDouble(7);

@@ -2,7 +2,7 @@ package org.asyndgan.imaging.metric;
 
 import org.asyndgan.imaging.image.LabelMap;
 
-/** Masks drawn in text: one line a row, a digit is a class, a dot the background. */
+/** Masks written as text: one line per row, a digit for a class, a dot for the background. */
 final class Masks {
 
     private Masks() {}

@@ -187,7 +187,7 @@ class DicomSeriesTest {
             Scan scan = read();
 
             assertThat(scan.images()[0]).containsExactly(Float.NaN, Float.NaN, -1989, 0, 1, 2);
-            // A padding value that labels took over from their image is a class all the same
+            // A padding value that the labels inherited from their image still counts as a class
             assertThat(scan.labels()[0]).containsExactly(1, 0, 0, 0, 0, 0);
         }
 
@@ -598,8 +598,9 @@ class DicomSeriesTest {
             image(1, 10).write(images("a"));
             label(1, 1).rescale(.5, 0).write(labels("a"));
 
-            refuses("The labels in " + folder.resolve("labels/p1") + " contain 0.5, but labels must be integers from 0 to 65535 (tolerance 0.050). Save them as unscaled"
- + " integers, resampled by nearest neighbour. (ADG-631)");
+            refuses("The labels in " + folder.resolve("labels/p1") + " contain 0.5, but labels must be integers from 0"
+                    + " to 65535 (tolerance 0.050). Save them as unscaled integers, resampled by nearest neighbour."
+                    + " (ADG-631)");
         }
     }
 

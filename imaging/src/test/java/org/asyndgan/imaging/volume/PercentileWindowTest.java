@@ -63,7 +63,7 @@ class PercentileWindowTest {
 
         PercentileWindow window = PercentileWindow.of(SIDE, SIDE, image);
 
-        // Half of the drawing is 50, the lowest of what is no background: it would be as black as the background
+        // Half of the phantom is 50, the lowest foreground value, which would become as black as the background
         assertThat(new float[] {window.low(), window.high()}).containsExactly(0, 100);
         assertThat(window.level(50)).isEqualTo(32768);
     }

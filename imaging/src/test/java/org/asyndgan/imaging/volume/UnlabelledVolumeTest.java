@@ -18,7 +18,7 @@ class UnlabelledVolumeTest {
     @TempDir
     private Path folder;
 
-    /** Whatever is done to a slice as it is seen lies, in the volume, on the voxels that were seen there. */
+    /** A mask predicted on a slice is written to the voxels that the slice came from. */
     @ParameterizedTest
     @CsvSource({"1, LITTLE_ENDIAN, 1", "2, BIG_ENDIAN, 1", "1, BIG_ENDIAN, 300"})
     void putsMasksOnTheVoxelsThatWereSeen(int version, String order, int step) throws IOException {
@@ -48,7 +48,7 @@ class UnlabelledVolumeTest {
         }
     }
 
-    /** A network is shown what it would have been shown in training. */
+    /** Inference uses the same preprocessing as training. */
     @Test
     void showsWhatAnImportWouldWrite() throws IOException {
         double[] values = IntStream.range(0, 12).asDoubleStream().toArray();

@@ -273,7 +273,7 @@ class VolumeImportTest {
                             + former + "; it is unused and can be deleted");
         }
 
-        /** In a container the process of every import has the same number. */
+        /** In a container, every import has the same process id. */
         @Test
         void replacesWhatOneThatWasKilledWhileItReplacedLeft() throws IOException {
             volumes(ByteOrder.LITTLE_ENDIAN, ".nii");
@@ -355,7 +355,7 @@ class VolumeImportTest {
             group.putDataset("seg", seg).putAttribute("id", patient);
         }
 
-        /** Byte 19 is the highest of an address, none of which is negative: its reader fails by arithmetic. */
+        /** Byte 19 is the most significant byte of an address; a negative address causes an arithmetic error. */
         @Test
         void refusesWhatIsDamaged() throws IOException {
             Path file = folder.resolve("damaged.h5");

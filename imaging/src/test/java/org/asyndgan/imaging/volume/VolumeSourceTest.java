@@ -259,7 +259,7 @@ class VolumeSourceTest {
 
         @Test
         void thatTheirScaleMissesByLessThanHalfAStep() throws IOException {
-            // 2 / 255 a step: class 1 is stored as 127 and comes back as 0.99608, class 2 as 255
+            // The quantisation step is 2 / 255: class 1 is stored as 127 and read as 0.99608, class 2 as 255
             double step = 2.0 / 255;
             double[] stored = {0, 127, 255, 0, 0, 0, 0, 0, 0, 0, 0, 0};
             pair(
@@ -425,7 +425,7 @@ class VolumeSourceTest {
             refuses("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-630)");
         }
 
-        /** A byte of the check sum that gzip has behind its content: the content itself still comes out whole. */
+        /** Corrupts the gzip checksum; the content itself still decompresses. */
         @Test
         void thatIsNotWhatWasCompressed() throws IOException {
             pair(volume(COUNT), volume(COUNT));
@@ -441,7 +441,7 @@ class VolumeSourceTest {
             refuses("Volume " + file + " cannot be used: it is truncated or damaged. (ADG-630)");
         }
 
-        /** A slope that is no number means none; one that is does not go without its intercept. */
+        /** A NaN slope means no scaling; a valid slope requires a valid intercept. */
         @Test
         void withHalfAScale() throws IOException {
             pair(volume(COUNT).scaled(Double.NaN, 3), volume(COUNT));

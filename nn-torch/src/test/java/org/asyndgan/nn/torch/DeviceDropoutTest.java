@@ -13,7 +13,7 @@ class DeviceDropoutTest {
     private static final long[] SEEDS = {5, -6, Long.MIN_VALUE};
     private static final int CHANNELS = 3;
 
-    /** Not a multiple of the four elements that share their bits. */
+    /** Not a multiple of the four elements that share a random word. */
     private static final int PLANE = 35;
 
     @ParameterizedTest

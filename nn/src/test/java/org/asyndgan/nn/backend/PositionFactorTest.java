@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What a checksum made of these factors sees. */
+/** The changes that a checksum with these factors detects. */
 class PositionFactorTest {
 
     private static final float[] NUMBERS = {0.5f, -2, 3, 0.25f, 0.25f, 0.25f};
@@ -37,7 +37,7 @@ class PositionFactorTest {
         assertThat(checksum(-2, 0.5f, 3, 0.25f, 0.25f, 0.25f)).isNotEqualTo(checksum(NUMBERS));
     }
 
-    /** One unit in the last place more, two less, one more: regular factors would add these up to nothing. */
+    /** Differences of +1, -2 and +1 ulp, which would cancel with regular factors. */
     @Test
     void showsRegularDifferences() {
         float[] changed = NUMBERS.clone();

@@ -16,7 +16,7 @@ class ConvolutionTest {
 
     private static final double TOLERANCE = 2e-6;
 
-    /** Of Winograd's algorithm, whose sums are of larger numbers than their results. */
+    /** The tolerance for Winograd's algorithm, whose intermediate sums are larger than its results. */
     private static final double WINOGRAD_TOLERANCE = 1e-5;
 
     @ParameterizedTest(name = "{0} × {1} → {2} channels, {3}², kernel {4}, stride {5}, padding {6}")

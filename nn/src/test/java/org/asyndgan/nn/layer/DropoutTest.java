@@ -37,7 +37,7 @@ class DropoutTest {
             zeros += value == 0 ? 1 : 0;
             sum += value;
         }
-        // 30,752 draws: four standard deviations are 0.010 of the rate and 0.013 of the mean
+        // 30,752 samples: four standard deviations are 0.010 of the rate and 0.013 of the mean
         assertThat(zeros / (double) y.length).isCloseTo(0.25, within(0.010));
         assertThat(sum / y.length).isCloseTo(1, within(0.014));
     }
@@ -54,7 +54,7 @@ class DropoutTest {
                 .hasMessage("A dropout rate of 1.0 is not in [0, 1)");
     }
 
-    /** What becomes of ones. */
+    /** Applies dropout to a tensor of ones. */
     private static float[] dropped(double rate, int layer, long... seeds) {
         try (var workspace = new Workspace()) {
             Signal ones = Signal.allocate(workspace, Math.max(1, seeds.length), CHANNELS, SIZE, SIZE);

@@ -8,7 +8,7 @@ import org.asyndgan.nn.architecture.ResnetSettings;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.junit.jupiter.api.Test;
 
-/** What a snapshot holds, weights and moments, is all that a network needs to go on with the same bits. */
+/** The weights and moments in a snapshot are enough to resume training bit for bit. */
 class GoingOnTest {
 
     private static final int STEPS = 6;

@@ -37,7 +37,7 @@ class MemoryTest {
         MemoryEstimate one = ResnetGenerator.memory(PAPER, 1, 256, 256);
         MemoryEstimate two = ResnetGenerator.memory(PAPER, 2, 256, 256);
 
-        // 20 bytes a parameter on the heap, whatever the batch
+        // 20 bytes per parameter on the heap, for any batch size
         long fixed = one.heapBytes() * 2 - two.heapBytes();
         assertThat(fixed / MEBIBYTE).isBetween(20 * 11_383_427 / MEBIBYTE, 20 * 11_383_427 / MEBIBYTE + 3);
     }

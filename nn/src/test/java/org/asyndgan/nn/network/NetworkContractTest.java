@@ -87,7 +87,7 @@ class NetworkContractTest {
 
         generator.accumulateGradients(FloatTensor.adopt(dy, y.shape()));
 
-        // All gradients are spoilt now, and it began at the output.
+        // All gradients are now non-finite, starting from the output.
         var layout = generator.parameters().layout();
         String last = layout.get(layout.size() - 1).name();
         assertThat(generator.parameters().firstNonFinite()).get().hasToString("gradient of " + last);

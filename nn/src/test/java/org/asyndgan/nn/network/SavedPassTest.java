@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Passes that outlast others. */
+/** Saved passes stay valid across later forward passes. */
 class SavedPassTest {
 
     static Stream<Kind> kinds() {

@@ -13,7 +13,7 @@ import org.asyndgan.nn.kernel.CounterRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is stored of a network's vectors, wherever its backend keeps them. */
+/** Stored copies of a network's vectors, on any backend. */
 class StoredVectorTest {
 
     /** Some 6,600 parameters: convolutions, which a backend may lay out otherwise. */

@@ -14,7 +14,7 @@ import org.asyndgan.nn.kernel.CounterRandom;
 
 /**
  * Twenty steps of everything that trains: a generator with dropout against a discriminator, and a
- * U-Net on what the generator drew. Prints the hash codes when run as a program of its own.
+ * U-Net on the generated images. Prints the hash codes when run as a standalone program.
  */
 public final class TrainingRun {
 

@@ -73,7 +73,7 @@ class LossGradientTest {
     void rareClassesWeighMoreButAtMostTwenty() {
         var loss = new OasisLoss(OasisLoss.Synthetic.ONE_CLASS, new long[] {960, 39, 1, 0}, Optional.empty());
 
-        // 1000 / (3 · count): 0.347, 8.547, 333 cut to 20; nobody has seen the last.
+        // 1000 / (3 · count): 0.347, 8.547, 333 capped at 20; the last class does not occur.
         assertThat(loss.weights()).containsExactly(new double[] {1000 / 2880.0, 1000 / 117.0, 20, 1}, within(1e-12));
     }
 
@@ -101,7 +101,7 @@ class LossGradientTest {
                 .isCloseTo(0.25, within(1e-12));
     }
 
-    /** The best discriminator of a class that synthetic images draw as real ones do has equal logits for both. */
+    /** If a class looks the same in real and synthetic images, the optimal discriminator has equal logits for both. */
     @Test
     void classByClassAsksForNoMoreThanRealImagesHave() {
         var loss = new OasisLoss(OasisLoss.Synthetic.CLASS_BY_CLASS, new long[] {1, 3}, Optional.empty());

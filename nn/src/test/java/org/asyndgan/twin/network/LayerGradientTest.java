@@ -162,7 +162,7 @@ class LayerGradientTest {
                 4);
     }
 
-    /** With rounds enough to find the singular vectors, which the layer then takes for constant. */
+    /** Uses enough power iterations to converge, because the layer treats the singular vectors as constants. */
     @ParameterizedTest
     @CsvSource({"3, 1, 1", "4, 2, 1"})
     void aConvolutionWithSpectralNorm(int kernel, int stride, int padding) {

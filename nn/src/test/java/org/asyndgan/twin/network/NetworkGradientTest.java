@@ -29,7 +29,7 @@ class NetworkGradientTest {
         }
     }
 
-    /** Spectral norm is checked as a layer, with the rounds that central differences ask for. */
+    /** Spectral norm is checked as a layer, with as many iterations as central differences need. */
     @ParameterizedTest
     @EnumSource(value = DiscriminatorKind.class, mode = EnumSource.Mode.EXCLUDE, names = "PATCH")
     void theSegmentingDiscriminatorsPathToTheImage(DiscriminatorKind kind) {

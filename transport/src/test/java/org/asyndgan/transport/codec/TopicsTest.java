@@ -53,7 +53,7 @@ class TopicsTest {
             assertThatThrownBy(() -> topics.run().with("name", name)).isInstanceOf(IllegalArgumentException.class);
         }
         for (String name : List.of("centre", "mercy.r")) {
-            assertThatThrownBy(() -> new SiteId(name)).hasMessageContaining("cannot name a site");
+            assertThatThrownBy(() -> new SiteId(name)).hasMessageContaining("is not a valid site name");
         }
     }
 }
