@@ -3,8 +3,8 @@ package org.asyndgan.core.site;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.SyntheticBatch;
 
@@ -21,7 +21,7 @@ public record InputHashChain(String hash) {
 
     /** Starts a chain from all inputs of the first step except its batch: run, images, weights, settings, engine. */
     public static InputHashChain beginning(String... origins) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         for (String origin : origins) {
             byte[] bytes = origin.getBytes(StandardCharsets.UTF_8);
             digest.update(
@@ -33,7 +33,7 @@ public record InputHashChain(String hash) {
 
     /** Extends the chain with a batch's id, version, masks and images. */
     public InputHashChain then(SyntheticBatch batch) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         digest.update(bytes());
         ByteBuffer head = ByteBuffer.allocate(4 * Long.BYTES);
         head.putLong(batch.id().sequence()).putLong(batch.generatedBy().epoch());
@@ -47,14 +47,6 @@ public record InputHashChain(String hash) {
         images.asFloatBuffer().put(batch.images().buffer());
         digest.update(images);
         return new InputHashChain(HexFormat.of().formatHex(digest.digest()));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This Java runtime lacks SHA-256", e);
-        }
     }
 
     public byte[] bytes() {

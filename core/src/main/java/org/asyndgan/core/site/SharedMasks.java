@@ -3,7 +3,6 @@ package org.asyndgan.core.site;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.Participation;
@@ -81,15 +81,11 @@ public final class SharedMasks {
 
     /** SHA-256 of a number, keyed by the secret. */
     static byte[] hash(String purpose, byte[] secret, int number) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(purpose.getBytes(StandardCharsets.US_ASCII));
-            digest.update(secret);
-            return digest.digest(
-                    ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This Java runtime lacks SHA-256", e);
-        }
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(purpose.getBytes(StandardCharsets.US_ASCII));
+        digest.update(secret);
+        return digest.digest(
+                ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
     }
 
     public int count() {
