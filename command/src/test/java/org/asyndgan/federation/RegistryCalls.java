@@ -18,15 +18,17 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Requests to the registry proxy with the certificate of a kit and none of our own clients. */
+/** Sends requests to the registry proxy with a kit's certificate, bypassing the project's own clients. */
 final class RegistryCalls {
+
+    static final String CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 
     private RegistryCalls() {}
 
     static int status(Path kit, String method, String url) {
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create(url))
-                    .header("Content-Type", "application/vnd.schemaregistry.v1+json")
+                    .header("Content-Type", CONTENT_TYPE)
                     .method(
                             method,
                             method.equals("GET")
@@ -43,14 +45,19 @@ final class RegistryCalls {
         }
     }
 
-    /** The same with a target as it is, which Java's client would not send. */
+    /** Sends a GET with a raw target, which Java's client would reject or normalise. */
     static int statusOfTarget(Path kit, int port, String target) {
+        return Integer.parseInt(exchange(kit, port, "GET " + target, "").split(" ", -1)[1]);
+    }
+
+    /** Sends a raw request, such as {@code GET /subjects}, and returns the raw response. */
+    static String exchange(Path kit, int port, String request, String body) {
         try (Socket socket = tls(kit).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream()
-                    .write(("GET " + target + " HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n")
+                    .write((request + " HTTP/1.1\r\nHost: registry.example.org\r\nConnection: close\r\nContent-Type: "
+                                    + CONTENT_TYPE + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
                             .getBytes(StandardCharsets.US_ASCII));
-            byte[] line = socket.getInputStream().readNBytes("HTTP/1.1 200".length());
-            return Integer.parseInt(new String(line, StandardCharsets.US_ASCII).split(" ", -1)[1]);
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -1,15 +1,21 @@
 package org.asyndgan.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,19 +23,15 @@ import org.asyndgan.core.protocol.SiteId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The registry proxy before a registry of one answer. */
+/** Tests the proxy in front of a stub registry that echoes each request. */
 class RegistryProxyTest {
 
     private static final SiteId MERCY = new SiteId("mercy");
     private static final SiteId ST_MARY = new SiteId("st-mary");
     private static final Duration LIFE = Duration.ofDays(2);
-
-    static {
-        // The server's, which it reads once: a test has no 20 seconds.
-        System.setProperty("sun.net.httpserver.maxReqTime", "2");
-    }
 
     @TempDir
     Path folder;
@@ -44,8 +46,13 @@ class RegistryProxyTest {
         registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         registry.createContext("/", exchange -> {
             try (exchange) {
-                exchange.sendResponseHeaders(200, 2);
-                exchange.getResponseBody().write("[]".getBytes(StandardCharsets.US_ASCII));
+                String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+                byte[] echo = (exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body)
+                        .getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders()
+                        .put("Content-Type", exchange.getRequestHeaders().get("Content-Type"));
+                exchange.sendResponseHeaders(200, echo.length);
+                exchange.getResponseBody().write(echo);
             }
         });
         registry.start();
@@ -74,7 +81,7 @@ class RegistryProxyTest {
     }
 
     @Test
-    void refusesTheOldCertificateOfASiteThatWasRevokedAndTakenInAgain() throws IOException {
+    void refusesTheOldCertificateOfASiteThatWasRevokedAndAddedAgain() throws IOException {
         Path stolen = copy(federation.kit("mercy"));
         federation.revoke(MERCY);
         assertThat(status(stolen)).isEqualTo(403);
@@ -86,11 +93,11 @@ class RegistryProxyTest {
         assertThat(status(federation.kit("mercy"))).isEqualTo(200);
     }
 
-    /** In a URL the first one stands behind the registry's port, so that port becomes a user and what follows the host. */
+    /** Appended to the registry's URL, the first target would turn its host and port into user information. */
     @Test
-    void asksNoOtherHostThanTheRegistryAndNothingElseOfIt() {
+    void refusesPathsOutsideTheRegistryApi() {
         for (String target :
-                List.of("%2F@127.0.0.1/latest/meta-data/", "/subjects/../admin", "/subjects/..", "/admin")) {
+                List.of("%2F@127.0.0.1/latest/", "/subjects/../admin", "/subjects/..", "/", "/health", "/prometheus")) {
             for (Path kit : List.of(federation.kit("mercy"), folder.resolve("federation/operator"))) {
                 assertThat(RegistryCalls.statusOfTarget(kit, proxy.port(), target))
                         .as(target)
@@ -103,34 +110,94 @@ class RegistryProxyTest {
     }
 
     @Test
-    void answersAgainThoughOthersHoldAllItsConnections() throws IOException {
-        List<Socket> held = new ArrayList<>();
+    void forwardsBodyAndContentTypeUnchangedUnderAnyHostName() {
+        String response = RegistryCalls.exchange(
+                federation.kit("mercy"), proxy.port(), "POST /subjects/batches?deleted=true", "{\"schema\": 1}");
+
+        assertThat(response)
+                .startsWith("HTTP/1.1 200")
+                .containsIgnoringCase("Content-Type: " + RegistryCalls.CONTENT_TYPE)
+                .doesNotContainIgnoringCase("Content-Security-Policy")
+                .endsWith("\r\n\r\nPOST /subjects/batches?deleted=true {\"schema\": 1}");
+    }
+
+    @Test
+    void letsOnlyTheOperatorWrite() {
+        for (String request : List.of("POST /subjects/batches/versions", "PUT /config", "DELETE /subjects/batches")) {
+            assertThat(RegistryCalls.exchange(federation.kit("mercy"), proxy.port(), request, "{}"))
+                    .startsWith("HTTP/1.1 403")
+                    .contains("\"error_code\":40301");
+            assertThat(RegistryCalls.exchange(federation.kit("operator"), proxy.port(), request, "{}"))
+                    .startsWith("HTTP/1.1 200");
+        }
+    }
+
+    @Test
+    void refusesABodyOverOneMebibyte() {
+        String body = "x".repeat((1 << 20) + 1);
+
+        assertThat(RegistryCalls.exchange(federation.kit("mercy"), proxy.port(), "POST /subjects/batches", body))
+                .startsWith("HTTP/1.1 413");
+    }
+
+    @Test
+    void failsTheHandshakeWithoutACertificateFromItsAuthority() throws IOException {
+        Federation other = new Federation(folder.resolve("other"), FederationTest.ADDRESSES, List.of(MERCY), LIFE);
+        Path impostor = copy(other.kit("operator"));
+        // The impostor trusts the proxy, so only the proxy can fail the handshake.
+        try (OutputStream trust = Files.newOutputStream(impostor.resolve(Kit.TRUST))) {
+            char[] password = Kit.read(impostor).keyPassword().toCharArray();
+            Kit.read(federation.kit("mercy")).store(Kit.TRUST).store(trust, password);
+        } catch (GeneralSecurityException e) {
+            throw new AssertionError(e);
+        }
+
+        assertThatThrownBy(() -> status(impostor)).hasCauseInstanceOf(IOException.class);
+    }
+
+    @Test
+    void answersAValidClientWhileManyHandshakesAreStalled() throws IOException {
+        assertThat(status(federation.kit("mercy"))).isEqualTo(200);
+        List<Socket> stalled = new ArrayList<>();
         try {
-            for (int i = 0; i < RegistryProxy.THREADS; i++) {
+            for (int i = 0; i < 300; i++) {
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
-                held.add(socket);
-                // The head of a TLS record of 512 bytes that never come.
-                socket.getOutputStream().write(new byte[] {22, 3, 1, 2, 0});
+                stalled.add(socket);
+                socket.getOutputStream().write(22); // The first byte of a TLS handshake.
             }
 
-            assertThat(statusOfAFewTries(federation.kit("mercy"))).isEqualTo(200);
+            assertThat(status(federation.kit("mercy"))).isEqualTo(200);
+
+            // The response did not wait for the stalled connections to time out: the first one is still open.
+            Socket first = stalled.get(0);
+            first.setSoTimeout(1);
+            assertThatThrownBy(() -> first.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
         } finally {
-            for (Socket socket : held) {
+            for (Socket socket : stalled) {
                 socket.close();
             }
         }
     }
 
-    /** Whoever comes with those that hold the connections is sent away with them, and a worker tries again. */
-    private int statusOfAFewTries(Path kit) {
-        for (int tries = 1; ; tries++) {
-            try {
-                return status(kit);
-            } catch (IllegalStateException e) {
-                if (tries == 5) {
-                    throw e;
-                }
-            }
+    @Test
+    void reportsAnAddressThatIsInUse() {
+        InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port());
+
+        assertThatThrownBy(() -> new RegistryProxy(federation.kit("registry-proxy"), taken, "http://127.0.0.1:1"))
+                .hasMessageContainingAll("ADG-666", "--listen");
+    }
+
+    @Test
+    void listensOnTheGivenAddressAndReportsAnUnreachableRegistry() throws IOException {
+        try (RegistryProxy wildcard =
+                new RegistryProxy(federation.kit("registry-proxy"), new InetSocketAddress(0), "http://127.0.0.1:1")) {
+            assertThat(RegistryCalls.statusOfTarget(federation.kit("mercy"), wildcard.port(), "/subjects"))
+                    .isEqualTo(502);
+            // Linux routes all of 127.0.0.0/8 to the loopback interface.
+            assumeTrue(OS.LINUX.isCurrentOs());
+            new Socket("127.0.0.2", wildcard.port()).close();
+            assertThatThrownBy(() -> new Socket("127.0.0.2", proxy.port()).close())
+                    .isInstanceOf(ConnectException.class);
         }
     }
 
