@@ -32,18 +32,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The compose file itself: up, down in the middle of the training, up to a scored model, down, and up once more.
+ * Runs the Compose stack: up, down during training, up until the model is scored, down, and up once more.
  *
- * <p>Images come from the environment as for {@link ContainersIT}. Grafana takes part where {@code GRAFANA_IMAGE} is
- * named. Where there is no engine, no compose or no image, one line says that nothing was tried.
+ * <p>The images are those of {@link Images}. Grafana is included if {@code GRAFANA_IMAGE} is set.
  */
 @Tag("long")
+@Tag("container")
 class ComposeStackIT {
 
-    private static final Path INFRA = Path.of("../infra").toAbsolutePath().normalize();
-    private static final String NOT_TRIED = "SKIPPED: the compose stack was not tried, because ";
+    private static final Path INFRA = Images.ROOT.resolve("infra");
+    private static final String SKIPPED = "SKIPPED: the Compose tests, because ";
     private static final Duration LONG = Duration.ofMinutes(12);
-    private static final Duration GLANCE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int STEPS = 60;
     private static final String[] ALL = {
         "kafka",
@@ -59,8 +59,8 @@ class ComposeStackIT {
     };
     private static final Pattern NAME = Pattern.compile("\\basyndgan_[a-z_0-9]+");
 
-    /** Counters that are not there before something has gone wrong. */
-    private static final Set<String> OF_PROBLEM = Set.of(
+    /** Counters that exist only after an error. */
+    private static final Set<String> ERROR_COUNTERS = Set.of(
             "asyndgan_generator_drops_total",
             "asyndgan_generator_refused_total",
             "asyndgan_generator_snapshot_failures_total",
@@ -77,18 +77,13 @@ class ComposeStackIT {
     private final int prometheusPort = freePort();
 
     @BeforeAll
-    static void needsAnEngineComposeAndImages() {
+    static void requireDockerCompose() {
         Optional<String> reason = reasonToSkip();
-        reason.ifPresent(why -> System.out.println(NOT_TRIED + why));
-        org.junit.jupiter.api.Assumptions.assumeTrue(reason.isEmpty(), () -> NOT_TRIED + reason.orElse(""));
+        reason.ifPresent(why -> System.out.println(SKIPPED + why));
+        org.junit.jupiter.api.Assumptions.assumeTrue(reason.isEmpty(), () -> SKIPPED + reason.orElse(""));
     }
 
     private static Optional<String> reasonToSkip() {
-        for (String image : List.of("KAFKA_IMAGE", "REGISTRY_IMAGE", "PROMETHEUS_IMAGE", "WORKER_IMAGE")) {
-            if (System.getenv(image) == null) {
-                return Optional.of("the environment names no " + image + " (see infra/stand-in/images.env)");
-            }
-        }
         if (!succeeds(List.of("docker", "info"))) {
             return Optional.of("no Docker engine can be reached");
         }
@@ -100,14 +95,14 @@ class ComposeStackIT {
     }
 
     @AfterEach
-    void forgetsAll() {
+    void removeTheStack() {
         if (compose != null) {
             stack("down", "--volumes", "--remove-orphans");
         }
     }
 
     @Test
-    void everyCombinationOfTheFilesIsUnderstood() {
+    void everyCombinationOfTheFilesIsValid() {
         for (List<String> files : List.of(
                 List.of("docker-compose.yml"),
                 List.of("docker-compose.yml", "docker-compose.apicurio.yml"),
@@ -126,7 +121,8 @@ class ComposeStackIT {
     }
 
     @Test
-    void whatWasTrainedOutlivesDownAndUp() throws IOException {
+    void trainingSurvivesDownAndUp() throws IOException, InterruptedException {
+        Images.buildWorker();
         up(ALL);
         await("third step", () -> sample("asyndgan_generator_step") >= 3);
         stack("down");
@@ -135,7 +131,7 @@ class ComposeStackIT {
         await("score", () -> state("segmenter").equals("exited 0"));
         awaitEnd(
                 "segmenter", "generator", "site-cytology", "site-fluorescence-a", "site-fluorescence-b", "site-tissue");
-        assertThat(startedAt()).as("step at which the generator went on").isBetween(3, STEPS - 1);
+        assertThat(startedAt()).as("step at which the generator resumed").isBetween(3, STEPS - 1);
         assertThat(log("generator")).contains("Finished step=" + STEPS);
         byte[] score = scores();
         assertThat(new ObjectMapper().readTree(score).findValue("dice").asDouble())
@@ -175,13 +171,13 @@ class ComposeStackIT {
         Set<String> shown = new TreeSet<>();
         queries.forEach(query -> addNames(query, shown));
         addNames(Files.readString(INFRA.resolve("prometheus/rules.yml")), shown);
-        shown.removeAll(OF_PROBLEM);
+        shown.removeAll(ERROR_COUNTERS);
         // This stack has no certificates.
         shown.remove("asyndgan_certificate_left_days");
         assertThat(scraped).containsAll(shown);
     }
 
-    /** The latest value of a metric; -1 where there is none yet. */
+    /** The latest value of a metric; -1 if there is none yet. */
     private double sample(String metric) {
         try {
             JsonNode result =
@@ -226,7 +222,7 @@ class ComposeStackIT {
         stack(words.toArray(String[]::new));
     }
 
-    /** The step at which this generator's container took up its work. */
+    /** Returns the step at which the generator's current container started. */
     private int startedAt() {
         Matcher started = Pattern.compile("Started step=(\\d+)").matcher(log("generator"));
         assertThat(started.find()).isTrue();
@@ -237,7 +233,7 @@ class ComposeStackIT {
         return run(List.of("docker", "logs", id(service)));
     }
 
-    /** Such as {@code running 0} or {@code exited 0}; nothing where there is no such container yet. */
+    /** Returns status and exit code, such as {@code exited 0}; empty if the container does not exist yet. */
     private String state(String service) {
         String id = id(service);
         return id.isEmpty()
@@ -273,7 +269,7 @@ class ComposeStackIT {
                         + stack("ps") + stack("logs", "--no-color", "--tail", "15"));
             }
             try {
-                TimeUnit.MILLISECONDS.sleep(GLANCE.toMillis());
+                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL.toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException(e);
