@@ -31,9 +31,8 @@ class DocsTest {
     /** Types of others that pages name. */
     private static final Set<String> FOREIGN_TYPES = Set.of("StandardAuthorizer", "JsonEncoder");
 
-    /** Flags of others that pages name: those of Docker, Kafka, gdcmconv and infra/wild/run. */
-    private static final Set<String> FOREIGN_FLAGS =
-            Set.of("--build", "--cluster-id", "--entity-type", "--raw", "--slow");
+    /** Flags of others that pages name: those of Docker, Kafka and gdcmconv. */
+    private static final Set<String> FOREIGN_FLAGS = Set.of("--build", "--cluster-id", "--entity-type", "--raw");
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```.*?```");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");

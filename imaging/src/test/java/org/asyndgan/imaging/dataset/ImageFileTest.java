@@ -153,7 +153,7 @@ class ImageFileTest {
                 .hasMessageStartingWith("File " + file + " cannot be read: it is not a PNG, TIFF or JPEG.");
     }
 
-    private static int[] samples(RawImage image) {
+    static int[] samples(RawImage image) {
         return IntStream.range(0, image.size()).map(image::at).toArray();
     }
 }

@@ -342,6 +342,23 @@ class VolumeImportTest {
                     .containsExactly(Optional.of("patient-3"));
         }
 
+        @Test
+        void readsTheBooleansHalfFloatsAndFiltersOfH5py() throws IOException {
+            Path file = Path.of("src/test/resources/org/asyndgan/imaging/volume/h5py-encodings.h5");
+
+            new VolumeImport(PLAIN, folder.resolve("out")).take(file);
+
+            assertThat(DatasetSummary.of(DatasetFolder.open(folder.resolve("out"))).classes())
+                    .hasToString("0, 1");
+            for (String kind : List.of("images", "labels")) {
+                try (var files = Files.list(folder.resolve("out/ours").resolve(kind))) {
+                    List<Path> slices = files.toList();
+                    assertThat(slices).hasSize(2);
+                    assertThat(slices.get(0)).hasSameBinaryContentAs(slices.get(1));
+                }
+            }
+        }
+
         private void slice(WritableGroup split, String name, String patient, int labelledRows) {
             WritableGroup group = split.putGroup(name);
             float[][] image = new float[SIDE][SIDE];
