@@ -19,15 +19,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan provision}: keys, kits and access rights of a federation. */
+/** {@code asyndgan provision}: creates a federation's keys, kits and ACLs. */
 @Command(
         name = "provision",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Sets up a federation once, for all its runs: an authority, a kit for each party, and their rights at the brokers.",
-            "The first call makes files only, because brokers and registry proxy need them to start. Later calls remember sites"
-                    + " and addresses, keep the keys, and update the servers."
+            "Sets up a federation for all of its runs: a CA, one kit per party, and their ACLs at the brokers.",
+            "The first call only creates files, which the brokers and the registry proxy need to start. Later calls"
+                    + " reuse the sites, addresses and keys, and update the servers."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -47,54 +47,54 @@ public final class ProvisionCommand implements Callable<Integer> {
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "The operator's folder.")
     private Path out;
 
-    @Option(names = "--federation", paramLabel = "NAME", description = "First part of all topics' names (asyndgan).")
+    @Option(names = "--federation", paramLabel = "NAME", description = "Prefix of all topic names (asyndgan).")
     private String name;
 
     @Option(names = "--sites", split = ",", paramLabel = "SITE", description = "Names of the sites.")
     private List<String> sites = List.of();
 
-    @Option(names = "--brokers", paramLabel = "HOST:PORT,...", description = "The brokers' listener SITES.")
+    @Option(names = "--brokers", paramLabel = "HOST:PORT,...", description = "The brokers' SITES listener.")
     private String brokers;
 
-    @Option(names = "--admin-brokers", paramLabel = "HOST:PORT,...", description = "The brokers' listener ADMIN.")
+    @Option(names = "--admin-brokers", paramLabel = "HOST:PORT,...", description = "The brokers' ADMIN listener.")
     private String adminBrokers;
 
     @Option(names = "--registry", paramLabel = "URL", description = "The registry proxy, https://HOST:PORT.")
     private String registry;
 
-    @Option(names = "--admin-registry", paramLabel = "URL", description = "The registry for this call alone.")
+    @Option(names = "--admin-registry", paramLabel = "URL", description = "Registry URL for this call only.")
     private String adminRegistry;
 
-    @Option(names = "--hosts", split = ",", paramLabel = "HOST", description = "Further names of brokers and proxy.")
+    @Option(names = "--hosts", split = ",", paramLabel = "HOST", description = "Additional broker or proxy names.")
     private List<String> hosts;
 
-    @Option(names = "--ca", paramLabel = "FILE", description = "Certificate of your own authority (PEM).")
+    @Option(names = "--ca", paramLabel = "FILE", description = "Certificate of your own CA (PEM).")
     private Path certificate;
 
-    @Option(names = "--ca-key", paramLabel = "FILE", description = "Its key (PEM, unencrypted).")
+    @Option(names = "--ca-key", paramLabel = "FILE", description = "Private key of that CA (PEM, unencrypted).")
     private Path key;
 
-    @Option(names = "--valid-days", paramLabel = "N", description = "Validity of new certificates (${DEFAULT-VALUE}).")
+    @Option(names = "--valid-days", paramLabel = "N", description = "Certificate validity in days (${DEFAULT-VALUE}).")
     private int validDays = 825;
 
     @Option(names = "--add-site", paramLabel = "SITE", description = "Admits a site, or replaces its kit.")
     private String addSite;
 
-    @Option(names = "--revoke", paramLabel = "SITE", description = "Shuts a site out of all runs at once.")
+    @Option(names = "--revoke", paramLabel = "SITE", description = "Revokes a site's access immediately.")
     private String revoke;
 
-    @Option(names = "--renew", description = "Gives every kit a new certificate; needs no server.")
+    @Option(names = "--renew", description = "Renews the certificates of all kits; works offline.")
     private boolean renew;
 
-    @Option(names = "--offline", description = "Makes files only, as the first call does.")
+    @Option(names = "--offline", description = "Only writes files, without contacting the servers.")
     private boolean offline;
 
     @Override
     public Integer call() {
         LogFile.anywhere();
-        Optional<FederationAddresses> before = Federation.addressesIn(out);
-        requireConsistentOptions(before.isEmpty());
-        FederationAddresses addresses = addresses(before);
+        Optional<FederationAddresses> existing = Federation.addressesIn(out);
+        requireConsistentOptions(existing.isEmpty());
+        FederationAddresses addresses = addresses(existing);
         List<SiteId> named = sites.stream().map(SiteId::new).toList();
         if (certificate != null) {
             Federation.adoptAuthority(out, certificate, key);
@@ -105,52 +105,52 @@ public final class ProvisionCommand implements Callable<Integer> {
         if (renew) {
             federation.renew();
         }
-        federation.changedKits().forEach(kit -> say("New or changed, its holder starts with a new copy: " + kit));
+        federation.changedKits().forEach(kit -> print("New or changed kit; send a copy to its owner: " + kit));
         if (addSite != null || revoke != null) {
-            say("If the proxy runs with a copy of " + federation.kit("registry-proxy")
-                    + ", copy the file revoked there.");
+            print("If the proxy runs with a copy of " + federation.kit("registry-proxy")
+                    + ", copy the file 'revoked' to it.");
         }
         if (renew) {
-            say("The new certificates last " + validDays
-                    + " days. Old kits work until they expire, so replace them in any order.");
+            print("The new certificates are valid for " + validDays
+                    + " days. Old kits work until they expire, so you can replace them in any order.");
             return 0;
         }
-        Optional.ofNullable(addSite).or(() -> sites.stream().findFirst()).ifPresent(this::sayHelmCommands);
-        if (offline || before.isEmpty()) {
-            say("Next: start brokers and registry proxy (docs/deploy.md), then run ./asyndgan provision --out " + out);
+        Optional.ofNullable(addSite).or(() -> sites.stream().findFirst()).ifPresent(this::printHelmCommands);
+        if (offline || existing.isEmpty()) {
+            print("Next: start the brokers and the registry proxy (docs/deploy.md), then run ./asyndgan provision --out " + out);
             return 0;
         }
-        say("Connecting to " + addresses.adminBrokers() + ".");
+        print("Connecting to " + addresses.adminBrokers() + ".");
         federation.provision(link(Kit.read(federation.kit("operator"))));
-        say("Federation " + addresses.name() + " is ready for runs. Its sites are " + federation.sites() + ".");
+        print("Federation " + addresses.name() + " is ready for runs. Its sites are " + federation.sites() + ".");
         return 0;
     }
 
-    private void sayHelmCommands(String site) {
-        say("On Kubernetes (docs/kubernetes.md), a site such as " + site + " starts from its kit with:");
-        say("  kubectl create secret generic " + site + "-kit --from-file=" + site);
-        say("  helm install " + site + " infra/helm/asyndgan --set image=IMAGE,data.claim=CLAIM");
-        say("A site joins a run only after someone there has approved it (docs/hospital.md).");
+    private void printHelmCommands(String site) {
+        print("On Kubernetes (docs/kubernetes.md), a site such as " + site + " starts from its kit with:");
+        print("  kubectl create secret generic " + site + "-kit --from-file=" + site);
+        print("  helm install " + site + " infra/helm/asyndgan --set image=IMAGE,data.claim=CLAIM");
+        print("A site joins a run only after its staff have approved it (docs/hospital.md).");
     }
 
     private void requireConsistentOptions(boolean isFirst) {
         require(
                 !isFirst || (!sites.isEmpty() && brokers != null && adminBrokers != null && registry != null),
                 "The folder " + out
-                        + " holds no federation yet. Make one with --sites, --brokers, --admin-brokers and --registry.");
+                        + " has no federation yet. Create one with --sites, --brokers, --admin-brokers and --registry.");
         require(
                 addSite == null || revoke == null,
-                "--add-site and --revoke are two changes; make one after the other.");
+                "--add-site and --revoke cannot be combined; use separate calls.");
         require(
                 !renew || (sites.isEmpty() && addSite == null && revoke == null),
-                "--renew does not reach the brokers; admit or revoke sites in another call.");
-        require(revoke == null || !offline, "--revoke needs the brokers; leave out --offline.");
-        require((certificate == null) == (key == null), "--ca and --ca-key go together; give both or none.");
-        require(validDays > 0, "--valid-days must be 1 or more.");
+                "--renew does not contact the brokers; add or revoke sites in a separate call.");
+        require(revoke == null || !offline, "--revoke needs the brokers; omit --offline.");
+        require((certificate == null) == (key == null), "--ca and --ca-key must be used together.");
+        require(validDays > 0, "--valid-days must be at least 1.");
     }
 
-    private FederationAddresses addresses(Optional<FederationAddresses> before) {
-        FederationAddresses old = before.orElseGet(() ->
+    private FederationAddresses addresses(Optional<FederationAddresses> existing) {
+        FederationAddresses old = existing.orElseGet(() ->
                 new FederationAddresses(LinkSettings.DEFAULT_FEDERATION, brokers, adminBrokers, registry, List.of()));
         return new FederationAddresses(
                 Objects.requireNonNullElse(name, old.name()),
@@ -167,13 +167,13 @@ public final class ProvisionCommand implements Callable<Integer> {
                 operator.federation(), operator.broker(), new RegistrySettings(url, proxy.timeout(), proxy.client()));
     }
 
-    private void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new ParameterException(spec.commandLine(), otherwise);
+    private void require(boolean condition, String message) {
+        if (!condition) {
+            throw new ParameterException(spec.commandLine(), message);
         }
     }
 
-    private void say(String sentence) {
-        spec.commandLine().getOut().println(sentence);
+    private void print(String message) {
+        spec.commandLine().getOut().println(message);
     }
 }

@@ -12,14 +12,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan registry-proxy}: the schema registry, read-only for all but the operator. */
+/** {@code asyndgan registry-proxy}: makes the schema registry read-only for everyone but the operator. */
 @Command(
         name = "registry-proxy",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Forwards requests to the schema registry of a federation: every party may read, only the operator may write.",
-            "The registry itself must be reachable by this proxy alone."
+            "Runs a mutual-TLS proxy for the schema registry: all parties can read, and only the operator can write.",
+            "The registry itself must be reachable only from this proxy."
         },
         footerHeading = "%nExample:%n",
         footer =
@@ -35,10 +35,10 @@ public final class RegistryProxyCommand implements Callable<Integer> {
             names = "--kit",
             required = true,
             paramLabel = "DIR",
-            description = "The folder registry-proxy/ that provision made.")
+            description = "The registry-proxy/ folder created by provision.")
     private Path kit;
 
-    @Option(names = "--registry", required = true, paramLabel = "URL", description = "The registry behind the proxy.")
+    @Option(names = "--registry", required = true, paramLabel = "URL", description = "URL of the schema registry.")
     private String registry;
 
     @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Address to listen on (${DEFAULT-VALUE}).")
@@ -48,11 +48,11 @@ public final class RegistryProxyCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LogFile.ofWorker(null);
         InetSocketAddress address = address();
-        CountDownLatch end = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(end::countDown, "close-proxy"));
+        CountDownLatch shutdown = new CountDownLatch(1);
+        Runtime.getRuntime().addShutdownHook(new Thread(shutdown::countDown, "close-proxy"));
         try (RegistryProxy proxy = new RegistryProxy(kit, address, registry)) {
-            spec.commandLine().getOut().println("The proxy of " + registry + " listens on port " + proxy.port() + ".");
-            end.await();
+            spec.commandLine().getOut().println("Proxying " + registry + " on port " + proxy.port() + ".");
+            shutdown.await();
         }
         return 0;
     }
@@ -63,8 +63,8 @@ public final class RegistryProxyCommand implements Callable<Integer> {
         if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) > MAX_PORT) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--listen " + listen + " is no HOST:PORT with a port up to " + MAX_PORT
-                            + "; give it one such as 0.0.0.0:8443.");
+                    "--listen " + listen + " is not a valid address. Use HOST:PORT with a port up to " + MAX_PORT
+                            + ", such as 0.0.0.0:8443.");
         }
         return new InetSocketAddress(listen.substring(0, colon), Integer.parseInt(port));
     }

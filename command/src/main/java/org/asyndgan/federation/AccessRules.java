@@ -19,22 +19,22 @@ import org.asyndgan.transport.codec.TopicKind;
 import org.asyndgan.transport.codec.Topics;
 
 /**
- * What each party may do at the brokers, in all runs. Everything else is refused.
+ * Defines each party's Kafka ACLs, which apply to all runs. Everything else is denied.
  *
- * <p>Every prefix ends with a dot and no name contains one, so the rights of {@code mercy} do not cover {@code mercy-2}.
+ * <p>Prefixes end with a dot and names contain none, so the ACLs of {@code mercy} do not cover {@code mercy-2}.
  */
 final class AccessRules {
 
     private final String federation;
     private final String principal;
-    private final List<AclBinding> rights = new ArrayList<>();
+    private final List<AclBinding> acls = new ArrayList<>();
 
     private AccessRules(Kit kit) {
         this.federation = kit.federation();
         this.principal = "User:" + kit.user();
     }
 
-    /** @param kit of the generator, the segmenter, the live page or a site */
+    /** Returns the ACLs for the kit of the generator, the segmenter, the live page or a site. */
     static List<AclBinding> of(Kit kit) {
         String party = kit.name();
         AccessRules rules = new AccessRules(kit);
@@ -45,10 +45,10 @@ final class AccessRules {
             case Kit.LIVE -> rules.live();
             default -> rules.site(party);
         }
-        return rules.rights;
+        return rules.acls;
     }
 
-    /** A site reads what it wrote to find its position, the masks it has shared, and a newer worker of its own. */
+    /** A site reads its own output to recover its offset and shared masks, and to detect that it was replaced. */
     private void site(String site) {
         own(TopicKind.SITES, site, READ, WRITE);
         own(TopicKind.MASKS, site, READ, WRITE);
@@ -100,7 +100,7 @@ final class AccessRules {
     private void allow(ResourceType type, String name, AclOperation... operations) {
         var pattern = new ResourcePattern(type, name, name.endsWith(".") ? PatternType.PREFIXED : PatternType.LITERAL);
         for (AclOperation operation : operations) {
-            rights.add(new AclBinding(
+            acls.add(new AclBinding(
                     pattern, new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW)));
         }
     }

@@ -46,13 +46,13 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * The certificate authority of a federation.
+ * The certificate authority (CA) of a federation.
  *
- * <p>Keys are elliptic (P-256). Stores are PKCS#12, which Kafka's clients, the registry's client and Java read alike.
+ * <p>Keys use the elliptic curve P-256. Key stores are PKCS#12, which the Kafka and registry clients both support.
  */
 final class Authority {
 
-    private static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
+    private static final Duration CA_VALIDITY = Duration.ofDays(3650);
     private static final Duration BACKDATED = Duration.ofHours(1);
     private static final String ENTRY = "key";
     private static final int SERIAL_BITS = 127;
@@ -66,28 +66,28 @@ final class Authority {
         this.key = key;
     }
 
-    /** The authority in the operator's folder; if there is none, {@code first} is stored there. */
-    static Authority in(Path folder, Supplier<Authority> first) {
+    /** Loads the CA from the operator's folder, after storing {@code initial} there if it has none. */
+    static Authority in(Path folder, Supplier<Authority> initial) {
         Path certificateFile = folder.resolve("authority/certificate.pem");
         Path keyFile = folder.resolve("authority/key.pem");
         if (!Files.exists(certificateFile)) {
-            Authority authority = first.get();
+            Authority authority = initial.get();
             Secrets.write(keyFile, pem(authority.key));
             Secrets.write(certificateFile, authority.certificatePem());
         }
         return read(certificateFile, keyFile);
     }
 
-    /** A new authority, valid for ten years. */
-    static Authority make(String name, Instant now) {
-        KeyPair pair = pair();
+    /** Creates a CA that is valid for ten years. */
+    static Authority create(String name, Instant now) {
+        KeyPair pair = generateKeyPair();
         X500Principal subject = new X500Principal("CN=" + name);
         try {
             var builder = new JcaX509v3CertificateBuilder(
                     subject,
                     serial(),
                     Date.from(now.minus(BACKDATED)),
-                    Date.from(now.plus(AUTHORITY_LIFE)),
+                    Date.from(now.plus(CA_VALIDITY)),
                     subject,
                     pair.getPublic());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
@@ -98,60 +98,60 @@ final class Authority {
                     new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
             return new Authority(signed(builder, pair.getPrivate()), pair.getPrivate());
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
-            throw new IllegalStateException("Every Java runtime can sign with P-256", e);
+            throw new IllegalStateException("Cannot sign the CA certificate with P-256", e);
         }
     }
 
     /**
-     * Reads certificate and key from PEM files.
+     * Reads the certificate and key from PEM files.
      *
-     * @throws CodedException ADG-662 if they cannot be read or do not belong together
+     * @throws CodedException ADG-662 if they cannot be read or do not match
      */
     static Authority read(Path certificate, Path key) {
         try (PEMParser certificates = parser(certificate);
                 PEMParser keys = parser(key)) {
-            Object one = certificates.readObject();
-            Object other = firstKey(keys);
-            if (!(one instanceof X509CertificateHolder holder)) {
-                throw unusable(certificate, "holds no certificate", null);
+            Object parsedCertificate = certificates.readObject();
+            Object parsedKey = firstKey(keys);
+            if (!(parsedCertificate instanceof X509CertificateHolder holder)) {
+                throw invalid(certificate, "does not contain a certificate", null);
             }
             JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
-            PrivateKey secret;
-            if (other instanceof PrivateKeyInfo info) {
-                secret = converter.getPrivateKey(info);
-            } else if (other instanceof PEMKeyPair pair) {
-                secret = converter.getKeyPair(pair).getPrivate();
+            PrivateKey privateKey;
+            if (parsedKey instanceof PrivateKeyInfo info) {
+                privateKey = converter.getPrivateKey(info);
+            } else if (parsedKey instanceof PEMKeyPair pair) {
+                privateKey = converter.getKeyPair(pair).getPrivate();
             } else {
-                throw unusable(key, "holds no unencrypted private key", null);
+                throw invalid(key, "does not contain an unencrypted private key", null);
             }
             X509Certificate signer = new JcaX509CertificateConverter().getCertificate(holder);
-            if (!isOf(secret, signer)) {
-                throw unusable(certificate, "is not that of the key in " + key, null);
+            if (!matches(privateKey, signer)) {
+                throw invalid(certificate, "does not match the key in " + key, null);
             }
-            return new Authority(signer, secret);
+            return new Authority(signer, privateKey);
         } catch (IOException | GeneralSecurityException e) {
-            throw unusable(certificate, "or " + key + " cannot be read: " + e, e);
+            throw invalid(certificate, "or " + key + " cannot be read: " + e, e);
         }
     }
 
-    /** OpenSSL writes the name of an elliptic curve before a key on it. */
+    /** Skips the EC parameters that OpenSSL writes before the key. */
     private static Object firstKey(PEMParser keys) throws IOException {
-        Object one = keys.readObject();
-        while (one != null && !(one instanceof PrivateKeyInfo) && !(one instanceof PEMKeyPair)) {
-            one = keys.readObject();
+        Object entry = keys.readObject();
+        while (entry != null && !(entry instanceof PrivateKeyInfo) && !(entry instanceof PEMKeyPair)) {
+            entry = keys.readObject();
         }
-        return one;
+        return entry;
     }
 
-    private static boolean isOf(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
+    private static boolean matches(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         byte[] text = certificate.getEncoded();
         Signature signing = Signature.getInstance(algorithm(key));
         signing.initSign(key);
         signing.update(text);
-        Signature reading = Signature.getInstance(algorithm(key));
-        reading.initVerify(certificate.getPublicKey());
-        reading.update(text);
-        return reading.verify(signing.sign());
+        Signature verifying = Signature.getInstance(algorithm(key));
+        verifying.initVerify(certificate.getPublicKey());
+        verifying.update(text);
+        return verifying.verify(signing.sign());
     }
 
     private static String algorithm(PrivateKey key) {
@@ -162,11 +162,11 @@ final class Authority {
         return new PEMParser(Files.newBufferedReader(file, StandardCharsets.US_ASCII));
     }
 
-    private static CodedException unusable(Path file, String why, Exception cause) {
+    private static CodedException invalid(Path file, String why, Exception cause) {
         return new CodedException(
                 ErrorCode.AUTHORITY_INVALID,
-                "The authority's file " + file + " " + why
-                        + ". Name with --ca and --ca-key the PEM files of an authority's certificate and key.",
+                "The CA file " + file + " " + why
+                        + ". Pass the CA's certificate and key as PEM files with --ca and --ca-key.",
                 cause);
     }
 
@@ -177,8 +177,8 @@ final class Authority {
     private static byte[] pem(Object value) {
         StringWriter text = new StringWriter();
         try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
-            // Keys as PKCS#8, which says what kind of key it is.
-            writer.writeObject(value instanceof PrivateKey secret ? new JcaPKCS8Generator(secret, null) : value);
+            // PKCS#8 records the key's algorithm.
+            writer.writeObject(value instanceof PrivateKey privateKey ? new JcaPKCS8Generator(privateKey, null) : value);
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
@@ -186,20 +186,20 @@ final class Authority {
     }
 
     /**
-     * A key with its certificate, as a PKCS#12 store.
+     * Issues a new key and certificate as a PKCS#12 store.
      *
-     * @param commonName the party's name, by which it is known to the broker
-     * @param hosts names and addresses under which it is reached as a server; empty for clients
+     * @param commonName the party's user name at the brokers
+     * @param hosts subject alternative names of a server; empty for a client
      */
-    byte[] issue(String commonName, Collection<String> hosts, Duration life, Instant now, String password) {
-        KeyPair pair = pair();
+    byte[] issue(String commonName, Collection<String> hosts, Duration validity, Instant now, String password) {
+        KeyPair pair = generateKeyPair();
         try {
             var extensions = new JcaX509ExtensionUtils();
             var builder = new JcaX509v3CertificateBuilder(
                     certificate.getSubjectX500Principal(),
                     serial(),
                     Date.from(now.minus(BACKDATED)),
-                    Date.from(now.plus(life)),
+                    Date.from(now.plus(validity)),
                     new X500Principal("CN=" + commonName),
                     pair.getPublic());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
@@ -224,11 +224,11 @@ final class Authority {
             });
             return bytes(store, password);
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
-            throw new IllegalStateException("Every Java runtime can sign and store certificates", e);
+            throw new IllegalStateException("Cannot sign or store the certificate", e);
         }
     }
 
-    /** A PKCS#12 store that trusts this authority alone. */
+    /** Returns a PKCS#12 trust store that contains only this CA. */
     byte[] trust(String password) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
@@ -236,7 +236,7 @@ final class Authority {
             store.setCertificateEntry("authority", certificate);
             return bytes(store, password);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("Every Java runtime can store certificates", e);
+            throw new IllegalStateException("Cannot create the trust store", e);
         }
     }
 
@@ -250,10 +250,10 @@ final class Authority {
         return host.matches("[0-9.]+") || host.contains(":");
     }
 
-    private static X509Certificate signed(JcaX509v3CertificateBuilder builder, PrivateKey by)
+    private static X509Certificate signed(JcaX509v3CertificateBuilder builder, PrivateKey key)
             throws GeneralSecurityException, OperatorCreationException {
         return new JcaX509CertificateConverter()
-                .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm(by)).build(by)));
+                .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm(key)).build(key)));
     }
 
     private static byte[] bytes(KeyStore store, String password) throws GeneralSecurityException, IOException {
@@ -262,13 +262,13 @@ final class Authority {
         return bytes.toByteArray();
     }
 
-    private static KeyPair pair() {
+    private static KeyPair generateKeyPair() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Every Java runtime has P-256", e);
+            throw new IllegalStateException("This Java runtime does not support P-256", e);
         }
     }
 

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The settings that every broker of a federation needs, without its own addresses.
+ * Writes the configuration that all brokers of a federation share, which excludes their addresses.
  *
- * <p>Listener SITES is for workers, with certificate and password. ADMIN and CONTROLLER are for the operator and other brokers, by
- * certificate alone.
+ * <p>The SITES listener is for workers and requires a certificate and a password. ADMIN and CONTROLLER are for the
+ * operator and other brokers and require only a certificate.
  */
 final class BrokerFile {
 
@@ -26,7 +26,7 @@ final class BrokerFile {
                 "org.apache.kafka.common.security.scram.ScramLoginModule required;");
         settings.put("listener.name.sites.ssl.client.auth", "required");
         settings.put("ssl.client.auth", "required");
-        // Brokers know no revoked certificates, so a worker's certificate must give no right without its password.
+        // Brokers do not check revocation, so a worker's certificate must grant nothing without its password.
         settings.put(
                 "ssl.principal.mapping.rules",
                 "RULE:^CN=(" + Kit.OPERATOR + "|" + Kit.BROKER + ")$/$1/,RULE:^.+$/nobody/");
@@ -36,8 +36,8 @@ final class BrokerFile {
         settings.put("auto.create.topics.enable", "false");
         // Otherwise an open connection outlives the password that it was opened with.
         settings.put("connections.max.reauth.ms", "600000");
-        // Kafka's default is in /tmp. An explicit log.dirs wins over this.
+        // Kafka's default is in /tmp. An explicit log.dirs takes precedence.
         settings.put("log.dir", "/var/lib/kafka");
-        Secrets.write(folder.resolve(NAME), "For every broker. Add its listeners, see docs/deploy.md.", settings);
+        Secrets.write(folder.resolve(NAME), "Shared by all brokers. Add the listeners of each; see docs/deploy.md.", settings);
     }
 }

@@ -19,7 +19,7 @@ import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.TransportException;
 
-/** Passwords and access rights at the brokers. */
+/** Manages SCRAM credentials and ACLs at the brokers. */
 final class BrokerUsers implements AutoCloseable {
 
     private static final ScramCredentialInfo SCRAM = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 8192);
@@ -32,21 +32,21 @@ final class BrokerUsers implements AutoCloseable {
         this.admin = broker.admin("provision");
     }
 
-    /** Gives a user this password and exactly these rights. */
-    void set(String user, String password, List<AclBinding> rights) {
+    /** Sets a user's password and replaces its ACLs. */
+    void set(String user, String password, List<AclBinding> acls) {
         var credential = new UserScramCredentialUpsertion(user, SCRAM, password);
         await(user, admin.alterUserScramCredentials(List.of(credential)).all());
-        await(user, admin.createAcls(rights).all());
-        List<AclBindingFilter> others = await(
+        await(user, admin.createAcls(acls).all());
+        List<AclBindingFilter> obsolete = await(
                         user, admin.describeAcls(rightsOf(user)).values())
                 .stream()
-                .filter(right -> !rights.contains(right))
+                .filter(acl -> !acls.contains(acl))
                 .map(AclBinding::toFilter)
                 .toList();
-        await(user, admin.deleteAcls(others).all());
+        await(user, admin.deleteAcls(obsolete).all());
     }
 
-    /** Removes a user's rights, which acts on open connections too, and its password if it has one. */
+    /** Deletes a user's ACLs, which also affects open connections, and its password if it has one. */
     void remove(String user) {
         await(user, admin.deleteAcls(List.of(rightsOf(user))).all());
         var deletion = new UserScramCredentialDeletion(user, SCRAM.mechanism());
@@ -70,7 +70,7 @@ final class BrokerUsers implements AutoCloseable {
                 new AccessControlEntryFilter("User:" + user, null, AclOperation.ANY, AclPermissionType.ANY));
     }
 
-    private <T> T await(String user, KafkaFuture<T> answer) {
-        return Faults.await(answer, broker, "setting password and rights of " + user + " (--admin-brokers)");
+    private <T> T await(String user, KafkaFuture<T> future) {
+        return Faults.await(future, broker, "setting the password and ACLs of " + user + " (--admin-brokers)");
     }
 }

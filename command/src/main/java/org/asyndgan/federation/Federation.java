@@ -24,16 +24,16 @@ import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.transport.log.TopicProvisioner;
 
 /**
- * The operator's folder. Methods change its files; {@link #provision} then makes the servers agree with it. All may be repeated.
+ * Manages the operator's folder; {@link #provision} applies its state to the servers. All methods are safe to repeat.
  *
  * <pre>
  * federation.json    sites and addresses
- * authority/         certificate and key that sign all others
+ * authority/         certificate and key of the CA
  * broker/  registry-proxy/  operator/
  * kits/generator  kits/segmenter  kits/live  kits/SITE
  * </pre>
  *
- * <p>A {@link CodedException} says that the folder cannot be written (ADG-661) or contradicts the request (ADG-664).
+ * <p>Methods throw ADG-661 if the folder cannot be written, and ADG-664 if it conflicts with the request.
  */
 public final class Federation {
 
@@ -41,48 +41,48 @@ public final class Federation {
     private static final List<String> WORKERS = List.of(Kit.GENERATOR, Kit.SEGMENTER, Kit.LIVE);
 
     private final Path folder;
-    private final Duration life;
+    private final Duration validity;
     private final Authority authority;
     private final FederationFile file;
     private final Set<Path> changed = new LinkedHashSet<>();
 
     /**
-     * Makes the files that the folder lacks and updates the addresses in its kits. Passwords and workers' keys stay.
+     * Creates any missing files and updates the addresses in the kits. Passwords and workers' keys are kept.
      *
-     * @param sites to admit beside those that the folder has; none of them revoked
-     * @param life of new certificates
+     * @param sites to add to the existing ones; must not be revoked
+     * @param validity of new certificates
      */
-    public Federation(Path folder, FederationAddresses addresses, List<SiteId> sites, Duration life) {
+    public Federation(Path folder, FederationAddresses addresses, List<SiteId> sites, Duration validity) {
         FederationFile before = FederationFile.in(folder)
                 .orElseGet(() -> new FederationFile(addresses, new TreeSet<>(), new TreeSet<>(), new TreeSet<>()));
         require(
                 before.addresses().name().equals(addresses.name()),
                 "The folder " + folder + " belongs to federation "
-                        + before.addresses().name() + ". Name another folder with --out.");
+                        + before.addresses().name() + ". Choose another folder with --out.");
         this.folder = folder;
-        this.life = life;
+        this.validity = validity;
         this.file = new FederationFile(addresses, before.sites(), before.revoked(), before.formerUsers());
         for (SiteId site : sites) {
             require(
                     !file.revoked().contains(site.slug()),
-                    "Site " + site + " was revoked. Leave it out of --sites; --add-site " + site
-                            + " admits it again, with a new kit.");
+                    "Site " + site + " was revoked. Remove it from --sites, or use --add-site " + site
+                            + " to admit it again with a new kit.");
             admit(site);
         }
-        this.authority = Authority.in(folder, () -> Authority.make("AsynDGAN " + addresses.name(), Instant.now()));
+        this.authority = Authority.in(folder, () -> Authority.create("AsynDGAN " + addresses.name(), Instant.now()));
         if (!before.addresses().allHosts().containsAll(addresses.allHosts())) {
             SERVERS.forEach(server -> writeKit(server, Optional.empty()));
         }
         write();
     }
 
-    /** Empty if the folder holds no federation. */
+    /** Returns the addresses of the folder's federation, or empty if it has none. */
     public static Optional<FederationAddresses> addressesIn(Path folder) {
         return FederationFile.in(folder).map(FederationFile::addresses);
     }
 
     /**
-     * Gives a folder that has no authority yet the one in these PEM files.
+     * Imports a CA from PEM files into a folder that does not have one yet.
      *
      * @throws CodedException ADG-662 if they cannot be used
      */
@@ -90,22 +90,22 @@ public final class Federation {
         Authority given = Authority.read(certificate, key);
         require(
                 Arrays.equals(Authority.in(folder, () -> given).certificatePem(), given.certificatePem()),
-                "The folder " + folder + " has another authority. Leave out --ca, or name another folder with --out.");
+                "The folder " + folder + " already has a different CA. Omit --ca, or choose another folder with --out.");
     }
 
-    /** Names of the sites that are not revoked, sorted. */
+    /** Returns the names of the sites that are not revoked, sorted. */
     public List<String> sites() {
         return file.sites().stream()
                 .filter(site -> !file.revoked().contains(site))
                 .toList();
     }
 
-    /** The folder of a site, or of a party named in the table above. */
+    /** Returns the kit folder of a site or of a party listed above. */
     public Path kit(String party) {
         return (SERVERS.contains(party) || party.equals(Kit.OPERATOR) ? folder : folder.resolve("kits")).resolve(party);
     }
 
-    /** The kits that this object has made or changed; their holders need new copies. */
+    /** Returns the kits that this instance created or changed; their owners need new copies. */
     public List<Path> changedKits() {
         return List.copyOf(changed);
     }
@@ -118,7 +118,7 @@ public final class Federation {
         write();
     }
 
-    /** Gives every party a new key and certificate. Passwords stay, so old kits work until they expire. */
+    /** Gives every party a new key and certificate. Passwords are kept, so old kits work until they expire. */
     public void renew() {
         for (String party : parties()) {
             writeKeys(Kit.read(kit(party)));
@@ -126,23 +126,23 @@ public final class Federation {
         }
     }
 
-    /** Shuts a site out of all runs. What it has sent stays in the topics. */
+    /** Revokes a site's access to all runs. Its records remain in the topics. */
     public void revoke(SiteId site) {
-        require(file.sites().contains(site.slug()), "There is no site " + site + ". Name one of " + sites() + ".");
+        require(file.sites().contains(site.slug()), "There is no site " + site + ". Choose one of " + sites() + ".");
         retireUser(site);
         file.revoked().add(site.slug());
         write();
     }
 
     /**
-     * Sets passwords and rights, registers the schemas, and tells the generators which sites are revoked.
+     * Sets passwords and ACLs, registers the schemas, and publishes which sites are revoked.
      *
-     * @param operator a connection that may do all this
-     * @throws org.asyndgan.transport.TransportException if brokers or registry are away or refuse
+     * @param operator connection settings with the operator's permissions
+     * @throws org.asyndgan.transport.TransportException if a server is unreachable or rejects a request
      */
     public void provision(LinkSettings operator) {
         String name = file.addresses().name();
-        // Rights come first, so that a site is shut out even while the registry is away.
+        // ACLs come first, so that a revocation takes effect even if the registry is down.
         try (BrokerUsers users = new BrokerUsers(operator.broker())) {
             file.formerUsers().forEach(users::remove);
             Stream.concat(WORKERS.stream(), sites().stream())
@@ -162,8 +162,8 @@ public final class Federation {
     private void admit(SiteId site) {
         require(
                 !Kit.CENTRE.contains(site.slug()),
-                "No site can be called " + site + ", because " + Kit.CENTRE
-                        + " are the centre's kits. Choose another name.");
+                "A site cannot be named " + site + ", because " + Kit.CENTRE
+                        + " are reserved for the centre. Choose another name.");
         file.sites().add(site.slug());
     }
 
@@ -189,7 +189,7 @@ public final class Federation {
         }
     }
 
-    /** @param old the kit whose passwords and key stay; empty for new ones */
+    /** Writes a kit. Reuses the passwords and key of {@code old} if present, and generates new ones otherwise. */
     private void writeKit(String party, Optional<Kit> old) {
         FederationAddresses addresses = file.addresses();
         Map<String, String> values = new TreeMap<>();
@@ -214,20 +214,20 @@ public final class Federation {
     }
 
     private void writeKeys(Kit kit) {
-        Path place = kit(kit.name());
+        Path kitFolder = kit(kit.name());
         List<String> hosts = SERVERS.contains(kit.name()) ? file.addresses().allHosts() : List.of();
         Secrets.write(
-                place.resolve(Kit.IDENTITY),
-                authority.issue(kit.user(), hosts, life, Instant.now(), kit.keyPassword()));
-        Secrets.write(place.resolve(Kit.TRUST), authority.trust(kit.keyPassword()));
+                kitFolder.resolve(Kit.IDENTITY),
+                authority.issue(kit.user(), hosts, validity, Instant.now(), kit.keyPassword()));
+        Secrets.write(kitFolder.resolve(Kit.TRUST), authority.trust(kit.keyPassword()));
         if (kit.name().equals(Kit.BROKER)) {
-            BrokerFile.write(place, kit);
+            BrokerFile.write(kitFolder, kit);
         }
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new CodedException(ErrorCode.FEDERATION_MISMATCH, otherwise, null);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new CodedException(ErrorCode.FEDERATION_MISMATCH, message, null);
         }
     }
 }

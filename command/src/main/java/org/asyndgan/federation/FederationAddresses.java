@@ -7,35 +7,35 @@ import java.util.stream.Stream;
 import org.asyndgan.transport.codec.Topics;
 
 /**
- * A federation's name, and where its servers are.
+ * A federation's name and the addresses of its servers.
  *
- * @param brokers listener for workers, host:port, several separated by commas
- * @param adminBrokers listener for the operator, likewise
+ * @param brokers listener for workers, as a comma-separated list of host:port
+ * @param adminBrokers listener for the operator, in the same format
  * @param registry https URL of the registry proxy
- * @param hosts further names of brokers and proxy
+ * @param hosts additional host names of the brokers and the proxy
  */
 public record FederationAddresses(
         String name, String brokers, String adminBrokers, String registry, List<String> hosts) {
 
     private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
 
-    /** @throws IllegalArgumentException if a kit could not hold one of them */
+    /** Throws an {@link IllegalArgumentException} if a value is not valid in a kit. */
     public FederationAddresses {
         Topics.requireFederationName(name);
         for (String listener : List.of(brokers, adminBrokers)) {
             if (!Kit.isValid(Kit.BROKERS, listener)) {
                 throw new IllegalArgumentException(
-                        listener + " is no address of brokers. Write HOST:PORT, several separated by commas.");
+                        listener + " is not a valid broker address. Use a comma-separated list of HOST:PORT.");
             }
         }
         if (!Kit.isValid(Kit.REGISTRY, registry)) {
             throw new IllegalArgumentException(
-                    "--registry must be the registry proxy, https://HOST:PORT: kits always encrypt.");
+                    "--registry must be the registry proxy's URL, https://HOST:PORT, because kits require TLS.");
         }
         hosts = List.copyOf(hosts);
     }
 
-    /** Every name that the certificates of brokers and proxy must carry. */
+    /** Returns the subject alternative names for the brokers' and the proxy's certificates. */
     List<String> allHosts() {
         return Stream.of(brokers, adminBrokers, registry, String.join(",", hosts), "localhost", "127.0.0.1")
                 .flatMap(list -> Arrays.stream(list.split(",")))
@@ -45,7 +45,7 @@ public record FederationAddresses(
                 .toList();
     }
 
-    /** An IPv6 address has colons of its own; before a port it stands in brackets. */
+    /** Strips the port and path. An IPv6 address is in brackets if a port follows. */
     private static String host(String address) {
         if (address.startsWith("[")) {
             return address.substring(1).replaceFirst("].*$", "");

@@ -11,11 +11,11 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
 /**
- * What the operator has decided, kept as {@code federation.json}. It holds no secret. {@link Federation} changes its sets in place.
+ * The content of {@code federation.json}, which has no secrets. {@link Federation} modifies its sets in place.
  *
- * @param sites all that were ever admitted, since journals name them
- * @param revoked those of them that are shut out
- * @param formerUsers users of revoked and replaced kits, who never get a right again
+ * @param sites all sites ever admitted, since journals refer to them
+ * @param revoked the sites whose access is revoked
+ * @param formerUsers users of revoked and replaced kits, which are never granted permissions again
  */
 record FederationFile(
         FederationAddresses addresses,
@@ -40,7 +40,7 @@ record FederationFile(
         }
     }
 
-    /** {@code F.PARTY}, then {@code F.PARTY.2} and so on: a connection opened with an old kit must not get the new kit's rights. */
+    /** Returns {@code F.PARTY}, then {@code F.PARTY.2} and so on, so an old kit never inherits a new kit's ACLs. */
     String userOf(String party) {
         String first = party.equals(Kit.OPERATOR) || party.equals(Kit.BROKER) ? party : addresses.name() + "." + party;
         String user = first;

@@ -18,8 +18,8 @@ import org.asyndgan.transport.RegistrySettings;
 /**
  * A party's folder of keys and addresses. Workers only read it, so it can be replaced at any time.
  *
- * <p>The operator writes a kit and a hospital runs it. Therefore its file has a fixed list of settings, each with a fixed form, and
- * the properties of Kafka's clients are derived here: a kit cannot name a class or a file, or turn off encryption.
+ * <p>A hospital need not trust the operator who wrote its kit: the settings and their formats are fixed, and the Kafka
+ * client properties are derived here. A kit therefore cannot name a class or a file, or disable encryption.
  */
 public final class Kit {
 
@@ -30,7 +30,7 @@ public final class Kit {
     static final String BROKER = "broker";
     static final String REGISTRY_PROXY = "registry-proxy";
 
-    /** The parties that are no sites. */
+    /** The parties other than sites. */
     static final List<String> CENTRE = List.of(BROKER, REGISTRY_PROXY, OPERATOR, GENERATOR, SEGMENTER, LIVE);
 
     static final String SETTINGS = "asyndgan.properties";
@@ -46,8 +46,8 @@ public final class Kit {
     static final String PASSWORD = "link.password";
     static final String KEY_PASSWORD = "link.key-password";
 
-    /** No form admits a quote, which would end the JAAS string, or a '$', which Micronaut would expand. */
-    private static final Map<String, String> FORMS = Map.of(
+    /** No pattern allows a quote, which would end the JAAS string, or a '$', which Micronaut would expand. */
+    private static final Map<String, String> PATTERNS = Map.of(
             NAME, "[\\w-]+",
             SITES, "[\\w,-]*",
             FEDERATION, "[\\w-]+",
@@ -65,38 +65,38 @@ public final class Kit {
         this.values = new TreeMap<>(values);
     }
 
-    /** @throws CodedException ADG-665 if the folder holds no kit, or the kit sets anything but name, sites and link */
+    /** Reads a kit; fails with ADG-665 if it is missing or sets anything other than name, sites and link. */
     public static Kit read(Path folder) {
         Properties file = new Properties();
         try (Reader reader = Files.newBufferedReader(folder.resolve(SETTINGS))) {
             file.load(reader);
         } catch (IOException | IllegalArgumentException e) {
-            throw unusable(
+            throw invalid(
                     folder,
-                    "has no readable " + SETTINGS + ". Name with --kit the folder that provision made for this party.",
+                    "has no readable " + SETTINGS + ". Set --kit to the folder that provision created for this party.",
                     e);
         }
         Map<String, String> values = new TreeMap<>();
         for (String name : file.stringPropertyNames()) {
-            if (!FORMS.containsKey(name)) {
-                throw unusable(
+            if (!PATTERNS.containsKey(name)) {
+                throw invalid(
                         folder,
-                        "sets " + name.replaceAll("\\p{Cc}", "?") + ", but a kit holds keys and addresses only."
-                                + " Remove that line; if you want the setting, give it to the worker yourself.",
+                        "sets " + name.replaceAll("\\p{Cc}", "?") + ", but a kit may contain only keys and addresses."
+                                + " Remove that line; if you need the setting, pass it to the worker directly.",
                         null);
             }
             values.put(name, file.getProperty(name));
         }
-        for (String name : FORMS.keySet()) {
+        for (String name : PATTERNS.keySet()) {
             if (!isValid(name, values.getOrDefault(name, ""))) {
-                throw unusable(
-                        folder, "has no valid " + name + ". Ask the operator for the kit as provision made it.", null);
+                throw invalid(
+                        folder, "has no valid " + name + ". Ask the operator for an unmodified kit.", null);
             }
         }
         return new Kit(folder, values);
     }
 
-    /** The kit in a folder as settings of a worker, such as {@code asyndgan.link.brokers}; fails as {@link #read} does. */
+    /** Reads a kit as worker settings, such as {@code asyndgan.link.brokers}; fails like {@link #read}. */
     public static Map<String, Object> settings(Path folder) {
         Kit kit = read(folder);
         Map<String, Object> settings = new TreeMap<>();
@@ -117,12 +117,12 @@ public final class Kit {
         return values.get(FEDERATION);
     }
 
-    /** A site's name, or a role such as {@code generator}. */
+    /** Returns a site's name, or a role such as {@code generator}. */
     public String name() {
         return values.get(NAME);
     }
 
-    /** The operator logs in with a certificate, all others with certificate and password. */
+    /** Returns the client settings. The operator authenticates with a certificate; others also need a password. */
     public BrokerSettings broker() {
         Map<String, String> client = tls("", folder.toAbsolutePath());
         if (name().equals(OPERATOR)) {
@@ -145,13 +145,13 @@ public final class Kit {
                 tls("schema.registry.", folder.toAbsolutePath()));
     }
 
-    /** A party's user at the brokers, and the common name of its certificate. */
+    /** Returns the party's Kafka user name, which is also its certificate's common name. */
     String user() {
         return values.get(USER);
     }
 
     static boolean isValid(String name, String value) {
-        return value.matches(FORMS.get(name));
+        return value.matches(PATTERNS.get(name));
     }
 
     String password() {
@@ -162,25 +162,25 @@ public final class Kit {
         return values.get(KEY_PASSWORD);
     }
 
-    /** Kafka's TLS settings, with the stores in {@code place}. */
-    Map<String, String> tls(String prefix, Path place) {
+    /** Returns Kafka's TLS settings for key stores in {@code directory}. */
+    Map<String, String> tls(String prefix, Path directory) {
         Map<String, String> settings = new TreeMap<>();
         Map.of("ssl.keystore", IDENTITY, "ssl.truststore", TRUST).forEach((store, file) -> {
             settings.put(prefix + store + ".type", "PKCS12");
-            settings.put(prefix + store + ".location", place.resolve(file).toString());
+            settings.put(prefix + store + ".location", directory.resolve(file).toString());
             settings.put(prefix + store + ".password", keyPassword());
         });
         settings.put(prefix + "ssl.key.password", keyPassword());
         return settings;
     }
 
-    /** @param file {@link #IDENTITY} or {@link #TRUST} */
+    /** Loads the key store {@link #IDENTITY} or {@link #TRUST}. */
     KeyStore store(String file) {
         try {
             return KeyStore.getInstance(
                     folder.resolve(file).toFile(), keyPassword().toCharArray());
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw unusable(folder, "has no readable " + file + ". Restore it from a backup.", e);
+            throw invalid(folder, "has no readable " + file + ". Restore it from a backup.", e);
         }
     }
 
@@ -191,11 +191,11 @@ public final class Kit {
     void write() {
         Secrets.write(
                 folder.resolve(SETTINGS),
-                "Kit of " + name() + ". Keep this folder secret. Workers write nothing into it.",
+                "Kit of " + name() + ". Keep this folder secret. Workers never write to it.",
                 values);
     }
 
-    private static CodedException unusable(Path folder, String why, Exception cause) {
+    private static CodedException invalid(Path folder, String why, Exception cause) {
         return new CodedException(ErrorCode.KIT_INVALID, "The kit " + folder + " " + why, cause);
     }
 }

@@ -15,7 +15,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
-/** Files that only their owner may read, and random passwords. */
+/** Writes files that only their owner can read, and generates passwords. */
 final class Secrets {
 
     private static final int PASSWORD_BYTES = 24;
@@ -23,27 +23,27 @@ final class Secrets {
 
     private Secrets() {}
 
-    /** 192 random bits, in letters, digits, '-' and '_'. */
+    /** Returns 192 random bits in URL-safe Base64. */
     static String password() {
         byte[] bytes = new byte[PASSWORD_BYTES];
         RANDOM.nextBytes(bytes);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** Writes a file with mode 0600, in one step; the folder is made, with mode 0700, where it is missing. */
+    /** Atomically writes a file with mode 0600. Creates a missing folder with mode 0700. */
     static void write(Path file, byte[] content) {
         try {
-            folder(file.getParent());
-            AtomicFile.write(file, fresh -> {
-                Files.deleteIfExists(fresh);
-                Files.createFile(fresh, mode("rw-------"));
-                Files.write(fresh, content);
+            createFolder(file.getParent());
+            AtomicFile.write(file, temporary -> {
+                Files.deleteIfExists(temporary);
+                Files.createFile(temporary, mode("rw-------"));
+                Files.write(temporary, content);
             });
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.FEDERATION_FILE_NOT_WRITTEN,
                     "The file " + file + " cannot be written: " + FileErrors.reason(e)
-                            + ". Choose with --out a folder that you may write to.",
+                            + ". Choose a writable folder with --out.",
                     e);
         }
     }
@@ -55,7 +55,7 @@ final class Secrets {
         write(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void folder(Path folder) throws IOException {
+    private static void createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder, mode("rwx------"));
         }

@@ -27,7 +27,7 @@ class ProvisionCommandTest {
     @Test
     void theFirstCallNeedsNoBrokersAndLaterOnesRememberTheAddresses() {
         assertThat(provision(FIRST + "https://127.0.0.1:3")).isZero();
-        assertThat(said.toString()).contains("Next: start brokers and registry proxy");
+        assertThat(said.toString()).contains("Next:", "docs/deploy.md");
 
         assertThat(provision("--add-site charite --offline")).isZero();
         assertThat(said.toString()).contains("generic charite-kit --from-file=charite", "helm install charite ");
@@ -60,7 +60,7 @@ class ProvisionCommandTest {
         assertThat(provision("--revoke mercy")).isNotZero();
         assertThat(provision(FIRST + "http://127.0.0.1:3")).isNotZero();
 
-        assertThat(said.toString()).contains("holds no federation yet", "kits always encrypt");
+        assertThat(said.toString()).contains("no federation", "https://HOST:PORT");
         assertThat(folder).isEmptyDirectory();
     }
 
@@ -75,7 +75,7 @@ class ProvisionCommandTest {
                 .isEqualTo(2);
 
         assertThat(said.toString())
-                .contains("--renew does not reach the brokers", "are two changes", "--revoke needs the brokers");
+                .contains("--renew does not", "--add-site and --revoke", "--revoke needs the brokers");
     }
 
     private int provision(String options) {

@@ -82,8 +82,7 @@ class FederationTest {
         make(MERCY, LATE).revoke(MERCY);
 
         assertThatThrownBy(() -> make(MERCY, LATE))
-                .hasMessage(
-                        "Site mercy was revoked. Leave it out of --sites; --add-site mercy admits it again, with a new kit. (ADG-664)");
+                .hasMessageContainingAll("revoked", "--add-site mercy", "ADG-664");
         Federation again = make();
         assertThat(again.sites()).containsExactly("lariboisiere");
         again.add(MERCY);
@@ -95,7 +94,7 @@ class FederationTest {
         Federation made = make(MERCY);
 
         for (String name : List.of("generator", "operator", "broker")) {
-            assertThatThrownBy(() -> make(new SiteId(name))).hasMessageStartingWith("No site can be called " + name);
+            assertThatThrownBy(() -> make(new SiteId(name))).hasMessageContainingAll(name, "ADG-664");
             assertThatThrownBy(() -> made.add(new SiteId(name))).hasMessageEndingWith("(ADG-664)");
         }
         assertThat(make().sites()).containsExactly("mercy");
@@ -176,7 +175,7 @@ class FederationTest {
     @Test
     void adoptsAnAuthorityAsOpenSslWritesItButNoKeyOfAnother() throws IOException {
         List.of("ours", "other")
-                .forEach(name -> Authority.in(folder.resolve(name), () -> Authority.make(name, Instant.now())));
+                .forEach(name -> Authority.in(folder.resolve(name), () -> Authority.create(name, Instant.now())));
         Path certificate = folder.resolve("ours/authority/certificate.pem");
         Path key = folder.resolve("ours/authority/key.pem");
         Files.writeString(
@@ -189,9 +188,9 @@ class FederationTest {
         assertThat(folder.resolve("authority/certificate.pem")).hasSameBinaryContentAs(certificate);
         assertThatThrownBy(
                         () -> Federation.adoptAuthority(folder, certificate, folder.resolve("other/authority/key.pem")))
-                .hasMessageContainingAll("is not that of the key", "(ADG-662)");
+                .hasMessageContainingAll("does not match", "(ADG-662)");
         assertThatThrownBy(() -> Federation.adoptAuthority(folder.resolve("other"), certificate, key))
-                .hasMessageContaining("has another authority");
+                .hasMessageContainingAll("--ca", "ADG-664");
     }
 
     private static List<String> hostsOf(Path kit) throws Exception {

@@ -419,7 +419,7 @@ class LeastPrivilegeIT {
             Path forged = folder.resolve("forged");
             Files.createDirectories(forged);
             Authority other =
-                    Authority.make("AsynDGAN f", InstantSource.system().instant());
+                    Authority.create("AsynDGAN f", InstantSource.system().instant());
             Path identity = forged.resolve("identity.p12");
             Secrets.write(
                     identity,

@@ -14,8 +14,8 @@ final class BrokerExitGuard {
     private static final AtomicReference<String> REASON = new AtomicReference<>();
 
     static {
-        Exit.setExitProcedure(BrokerExitGuard::end);
-        Exit.setHaltProcedure(BrokerExitGuard::end);
+        Exit.setExitProcedure(BrokerExitGuard::intercept);
+        Exit.setHaltProcedure(BrokerExitGuard::intercept);
     }
 
     private BrokerExitGuard() {}
@@ -29,7 +29,7 @@ final class BrokerExitGuard {
         return REASON.get() != null;
     }
 
-    private static void end(int status, String message) {
+    private static void intercept(int status, String message) {
         REASON.compareAndSet(null, "status " + status + (message == null ? "" : ", " + message));
         throw new IllegalStateException("Kafka tried to exit this process: " + REASON.get());
     }

@@ -15,8 +15,8 @@ import java.util.zip.GZIPInputStream;
 /**
  * A class data sharing (CDS) archive: child JVMs map their libraries' classes instead of parsing and verifying them.
  *
- * <p>An archive matches one JVM and one list of jars. It is made from a class list that {@code infra/record-classes} has
- * recorded, which costs as much as some ten starts save. Children start without it while it is missing, or if it cannot be made.
+ * <p>An archive is valid for one JVM and one list of jars. It is built from the class list that
+ * {@code infra/record-classes} recorded, and pays off after about ten starts. Children also work without it.
  */
 public final class ClassArchive {
 
@@ -30,7 +30,7 @@ public final class ClassArchive {
         this.classPath = classPath;
     }
 
-    /** For children with this JVM's class path. The build's own jars are not archived: they change too often. */
+    /** Returns the archive for this JVM's class path, excluding the project's own jars, which change too often. */
     public static ClassArchive ofWorkers() {
         List<String> all = List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
         List<String> libraries = all.stream()
@@ -40,22 +40,22 @@ public final class ClassArchive {
         return new ClassArchive(registry.resolveSibling("archives"), libraries, all);
     }
 
-    /** The child's class path, which must begin with the archived jars. */
+    /** Returns the child's class path, which must start with the archived jars. */
     public String classPath() {
         return Stream.concat(libraries.stream(), classPath.stream())
                 .distinct()
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** The child's JVM flags; none while the archive is missing. */
+    /** Returns the child's JVM flags; empty if the archive does not exist yet. */
     public List<String> flags() {
         Path archive = file();
-        // ./asyndgan takes the latest archive for its own JVM.
+        // ./asyndgan picks the most recently used archive for its own JVM.
         archive.toFile().setLastModified(System.currentTimeMillis());
         return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable") : List.of();
     }
 
-    /** Makes the archive if it is missing, in up to a minute. An interrupt cancels it and leaves no partial file. */
+    /** Builds the archive if it is missing, which takes up to a minute. An interrupt leaves no partial file. */
     public void make() {
         try {
             if (!Files.exists(file())) {

@@ -20,14 +20,14 @@ import org.asyndgan.base.FileErrors;
 final class DataFolder {
 
     /** Folders locked by this process; a file lock only excludes other processes. */
-    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
     private static final long MEBIBYTE = 1 << 20;
 
     private final Path path;
     private final String owner;
 
-    /** @param owner broker or registry, for messages */
+    /** Creates the handle; {@code owner} is "broker" or "registry" and appears in error messages. */
     DataFolder(Path path, String owner) {
         this.path = path.toAbsolutePath().normalize();
         this.owner = owner;
@@ -41,7 +41,7 @@ final class DataFolder {
         return path.resolve(name);
     }
 
-    /** Free space for a message, such as {@code (its disk has 3 MiB left)}; empty if unknown. */
+    /** Describes the free space for an error message, such as {@code (its disk has 3 MiB left)}; empty if unknown. */
     String space() {
         try {
             return " (its disk has " + Files.getFileStore(path).getUsableSpace() / MEBIBYTE + " MiB left)";
@@ -55,32 +55,32 @@ final class DataFolder {
      *
      * @throws LocalStackException if the folder is not writable or is already locked
      */
-    Hold hold() {
-        if (!HELD.add(path)) {
+    Lock lock() {
+        if (!LOCKED.add(path)) {
             throw inUse();
         }
         try {
             Files.createDirectories(path);
             var file =
                     FileChannel.open(path.resolve("in-use.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (isLocked(file)) {
-                return new Hold(file);
+            if (tryLock(file)) {
+                return new Lock(file);
             }
             file.close();
         } catch (IOException e) {
-            HELD.remove(path);
+            LOCKED.remove(path);
             throw new LocalStackException(
                     ErrorCode.FOLDER_NOT_WRITABLE,
                     "The local " + owner + " cannot write to its data folder " + path + " ("
                             + FileErrors.reason(e)
-                            + "). Give it a folder that this user may write to, on a disk that is not full.",
+                            + "). Choose a writable folder on a disk with free space.",
                     e);
         }
-        HELD.remove(path);
+        LOCKED.remove(path);
         throw inUse();
     }
 
-    private static boolean isLocked(FileChannel file) throws IOException {
+    private static boolean tryLock(FileChannel file) throws IOException {
         try {
             return file.tryLock() != null;
         } catch (OverlappingFileLockException e) {
@@ -97,11 +97,11 @@ final class DataFolder {
     }
 
     /** The lock on the folder; closing releases it. */
-    final class Hold implements AutoCloseable {
+    final class Lock implements AutoCloseable {
 
         private final FileChannel file;
 
-        private Hold(FileChannel file) {
+        private Lock(FileChannel file) {
             this.file = file;
         }
 
@@ -112,7 +112,7 @@ final class DataFolder {
             } catch (IOException e) {
                 // The operating system releases the lock anyway.
             } finally {
-                HELD.remove(path);
+                LOCKED.remove(path);
             }
         }
     }

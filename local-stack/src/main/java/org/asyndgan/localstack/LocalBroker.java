@@ -37,7 +37,7 @@ public final class LocalBroker implements AutoCloseable {
     private final int port;
     private final int adminPort;
     private final int controllerPort;
-    private DataFolder.Hold hold;
+    private DataFolder.Lock lock;
     private KafkaRaftServer server;
 
     private LocalBroker(Path folder, int port, Optional<Path> security) {
@@ -99,8 +99,8 @@ public final class LocalBroker implements AutoCloseable {
     }
 
     /**
-     * Bytes of a topic's records on disk; 0 if there is no such topic. It reads the files, because Kafka's describeLogDirs
-     * fails in a chroot, whose mount table lacks the root.
+     * Returns a topic's size on disk in bytes, or 0 if it does not exist. Reads the files directly, because Kafka's
+     * describeLogDirs fails in a chroot, whose mount table has no root entry.
      */
     public long bytesOf(String topic) {
         File[] segments = folder.resolve(topic + "-0").toFile().listFiles((parent, name) -> name.endsWith(".log"));
@@ -124,7 +124,7 @@ public final class LocalBroker implements AutoCloseable {
         if (security.isPresent()) {
             LoopbackPort.requireFree(adminPort, "broker's admin listener");
         }
-        hold = folder.hold();
+        lock = folder.lock();
         BrokerExitGuard.watch();
         KafkaRaftServer starting = null;
         try {
@@ -145,7 +145,7 @@ public final class LocalBroker implements AutoCloseable {
      */
     public void requireHealthy() {
         if (BrokerExitGuard.isExitRequested()) {
-            throw gaveUp();
+            throw writeFailure();
         }
     }
 
@@ -158,7 +158,7 @@ public final class LocalBroker implements AutoCloseable {
             server.shutdown();
             server.awaitShutdown();
             server = null;
-            hold.close();
+            lock.close();
         }
     }
 
@@ -172,10 +172,10 @@ public final class LocalBroker implements AutoCloseable {
         if (halfStarted != null) {
             CompletableFuture.runAsync(halfStarted::shutdown)
                     .completeOnTimeout(null, 5, TimeUnit.SECONDS)
-                    .exceptionally(failedToo -> null)
+                    .exceptionally(e -> null)
                     .join();
         }
-        hold.close();
+        lock.close();
     }
 
     private void format() throws Exception {
@@ -215,7 +215,7 @@ public final class LocalBroker implements AutoCloseable {
         settings.put("log.retention.ms", "-1");
         settings.put("group.initial.rebalance.delay.ms", "0");
 
-        // A single broker cannot replicate, and gains nothing from many partitions of its own topics.
+        // A single broker cannot replicate, and gains nothing from partitioning its internal topics.
         settings.put("offsets.topic.replication.factor", "1");
         settings.put("offsets.topic.num.partitions", "1");
         settings.put("transaction.state.log.replication.factor", "1");
@@ -251,22 +251,22 @@ public final class LocalBroker implements AutoCloseable {
         settings.put("advertised.listeners", parties);
     }
 
-    private LocalStackException gaveUp() {
+    private LocalStackException writeFailure() {
         return new LocalStackException(
                 ErrorCode.FOLDER_NOT_WRITABLE,
-                "The local broker cannot write to its folder " + folder.path() + " any more and has stopped"
-                        + folder.space() + ". Free space, or move the run to a larger disk, and start it again.",
+                "The local broker cannot write to its folder " + folder.path() + " and has stopped"
+                        + folder.space() + ". Free up space, or move the run to a larger disk, and start it again.",
                 null);
     }
 
-    private LocalStackException notStarted(Exception failed) {
+    private LocalStackException notStarted(Exception cause) {
         if (BrokerExitGuard.isExitRequested()) {
-            return gaveUp();
+            return writeFailure();
         }
         return new LocalStackException(
                 ErrorCode.BROKER_NOT_STARTED,
                 "The local broker did not start on " + bootstrapServers() + " with its data in " + folder.path() + ": "
-                        + failed + ". If the folder was written by another version of Kafka, choose a new one.",
-                failed);
+                        + cause + ". If the folder was written by another version of Kafka, choose a new one.",
+                cause);
     }
 }

@@ -22,16 +22,16 @@ import org.asyndgan.base.ErrorCode;
  */
 public final class LocalRegistry implements AutoCloseable {
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(3);
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
-    private static final Duration REQUEST_LIMIT = Duration.ofSeconds(5);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final long POLL_MILLIS = 50;
 
     private final DataFolder folder;
     private final int port;
     private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(REQUEST_LIMIT).build();
-    private DataFolder.Hold hold;
+            HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build();
+    private DataFolder.Lock lock;
     private Process process;
 
     private LocalRegistry(Path folder, int port) {
@@ -54,8 +54,8 @@ public final class LocalRegistry implements AutoCloseable {
      *
      * @param folder for its data and its log, created if missing; existing data is reused
      * @param port to listen on at 127.0.0.1
-     * @throws LocalStackException if the port is taken, the folder is not writable, the registry's program is missing,
-     *     or the registry does not answer within 3 minutes
+     * @throws LocalStackException if the port is taken, the folder is not writable, the registry's jar is missing,
+     *     or the registry does not respond within 3 minutes
      */
     public static LocalRegistry open(Path folder, int port) {
         var registry = new LocalRegistry(folder, port);
@@ -79,18 +79,18 @@ public final class LocalRegistry implements AutoCloseable {
             throw new IllegalStateException("The registry at " + url() + " is running; stop it first");
         }
         LoopbackPort.requireFree(port, "registry");
-        hold = folder.hold();
+        lock = folder.lock();
         boolean isReady = false;
         try {
             process = launch();
-            awaitAnswer();
+            awaitReady();
             requireFullCompatibility();
             isReady = true;
         } catch (IOException e) {
             throw notStarted(e.toString(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw notStarted("the start was interrupted", e);
+            throw notStarted("start-up was interrupted", e);
         } finally {
             if (!isReady) {
                 stop();
@@ -101,12 +101,12 @@ public final class LocalRegistry implements AutoCloseable {
     /** Shuts down gracefully and keeps the data. Idempotent. */
     public void stop() {
         if (process != null) {
-            end(process);
+            terminate(process);
             process = null;
         }
-        if (hold != null) {
-            hold.close();
-            hold = null;
+        if (lock != null) {
+            lock.close();
+            lock = null;
         }
     }
 
@@ -115,10 +115,10 @@ public final class LocalRegistry implements AutoCloseable {
         stop();
     }
 
-    private static void end(Process process) {
+    private static void terminate(Process process) {
         process.destroy();
         try {
-            if (!process.waitFor(STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly().waitFor();
             }
         } catch (InterruptedException e) {
@@ -149,7 +149,7 @@ public final class LocalRegistry implements AutoCloseable {
                 "-Dfile.encoding=UTF-8",
                 "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port,
-                // Relative to the data folder, whose path may hold characters that a JDBC URL cannot.
+                // Relative to the data folder, whose path may contain characters that are invalid in a JDBC URL.
                 "-Dquarkus.datasource.jdbc.url=jdbc:h2:file:./registry",
                 "-Dquarkus.datasource.jdbc.initial-size=1",
                 "-Dquarkus.datasource.jdbc.min-size=1",
@@ -161,19 +161,19 @@ public final class LocalRegistry implements AutoCloseable {
                 RegistryMain.class.getName());
     }
 
-    private void awaitAnswer() throws InterruptedException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        while (!answers()) {
+    private void awaitReady() throws InterruptedException {
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        while (!responds()) {
             if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw notStarted("it ended with exit status " + process.exitValue(), null);
+                throw notStarted("it exited with status " + process.exitValue(), null);
             }
             if (System.nanoTime() > deadline) {
-                throw notStarted("it did not answer at " + url() + " within " + START_LIMIT.toSeconds() + " s", null);
+                throw notStarted("it did not respond at " + url() + " within " + START_TIMEOUT.toSeconds() + " s", null);
             }
         }
     }
 
-    private boolean answers() throws InterruptedException {
+    private boolean responds() throws InterruptedException {
         try {
             return http.send(request("/subjects").GET().build(), BodyHandlers.discarding())
                             .statusCode()
@@ -188,15 +188,15 @@ public final class LocalRegistry implements AutoCloseable {
                 .header("Content-Type", "application/vnd.schemaregistry.v1+json")
                 .PUT(HttpRequest.BodyPublishers.ofString("{\"compatibility\":\"FULL\"}"))
                 .build();
-        var answer = http.send(request, BodyHandlers.ofString());
-        if (answer.statusCode() != 200) {
+        var response = http.send(request, BodyHandlers.ofString());
+        if (response.statusCode() != 200) {
             throw new IOException(
-                    "it answered " + answer.statusCode() + " to the setting of its compatibility: " + answer.body());
+                    "setting the compatibility level returned HTTP " + response.statusCode() + ": " + response.body());
         }
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(url() + path)).timeout(REQUEST_LIMIT);
+        return HttpRequest.newBuilder(URI.create(url() + path)).timeout(REQUEST_TIMEOUT);
     }
 
     private Path log() {

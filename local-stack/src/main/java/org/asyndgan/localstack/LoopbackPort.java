@@ -15,30 +15,30 @@ final class LoopbackPort {
      * Ports are chosen below the ephemeral range (from 32768 on Linux). In that range, a client that retries a stopped
      * broker can connect to itself (TCP self-connect) and block the broker's restart.
      */
-    private static final int LOWEST = 20_000;
+    private static final int MIN_PORT = 20_000;
 
-    private static final int HIGHEST = 32_000;
+    private static final int MAX_PORT = 32_000;
 
     private static final int ATTEMPTS = 1_000;
 
     /** Ports are tried in turn, so that two servers that have not started yet are never given the same one. */
     private static final AtomicInteger NEXT =
-            new AtomicInteger(ThreadLocalRandom.current().nextInt(HIGHEST - LOWEST));
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(MAX_PORT - MIN_PORT));
 
     private LoopbackPort() {}
 
-    /** A currently unused port, different on each call. */
+    /** Returns a currently unused port, different on each call. */
     static int free() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            int port = LOWEST + Math.floorMod(NEXT.getAndIncrement(), HIGHEST - LOWEST);
+            int port = MIN_PORT + Math.floorMod(NEXT.getAndIncrement(), MAX_PORT - MIN_PORT);
             if (isFree(port)) {
                 return port;
             }
         }
         throw new LocalStackException(
                 ErrorCode.PORT_TAKEN,
-                "No free port was found on 127.0.0.1 between " + LOWEST + " and " + HIGHEST + " in " + ATTEMPTS
-                        + " attempts. Stop programs that listen there, or name a port.",
+                "No free port was found on 127.0.0.1 between " + MIN_PORT + " and " + MAX_PORT + " in " + ATTEMPTS
+                        + " attempts. Stop programs that listen there, or specify a port.",
                 null);
     }
 
@@ -47,8 +47,8 @@ final class LoopbackPort {
         if (!isFree(port)) {
             throw new LocalStackException(
                     ErrorCode.PORT_TAKEN,
-                    "Port " + port + " of 127.0.0.1, meant for the local " + owner
-                            + ", is taken by another program. Stop that program or choose another port.",
+                    "Port " + port + " on 127.0.0.1, needed for the local " + owner
+                            + ", is already in use by another program. Stop that program or choose another port.",
                     null);
         }
     }

@@ -22,7 +22,7 @@ final class RegistryHome {
     private RegistryHome() {}
 
     /**
-     * The registry's launcher jar.
+     * Returns the registry's launcher jar.
      *
      * @throws LocalStackException if there is none
      */
@@ -31,13 +31,13 @@ final class RegistryHome {
         var found = named != null ? runnerIn(Path.of(named)) : runnerAbove(classes());
         return found.orElseThrow(() -> new LocalStackException(
                 ErrorCode.REGISTRY_MISSING,
-                "The schema registry's program was not found "
+                "The schema registry's jar was not found "
                         + (named != null ? "in " + named : "above " + classes())
-                        + ". Build it with ./mvnw -DskipTests package, or name its folder with -D" + PROPERTY + ".",
+                        + ". Build it with ./mvnw -DskipTests package, or specify its folder with -D" + PROPERTY + ".",
                 null));
     }
 
-    /** The jar or folder of classes that this class came from. */
+    /** Returns the jar or directory from which this class was loaded. */
     static Path classes() {
         try {
             return Path.of(RegistryHome.class

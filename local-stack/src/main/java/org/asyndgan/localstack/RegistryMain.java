@@ -12,7 +12,7 @@ final class RegistryMain {
     private RegistryMain() {}
 
     public static void main(String[] arguments) throws ReflectiveOperationException {
-        var watch = new Thread(RegistryMain::endWithParent, "parent-watch");
+        var watch = new Thread(RegistryMain::exitWithParent, "parent-watch");
         watch.setDaemon(true);
         watch.start();
         Class.forName("io.quarkus.runner.GeneratedMain")
@@ -20,7 +20,7 @@ final class RegistryMain {
                 .invoke(null, (Object) arguments);
     }
 
-    private static void endWithParent() {
+    private static void exitWithParent() {
         try {
             while (System.in.read() >= 0) {
                 // Discard input until the end of the stream.

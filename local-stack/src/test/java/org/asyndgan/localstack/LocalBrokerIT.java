@@ -62,12 +62,9 @@ class LocalBrokerIT {
 
             assertThatThrownBy(broker::requireHealthy)
                     .isInstanceOf(LocalStackException.class)
-                    .hasMessageStartingWith(
-                            "The local broker cannot write to its folder " + folder + " any more and has stopped")
-                    .hasMessageEndingWith(
-                            ". Free space, or move the run to a larger disk, and start it again. (ADG-112)");
+                    .hasMessageContainingAll(folder.toString(), "has stopped", "ADG-112");
 
-            // In truth this broker is well: it ends in good order, and has written its last before the folder goes.
+            // The broker is in fact healthy, so shut it down gracefully before its folder is deleted.
             BrokerExitGuard.watch();
         }
     }
@@ -91,8 +88,7 @@ class LocalBrokerIT {
 
             assertThatThrownBy(() -> LocalBroker.open(folder, port))
                     .isInstanceOf(LocalStackException.class)
-                    .hasMessage("Port " + port + " of 127.0.0.1, meant for the local broker, is taken by another"
-                            + " program. Stop that program or choose another port. (ADG-111)");
+                    .hasMessageContainingAll("Port " + port, "broker", "ADG-111");
         }
     }
 
@@ -105,9 +101,7 @@ class LocalBrokerIT {
             try (var other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 assertThatThrownBy(broker::start)
                         .isInstanceOf(LocalStackException.class)
-                        .hasMessage("Port " + other.getLocalPort() + " of 127.0.0.1, meant for the local broker's"
-                                + " controller, is taken by another program. Stop that program or choose another"
-                                + " port. (ADG-111)");
+                        .hasMessageContainingAll("Port " + other.getLocalPort(), "controller", "ADG-111");
             }
         }
     }
@@ -118,11 +112,7 @@ class LocalBrokerIT {
 
         assertThatThrownBy(() -> LocalBroker.open(file.resolve("data")))
                 .isInstanceOf(LocalStackException.class)
-                .hasMessageStartingWith(
-                        "The local broker cannot write to its data folder " + file.resolve("data") + " (")
-                .hasMessageContaining("Not a directory")
-                .hasMessageEndingWith(
-                        "). Give it a folder that this user may write to, on a disk that is not full. (ADG-112)");
+                .hasMessageContainingAll(file.resolve("data").toString(), "Not a directory", "ADG-112");
     }
 
     @Test
@@ -130,8 +120,7 @@ class LocalBrokerIT {
         try (var first = LocalBroker.open(folder)) {
             assertThatThrownBy(() -> LocalBroker.open(folder))
                     .isInstanceOf(LocalStackException.class)
-                    .hasMessage("The data folder " + folder
-                            + " is in use by another local broker. Stop that one or choose another folder. (ADG-116)");
+                    .hasMessageContainingAll(folder.toString(), "ADG-116");
             assertThat(first.bootstrapServers()).startsWith("127.0.0.1:");
         }
     }

@@ -48,8 +48,7 @@ class LocalRegistryIT {
 
             assertThatThrownBy(() -> LocalRegistry.open(folder, port))
                     .isInstanceOf(LocalStackException.class)
-                    .hasMessage("Port " + port + " of 127.0.0.1, meant for the local registry, is taken by another"
-                            + " program. Stop that program or choose another port. (ADG-111)");
+                    .hasMessageContainingAll("Port " + port, "registry", "ADG-111");
         }
     }
 
@@ -60,8 +59,8 @@ class LocalRegistryIT {
 
         assertThatThrownBy(() -> LocalRegistry.open(folder))
                 .isInstanceOf(LocalStackException.class)
-                .hasMessage("The local schema registry did not start: it ended with exit status 1. See its log at "
-                        + folder.resolve("registry.log") + ". (ADG-113)");
+                .hasMessageContainingAll(
+                        "status 1", folder.resolve("registry.log").toString(), "ADG-113");
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
@@ -344,7 +345,7 @@ class VolumeImportTest {
 
         @Test
         void readsTheBooleansHalfFloatsAndFiltersOfH5py() throws IOException {
-            Path file = Path.of("src/test/resources/org/asyndgan/imaging/volume/h5py-encodings.h5");
+            Path file = Path.of("src/test/golden/h5py-encodings.h5");
 
             new VolumeImport(PLAIN, folder.resolve("out")).take(file);
 
