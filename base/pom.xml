@@ -6,5 +6,5 @@
   <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.2.0</version></parent>
   <artifactId>base</artifactId>
   <name>AsynDGAN base</name>
-  <description>What all modules share: failures, tensors, seeds and atomic files</description>
+  <description>Shared by all modules: errors, tensors, seeds and atomic files</description>
 </project>

@@ -6,7 +6,7 @@
   <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.2.0</version></parent>
   <artifactId>core</artifactId>
   <name>AsynDGAN core</name>
-  <description>The algorithm and its values</description>
+  <description>The training algorithm and its value types</description>
 
   <properties><forkCount>${test.forks}</forkCount></properties>
 

@@ -1,4 +1,4 @@
-# Apicurio Registry in place of Confluent's: the same API under another path, its schemas in a topic of Kafka's.
+# Replaces Confluent's registry with Apicurio Registry, which has the same API under another path.
 #   docker compose -f infra/docker-compose.yml -f infra/docker-compose.apicurio.yml up
 x-url: &url
   ASYNDGAN_LINK_REGISTRY: "http://registry:8080/apis/ccompat/v7"
@@ -10,7 +10,7 @@ services:
     tmpfs: ["/tmp:exec,mode=1777"]
     environment:
       KAFKA_BOOTSTRAP_SERVERS: kafka:9092
-      # Confluent's registry takes two spellings of one schema for one schema; so shall this.
+      # Compare schemas in canonical form, as Confluent's registry does.
       REGISTRY_CCOMPAT_USE_CANONICAL_HASH: "true"
     volumes: ["registry:/data"]
     healthcheck:

@@ -1,19 +1,19 @@
-# The workers on an NVIDIA GPU of compute capability 7.5 to 12.1, by the engine torch, with the NVIDIA container toolkit
-# and a driver for CUDA 13 installed:
+# Runs the workers with the torch engine on an NVIDIA GPU of compute capability 7.5 to 12.1. Needs the NVIDIA
+# Container Toolkit and a driver for CUDA 13:
 #   docker compose -f infra/docker-compose.yml -f infra/docker-compose.gpu.yml up --build
-# All workers share one GPU. The file is checked, and its image's recipe; nothing of it has met a GPU yet (docs/gpu.md).
-# For GPUs from 3.7 on, by ND4J with CUDA 11.6, see there.
+# All workers share one GPU. This file and the Dockerfile are validated but have never been run on a GPU.
+# docs/gpu.md also covers older GPUs (3.7 and later, through ND4J with CUDA 11.6).
 x-gpu: &gpu
   image: ${WORKER_GPU_IMAGE:-asyndgan/worker:cuda}
   mem_limit: 8g
-  # libtorch for CUDA, 0.9 GB, is too large for /tmp. What lies here counts as memory.
+  # libtorch for CUDA (0.9 GB) is too large for /tmp. This tmpfs counts towards the memory limit.
   tmpfs: ["/native:exec,mode=1777,size=4g"]
   environment:
     JDK_JAVA_OPTIONS: >-
       -Dorg.bytedeco.javacpp.cachedir=/native/javacpp
       -Dasyndgan.engine.backend=${GPU_ENGINE:-torch}
       -Dasyndgan.engine.device=${GPU_DEVICE:-cuda}
-    # cuBLAS repeats its bits with a workspace of a fixed size only.
+    # cuBLAS is deterministic only with a fixed workspace size.
     CUBLAS_WORKSPACE_CONFIG: ":4096:8"
     NVIDIA_DRIVER_CAPABILITIES: compute,utility
   deploy:
@@ -38,6 +38,6 @@ services:
   site-fluorescence-b: *gpu
   site-tissue: *gpu
   segmenter: *gpu
-  # It computes nothing; the one image is built for it too.
+  # Needs no GPU, but uses the same image.
   live:
     image: ${WORKER_GPU_IMAGE:-asyndgan/worker:cuda}

@@ -1,16 +1,15 @@
-# The whole pipeline on one machine, on the images that come along:
+# Runs the whole pipeline on one machine with the bundled sample images:
 #   docker compose -f infra/docker-compose.yml up          (or docker-compose, version 1.29)
-# It ends with a scored segmentation model in the volume "segmenter". Everything else survives down and up in volumes too.
-# JAVA_OPTS gives options to the Java of every worker, SEGMENTATION_STEPS and STEPS shorten the run, LOG_FORMAT=text is
-# for people. A run's settings never change: with other steps, give another RUN_NAME.
-# The sites approve each run within their policy automatically. With APPROVAL=manual each waits, as a hospital does, for
-#   docker compose -f infra/docker-compose.yml exec site-tissue /app/asyndgan runs show demo     (it prints the command to approve)
+# The result is a scored segmentation model in the volume "segmenter". All state is in volumes and survives a restart.
+# JAVA_OPTS sets JVM options for every worker, STEPS and SEGMENTATION_STEPS shorten the run, and LOG_FORMAT=text gives
+# readable logs. A run's settings are immutable, so choose a new RUN_NAME when you change the steps.
+# Sites automatically approve runs within their policy. With APPROVAL=manual, this prints the command to approve one:
+#   docker compose -f infra/docker-compose.yml exec site-tissue /app/asyndgan runs show demo
 #
-# Nothing leaves the network of this file but the ports published on 127.0.0.1 below, and inside it nothing is encrypted:
-# the setting DANGEROUSLY_ALLOW_PLAIN_TEXT says so. For more than one machine, with encryption, certificates and access
-# rights, see docs/deploy.md.
+# Only the ports below are published, on 127.0.0.1. Traffic between containers is not encrypted
+# (DANGEROUSLY_ALLOW_PLAIN_TEXT). For several machines, with TLS, certificates and ACLs, see docs/deploy.md.
 #
-# -f infra/docker-compose.apicurio.yml after it takes Apicurio Registry in place of Confluent's.
+# Append -f infra/docker-compose.apicurio.yml to use Apicurio Registry instead of Confluent's.
 
 x-security: &security
   read_only: true
@@ -20,7 +19,7 @@ x-security: &security
 x-worker: &worker
   image: ${WORKER_IMAGE:-asyndgan/worker:local}
   <<: *security
-  # Workers wait for the broker by themselves. One that a newer worker has replaced must not return for ever.
+  # Workers wait for the broker themselves. The limit stops a replaced worker from restarting forever.
   restart: "on-failure:3"
   # Time to save a snapshot.
   stop_grace_period: 1m
@@ -32,8 +31,7 @@ x-worker: &worker
       condition: service_healthy
   mem_limit: 3g
   pids_limit: 300
-  # Kafka's and a few of the engine's native libraries are unpacked here, 30 MB; all 440 MB where the image lacks the
-  # engine's for this processor.
+  # Native libraries are unpacked here: 30 MB, or 440 MB if the image has no engine build for this processor.
   tmpfs: ["/tmp:exec,mode=1777,size=800m"]
   healthcheck: &worker-health
     test: ["CMD", "/app/healthy"]
@@ -50,9 +48,9 @@ x-run: &run
   ASYNDGAN_LINK_DANGEROUSLY_ALLOW_PLAIN_TEXT: "true"
   ASYNDGAN_HTTP_HOST: 0.0.0.0
   ASYNDGAN_HTTP_PORT: "8080"
-  # Prometheus asks for these names; a browser is answered under localhost and IP addresses.
+  # The host names that Prometheus uses. localhost and IP addresses are always allowed.
   ASYNDGAN_HTTP_ALLOWED_HOSTS: generator,site-cytology,site-fluorescence-a,site-fluorescence-b,site-tissue,segmenter
-  # Three times as long as Prometheus takes to come by: the score is told at the very end.
+  # Three scrape intervals, because the score is published just before the worker exits.
   ASYNDGAN_HTTP_LINGER: 15s
   ASYNDGAN_THREADS: "1"
   ASYNDGAN_LOG_FORMAT: ${LOG_FORMAT:-json}
@@ -100,7 +98,7 @@ services:
 
   registry:
     image: ${REGISTRY_IMAGE:-confluentinc/cp-schema-registry:7.9.0}
-    # This image writes its settings beside its program at every start, so it cannot be read-only.
+    # This image writes its configuration at every start, so it cannot be read-only.
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     restart: on-failure
@@ -119,7 +117,7 @@ services:
       timeout: 3s
       retries: 40
 
-  # Makes the run's topics and publishes its settings, which all other workers read.
+  # Creates the run's topics and publishes its settings, which all other workers read.
   generator:
     <<: *worker
     build:
@@ -133,9 +131,9 @@ services:
       - --segmentation-steps=${SEGMENTATION_STEPS:-1000}
       - --image-channels=3
       - --discriminator-kind=segmenting_patch
-      # On one machine no site is slower than another. Leave it out where sites are in other places.
+      # Sites on one machine are equally fast. Omit this flag for remote sites.
       - --mode=sync
-      # Cells have no up and down; bodies have, and need no such line.
+      # Cells have no orientation. Omit this flag for anatomical images.
       - --image-symmetry=dihedral
     environment: *run
     volumes: ["generator:/state"]
@@ -178,7 +176,7 @@ services:
     environment: *run
     volumes: ["segmenter:/state", "../samples/nuclei:/data:ro"]
 
-  # The page of the run while it trains, at http://127.0.0.1:8088; it only reads.
+  # The run's read-only live page, at http://127.0.0.1:8088.
   live:
     <<: *worker
     mem_limit: 1g
@@ -207,7 +205,7 @@ services:
     mem_limit: 512m
     tmpfs: ["/tmp:mode=1777"]
     environment:
-      # No password stands here: whoever reaches the port on 127.0.0.1 may look, and nobody may change anything.
+      # Anonymous read-only access, with no password; the port is published only on 127.0.0.1.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
       GF_AUTH_DISABLE_LOGIN_FORM: "true"

@@ -12,7 +12,7 @@
     <dependency><groupId>org.asyndgan</groupId><artifactId>worker</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
 
-    <!-- Its page is looked at in the same browser. -->
+    <!-- The browser tests also cover the site's page. -->
     <dependency><groupId>org.asyndgan</groupId><artifactId>discriminator-worker</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

@@ -9,7 +9,7 @@
   <description>The networks of nn on libtorch; on the class path with profile torch or torch-gpu only</description>
 
   <properties>
-    <!-- libtorch's JavaCPP; ND4J runs on it too, with the same bits. -->
+    <!-- libtorch's JavaCPP version, which does not change ND4J's results. -->
     <javacpp.version>1.5.13</javacpp.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>
   </properties>
@@ -39,8 +39,8 @@
 
   <build>
     <plugins>
-      <!-- The tests of networks, optimiser and reference step hold for every backend: those of nn and core
-           are compiled here once more and run on this one. -->
+      <!-- The network, optimiser and reference step tests of nn and core apply to every backend, so they are
+           recompiled here and run on this one. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
         <executions>

@@ -1,6 +1,6 @@
-# One image for all workers and for the provisioning; the command says which. From the repository's root:
+# One image for all workers and for provisioning; the command selects the role. From the repository root:
 #   docker build -f infra/image/Dockerfile -t asyndgan/worker:local .
-# Sources are built inside, unless infra/image/layers has laid out a build already. For GPUs, with CUDA 13 and cuDNN 9:
+# Compiles the sources, unless infra/image/layers has already staged a build. For GPUs, with CUDA 13 and cuDNN 9:
 #   docker build -f infra/image/Dockerfile --target worker-gpu --build-arg MAVEN_FLAGS=-Ptorch-gpu -t asyndgan/worker:cuda .
 ARG BUILDER=eclipse-temurin:17-jdk
 ARG RUNTIME=eclipse-temurin:17-jre
@@ -15,7 +15,7 @@ RUN if [ ! -d infra/image/target/layers ]; then \
     fi
 
 FROM ${RUNTIME} AS worker
-# Kafka's image has this user id too, so that both may read what the other wrote into a shared volume.
+# Same user id as Kafka's image, so that both can read a shared volume.
 RUN (getent passwd 1000 >/dev/null || useradd --uid 1000 --home-dir /nonexistent --no-create-home --shell /usr/sbin/nologin asyndgan) \
     && mkdir -p /state /federation \
     && chown 1000:1000 /state /federation
@@ -33,9 +33,9 @@ EXPOSE 8080
 ENTRYPOINT ["/app/asyndgan"]
 CMD ["--help"]
 
-# Java and the workers of the image above, on CUDA's libraries.
+# Java and the application from the stage above, on top of the CUDA libraries.
 FROM ${GPU_RUNTIME} AS worker-gpu
-# What libtorch asks for and NVIDIA's runtime images leave out; nothing for ND4J.
+# Packages that libtorch needs and NVIDIA's runtime images omit. ND4J needs none.
 ARG GPU_PACKAGES=cuda-cupti-13-0
 RUN [ -z "${GPU_PACKAGES}" ] || { \
         apt-get update && apt-get install -y --no-install-recommends ${GPU_PACKAGES} && rm -rf /var/lib/apt/lists/*; \

@@ -1,4 +1,4 @@
-# What check, cluster and test share. They end with status 69 where the machine lacks what they need.
+# Shared by check, cluster and test, which exit with status 69 if a prerequisite is missing.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=${here%/infra/kubernetes}
@@ -15,11 +15,11 @@ fail() {
     exit 1
 }
 
-# Repeats a command until it succeeds. The limit only ends a hang.
+# Retries a command until it succeeds. The timeout only guards against hangs.
 await() {
     local end=$((SECONDS + ${patience:-600}))
     until "$@" >"$work/awaited" 2>&1; do
-        ((SECONDS < end)) || { echo "Waited in vain for $*: $(tail -n 3 "$work/awaited")" >&2 && return 1; }
+        ((SECONDS < end)) || { echo "Timed out waiting for $*: $(tail -n 3 "$work/awaited")" >&2 && return 1; }
         sleep 1
     done
 }

@@ -1,5 +1,5 @@
-# Three brokers of a federation by Strimzi; docs/kubernetes.md has the steps. Replace the host names and the centre's network.
-# Add no userOperator: it would delete the users and rights that provision makes.
+# Three Strimzi brokers for a federation; see docs/kubernetes.md. Replace the host names and the centre's network.
+# Do not add a userOperator: it would delete the users and ACLs that provision creates.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool
 metadata: {name: brokers, labels: {strimzi.io/cluster: asyndgan}}
@@ -24,7 +24,7 @@ spec:
       default.replication.factor: 3
       min.insync.replicas: 2
     listeners:
-      # Workers need a certificate and a password. Only the type custom asks for both.
+      # Workers need a certificate and a password. Only the type "custom" can require both.
       - name: sites
         port: 9093
         type: loadbalancer
@@ -41,7 +41,7 @@ spec:
         configuration:
           brokerCertChainAndKey: {secretName: broker, certificate: certificate.pem, key: key.pem}
           advertisedHostTemplate: kafka-{nodeId}.example.org
-      # For provision. Any certificate but the operator's has no rights here.
+      # For provision. Only the operator's certificate has permissions here.
       - name: admin
         port: 9094
         type: loadbalancer

@@ -1,4 +1,4 @@
-# What the stack in docker-compose.yml serves. Alerts are shown by Prometheus itself; to send them, add an Alertmanager.
+# Scrapes the stack in docker-compose.yml. Prometheus only displays alerts; to deliver them, add an Alertmanager.
 global:
   scrape_interval: 5s
   evaluation_interval: 15s

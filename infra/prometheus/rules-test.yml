@@ -1,4 +1,4 @@
-# What the alerts say of made-up numbers: promtool test rules rules-test.yml
+# Unit tests of the alert rules: promtool test rules rules-test.yml
 rule_files: [rules.yml]
 evaluation_interval: 1m
 tests:
@@ -14,9 +14,9 @@ tests:
         alertname: GradientsDropped
         exp_alerts:
           - exp_labels: {severity: ticket, site: slow, reason: stale}
-            exp_annotations: {summary: "More than a fifth of what site slow sends is dropped as stale.", action: "docs/deploy.md, Gradients are dropped"}
+            exp_annotations: {summary: "More than 20% of the gradients of site slow are dropped; reason: stale.", action: "docs/deploy.md, Gradients are dropped"}
           - exp_labels: {severity: ticket, site: half, reason: norm}
-            exp_annotations: {summary: "More than a fifth of what site half sends is dropped as norm.", action: "docs/deploy.md, Gradients are dropped"}
+            exp_annotations: {summary: "More than 20% of the gradients of site half are dropped; reason: norm.", action: "docs/deploy.md, Gradients are dropped"}
   - interval: 1m
     input_series:
       - {series: 'asyndgan_generator_gradient_norm_sum{site="mercy"}', values: '0+10x40'}
@@ -30,7 +30,7 @@ tests:
         alertname: SiteLoud
         exp_alerts:
           - exp_labels: {severity: ticket, site: loud}
-            exp_annotations: {summary: "Gradients of site loud are far longer than those of the others.", action: "docs/deploy.md, A site is loud"}
+            exp_annotations: {summary: "Gradients of site loud have much larger norms than those of the other sites.", action: "docs/deploy.md, A site is loud"}
   - interval: 1m
     input_series:
       - {series: 'asyndgan_generator_step', values: '0+0x40'}

@@ -1,4 +1,4 @@
-# Alerts on what people would notice, each with the page that says what to do. Names are those of docs/metrics.md.
+# Alerts on user-visible symptoms, each with a link to its runbook. docs/metrics.md describes the metrics.
 groups:
   - name: asyndgan
     rules:
@@ -6,14 +6,14 @@ groups:
         expr: changes(asyndgan_generator_step[2m]) == 0 and on() asyndgan_generator_step > 0
         labels: {severity: page}
         annotations:
-          summary: "The generator has taken no step for two minutes (at {{ $value }} changes)."
+          summary: "The generator has taken no step for two minutes."
           action: "docs/deploy.md, No step is taken"
       - alert: TooFewSites
         expr: asyndgan_generator_stalled == 1
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "No step can be taken: too many sites have declined, paused, left or given up."
+          summary: "No step can be taken: too many sites have declined, paused, left or failed."
           action: "docs/troubles.md, ADG-438"
       - alert: RunNotBegun
         expr: asyndgan_generator_step == 0
@@ -26,14 +26,14 @@ groups:
         expr: asyndgan_generator_site_silence_seconds > 120
         labels: {severity: page}
         annotations:
-          summary: "Nothing of site {{ $labels.site }} has been folded for {{ $value | humanizeDuration }}."
+          summary: "No gradient from site {{ $labels.site }} has been folded for {{ $value | humanizeDuration }}."
           action: "docs/deploy.md, A site is silent"
       - alert: SiteNotActive
         expr: asyndgan_generator_site_active == 0
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "Site {{ $labels.site }} takes no part: it is suspended or revoked, or has paused, left or given up; the generator's /health says which."
+          summary: "Site {{ $labels.site }} is not participating: it is suspended or revoked, or has paused, left or failed; the generator's /health says which."
           action: "docs/deploy.md, A site is suspended"
       - alert: LossNotFinite
         expr: >
@@ -42,14 +42,14 @@ groups:
           or (asyndgan_segmenter_loss != asyndgan_segmenter_loss)
         labels: {severity: page}
         annotations:
-          summary: "A loss of {{ $labels.worker }} is not a number."
+          summary: "A loss of {{ $labels.worker }} is NaN."
           action: "docs/troubles.md, ADG-303 and ADG-401"
       - alert: WorkerGone
         expr: up{job="asyndgan"} == 0 and on(instance) max_over_time(up{job="asyndgan"}[10m]) == 1
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.worker }} does not answer; a worker that has done its work may be ignored."
+          summary: "{{ $labels.worker }} is not responding; ignore this if the worker has finished."
           action: "docs/deploy.md, A worker is gone"
       - alert: GradientsDropped
         expr: >
@@ -60,7 +60,7 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "More than a fifth of what site {{ $labels.site }} sends is dropped as {{ $labels.reason }}."
+          summary: "More than 20% of the gradients of site {{ $labels.site }} are dropped; reason: {{ $labels.reason }}."
           action: "docs/deploy.md, Gradients are dropped"
       - alert: SiteLoud
         expr: >
@@ -71,45 +71,45 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "Gradients of site {{ $labels.site }} are far longer than those of the others."
+          summary: "Gradients of site {{ $labels.site }} have much larger norms than those of the other sites."
           action: "docs/deploy.md, A site is loud"
       - alert: DeadLetters
         expr: increase(asyndgan_generator_refused_total[10m]) > 0 or increase(asyndgan_site_refused_total[10m]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "Records that cannot be read or must not be taken go to the topic of dead letters."
+          summary: "Unreadable or rejected records are being sent to the dead-letter topic."
           action: "docs/deploy.md, Dead letters"
       - alert: SnapshotOld
         expr: asyndgan_generator_snapshot_age_seconds > 1800
         labels: {severity: ticket}
         annotations:
-          summary: "The latest snapshot is {{ $value | humanizeDuration }} old; a crash would cost that much replay."
+          summary: "The latest snapshot is {{ $value | humanizeDuration }} old; that much training would be replayed after a crash."
           action: "docs/deploy.md, No step is taken"
       - alert: SnapshotsFail
         expr: increase(asyndgan_generator_snapshot_failures_total[10m]) > 0 or increase(asyndgan_site_snapshot_failures_total[10m]) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.worker }} cannot write its snapshots; a crash would cost ever more replay."
+          summary: "{{ $labels.worker }} cannot write its snapshots; recovery from a crash will take increasingly long."
           action: "docs/deploy.md, The disk is full"
       - alert: ReadingFallsBehind
         expr: asyndgan_kafka_consumer_lag_records > 1000
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.worker }} has {{ $value }} records yet to read."
+          summary: "{{ $labels.worker }} has a consumer lag of {{ $value }} records."
           action: "docs/deploy.md, A site is silent"
       - alert: DiskAlmostFull
         expr: asyndgan_state_free_bytes < 2e9
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.worker }} has {{ $value | humanize1024 }}B left for its state."
+          summary: "{{ $labels.worker }} has {{ $value | humanize1024 }}B of disk space left for its state."
           action: "docs/deploy.md, The disk is full"
       - alert: MemoryHigh
         expr: asyndgan_process_memory_bytes > 8e9
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.worker }} holds {{ $value | humanize1024 }}B of memory."
+          summary: "{{ $labels.worker }} uses {{ $value | humanize1024 }}B of memory."
           action: "docs/deploy.md, Sizing"
       - alert: CertificateExpires
         expr: asyndgan_certificate_left_days <= 30

@@ -1,4 +1,4 @@
-# Runs the worker. Kubernetes restarts every container that ends, so this one ends only on SIGTERM or a failure.
+# Runs the worker. Kubernetes restarts every container that exits, so this one exits only on SIGTERM or a failure.
 rm -f "${TMPDIR:-/tmp}/done"
 trap 'kill $!; wait $!; exit' TERM
 "$@" &
@@ -10,5 +10,5 @@ case $code in
     *) exit $code ;;
 esac
 sleep 2147483647 &
-echo "The worker ended with exit code $code. Upgrade the release or delete the pod to start it again."
+echo "The worker exited with code $code. Upgrade the release or delete the pod to start it again."
 wait $!

@@ -1,13 +1,13 @@
 # The command: site, generator, segment or live.
 party: site
-# Required: the image of infra/image/Dockerfile in your registry.
+# Required: the image built from infra/image/Dockerfile, in your registry.
 image: ""
 imagePullSecrets: []
 # The Secret with the party's kit. Default: RELEASE-kit.
 kit: ""
-# Flags as ./asyndgan PARTY --help lists them, such as image-size: 128. A list repeats its flag.
+# Flags listed by ./asyndgan PARTY --help, such as image-size: 128. A list repeats its flag.
 flags:
-  # Also the CPU request. Keep it for a whole run, because another number of threads rounds differently.
+  # Also the CPU request. Do not change it during a run, because the thread count affects rounding.
   threads: 2
   # A site joins a run only after someone approves it (docs/hospital.md). To approve all runs within its policy instead:
   # approval: automatic
@@ -15,15 +15,15 @@ flags:
 data: {claim: "", folder: ""}
 # The worker's user and group id. It must be allowed to read the images.
 user: 1000
-# The chart makes the claim RELEASE-state unless you name one. helm uninstall keeps it.
+# The chart creates the claim RELEASE-state unless you specify one. helm uninstall keeps it.
 state: {claim: "", size: 20Gi, storageClass: ""}
 # Likewise RELEASE-ledger, for a site with the flag privacy-epsilon.
 ledger: {claim: "", size: 1Gi, storageClass: ""}
 # Request and limit. Default: 3Gi for generator, 2Gi for site and segment, 1Gi for live, 8Gi with a GPU.
 memory: ""
-# Computes on one NVIDIA GPU. The image must be the Dockerfile's target worker-gpu.
+# Uses one NVIDIA GPU. The image must be the Dockerfile's target worker-gpu.
 gpu: false
-# Overrides the resources that follow from threads, memory and gpu.
+# Overrides the resources derived from threads, memory and gpu.
 resources: {}
 javaOptions: ""
 # The NetworkPolicy peers that may reach port 8080, such as Prometheus. Without any, the port listens on 127.0.0.1.

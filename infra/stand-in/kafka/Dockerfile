@@ -1,4 +1,4 @@
-# Stands in for apache/kafka: the same entry point, settings by KAFKA_... and by /mnt/shared/config, the same user id.
+# Stands in for apache/kafka, with the same entry point, user id and configuration (KAFKA_*, /mnt/shared/config).
 ARG BASE
 FROM ${BASE}
 COPY libs /opt/kafka/libs

@@ -39,7 +39,7 @@
   {{- $_ := set $limits "nvidia.com/gpu" 1 }}
   {{- $java = print "-Dasyndgan.engine.backend=torch -Dasyndgan.engine.device=cuda " $java }}
 {{- end }}
-# A StatefulSet never has two pods on one state folder.
+# A StatefulSet never runs two pods on the same state folder.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: {{ quote $name }}, labels: {{ $labels }}}
@@ -82,14 +82,14 @@ spec:
             - {name: OMP_NUM_THREADS, value: {{ quote .Values.flags.threads }}}
             {{- if .Values.allowFrom }}
             - {name: ASYNDGAN_HTTP_HOST, value: 0.0.0.0}
-            # Time for Prometheus to fetch the last numbers.
+            # Time for Prometheus to scrape the final metrics.
             - {name: ASYNDGAN_HTTP_LINGER, value: 2m}
             {{- end }}
             {{- if .Values.gpu }}
             - {name: CUBLAS_WORKSPACE_CONFIG, value: ":4096:8"}
             {{- end }}
           ports: [{name: http, containerPort: 8080}]
-          # There is no liveness probe: /health fails while the brokers are away, and a restart does not help then.
+          # There is no liveness probe: /health fails while the brokers are down, and a restart would not help.
           readinessProbe:
             exec: {command: [bash, -c, "test -e /tmp/done || exec /app/healthy"]}
             periodSeconds: 5
