@@ -195,8 +195,9 @@ class RegistryProxyTest {
                     .isEqualTo(502);
             // Linux routes all of 127.0.0.0/8 to the loopback interface.
             assumeTrue(OS.LINUX.isCurrentOs());
-            new Socket("127.0.0.2", wildcard.port()).close();
-            assertThatThrownBy(() -> new Socket("127.0.0.2", proxy.port()).close())
+            InetAddress other = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
+            new Socket(other, wildcard.port()).close();
+            assertThatThrownBy(() -> new Socket(other, proxy.port()).close())
                     .isInstanceOf(ConnectException.class);
         }
     }
