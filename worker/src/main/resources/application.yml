@@ -12,6 +12,9 @@ micronaut:
       prometheus:
         enabled: true
         descriptions: true
+jackson:
+  # The pages expect null for an unknown value, and empty lists.
+  serialization-inclusion: ALWAYS
 endpoints:
   all:
     enabled: false

@@ -34,9 +34,8 @@ public final class ClusterOptions {
         put(settings, "brokers", brokers);
         put(settings, "registry", registry);
         Map<String, Object> file = config == null ? Map.of() : SettingsFile.read(config);
-        try (Settings all = Settings.open("command", new WorkerArguments(settings, file, UnaryOperator.identity()))) {
-            return all.bind(LinkProperties.class).settings();
-        }
+        return Settings.bind(new WorkerArguments(settings, file, UnaryOperator.identity()), LinkProperties.class)
+                .settings();
     }
 
     private static void put(Map<String, Object> settings, String name, String value) {

@@ -125,12 +125,10 @@ class MisspeltSettingsTest {
                 .subcommand()
                 .commandSpec());
 
-        try (Settings settings = Settings.open("live", arguments)) {
-            assertThat(settings.bind(SiteProperties.class))
-                    .extracting(SiteProperties::name, SiteProperties::maskSource, SiteProperties::labelMap)
-                    .containsExactly("flag", MaskSource.MORPHED, List.of("255=1", "128=1"));
-            assertThat(settings.bind(LinkProperties.class).kafka()).isEqualTo(Map.of("sasl.mechanism", "PLAIN"));
-        }
+        assertThat(Settings.bind(arguments, SiteProperties.class))
+                .extracting(SiteProperties::name, SiteProperties::maskSource, SiteProperties::labelMap)
+                .containsExactly("flag", MaskSource.MORPHED, List.of("255=1", "128=1"));
+        assertThat(Settings.bind(arguments, LinkProperties.class).kafka()).isEqualTo(Map.of("sasl.mechanism", "PLAIN"));
     }
 
     @Test

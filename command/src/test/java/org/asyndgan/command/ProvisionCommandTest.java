@@ -48,11 +48,9 @@ class ProvisionCommandTest {
                 .subcommand()
                 .commandSpec());
 
-        try (Settings settings = Settings.open("generator", arguments)) {
-            assertThat(settings.bind(LinkProperties.class))
-                    .extracting(LinkProperties::brokers, LinkProperties::federation, LinkProperties::registry)
-                    .containsExactly("flag", "file", "https://127.0.0.1:3");
-        }
+        assertThat(Settings.bind(arguments, LinkProperties.class))
+                .extracting(LinkProperties::brokers, LinkProperties::federation, LinkProperties::registry)
+                .containsExactly("flag", "file", "https://127.0.0.1:3");
     }
 
     @Test

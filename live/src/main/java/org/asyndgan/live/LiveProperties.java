@@ -1,11 +1,13 @@
 package org.asyndgan.live;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import java.nio.file.Path;
 import org.asyndgan.worker.setting.Flag;
 
 /** Settings of the live page. */
+@Introspected
 @ConfigurationProperties("asyndgan.live")
 public record LiveProperties(
         @Flag(value = "Folder for TensorBoard. A run's event file is written anew at each start.", label = "DIR")

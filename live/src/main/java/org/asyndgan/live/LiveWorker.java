@@ -1,5 +1,7 @@
 package org.asyndgan.live;
 
+import io.micronaut.context.annotation.Requires;
+import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,19 +17,19 @@ import org.asyndgan.worker.RunContext;
 import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.WorkerRole;
-import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
 
 /** Serves the live page of the named run, or else of whichever run is the latest. */
+@Singleton
+@Requires(env = "live")
 public final class LiveWorker implements WorkerRole {
 
     private final ShownRun shown;
     private final Optional<Path> tensorboard;
 
-    private LiveWorker(Settings settings) {
-        this.shown = settings.bean(ShownRun.class);
-        this.tensorboard =
-                Optional.ofNullable(settings.bind(LiveProperties.class).tensorboard());
+    LiveWorker(ShownRun shown, LiveProperties properties) {
+        this.shown = shown;
+        this.tensorboard = Optional.ofNullable(properties.tensorboard());
     }
 
     /** Takes settings such as {@code --asyndgan.http.port=8088}. */
@@ -37,7 +39,7 @@ public final class LiveWorker implements WorkerRole {
 
     /** Runs until the process is stopped, and returns the exit code. */
     public static int run(WorkerArguments arguments) {
-        return Worker.run("live", arguments, LiveWorker::new);
+        return Worker.run("live", arguments);
     }
 
     @Override

@@ -14,9 +14,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.live.view.RunSummary;
 import org.asyndgan.worker.page.Drawing;
-import org.asyndgan.worker.page.Json;
 import org.asyndgan.worker.page.PageFiles;
+import org.asyndgan.worker.page.Series;
 
 /** The page's files, and the run's summary, series and previews. */
 @Requires(env = "live")
@@ -49,24 +50,24 @@ final class RunController {
     }
 
     @Get("/api/run")
-    String run() {
-        return Json.of(shown.view().summary(clock.instant()));
+    RunSummary run() {
+        return shown.view().summary(clock.instant());
     }
 
     /** @param names separated by commas */
     @Get("/api/series")
-    String series(@QueryValue String names) {
-        return Json.of(shown.view().series(List.of(names.split(",", MAX_NAMES))));
+    Series.Table series(@QueryValue String names) {
+        return shown.view().series(List.of(names.split(",", MAX_NAMES)));
     }
 
     @Get("/api/across/{kind}")
-    String across(@PathVariable String kind) {
-        return Json.of(shown.view().across(kind));
+    Series.Table across(@PathVariable String kind) {
+        return shown.view().across(kind);
     }
 
     @Get("/api/segmentation")
-    String segmentation() {
-        return Json.of(shown.view().segmentation());
+    Series.Table segmentation() {
+        return shown.view().segmentation();
     }
 
     /** @param kind image, mask or overlay */

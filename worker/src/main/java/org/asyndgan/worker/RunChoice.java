@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
+import org.asyndgan.worker.setting.WorkerProperties;
 import org.asyndgan.worker.telemetry.EventType;
 import org.asyndgan.worker.telemetry.Telemetry;
 
@@ -20,6 +22,7 @@ import org.asyndgan.worker.telemetry.Telemetry;
  * Decides which run a worker works on: the named one, or else the latest that meets its conditions and is not done. For a
  * site the run must also be open and have topics for it. A role's {@link RunSelector} may choose among those runs instead.
  */
+@Singleton
 final class RunChoice {
 
     private static final long TOPIC_QUERY_NANOS = Duration.ofSeconds(5).toNanos();
@@ -35,10 +38,10 @@ final class RunChoice {
     private long topicsAskedAt = System.nanoTime();
     private Optional<String> only;
 
-    RunChoice(WorkerRole role, Optional<String> named, WorkerArguments arguments, Telemetry telemetry) {
-        named.ifPresent(name -> Settings.mapped("asyndgan.run", () -> RunSettings.DEFAULT.with("name", name)));
+    RunChoice(WorkerRole role, WorkerProperties properties, WorkerArguments arguments, Telemetry telemetry) {
+        this.only = Optional.ofNullable(properties.run());
+        only.ifPresent(name -> Settings.mapped("asyndgan.run", () -> RunSettings.DEFAULT.with("name", name)));
         this.role = role;
-        this.only = named;
         this.arguments = arguments;
         this.telemetry = telemetry;
     }

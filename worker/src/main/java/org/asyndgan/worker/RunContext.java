@@ -8,9 +8,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.link.LossyOutbox;
 import org.asyndgan.transport.log.LinkSettings;
-import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerProperties;
-import org.asyndgan.worker.telemetry.Meters;
 import org.asyndgan.worker.telemetry.Telemetry;
 import org.asyndgan.worker.telemetry.WorkerHealth;
 
@@ -21,7 +19,8 @@ public final class RunContext implements AutoCloseable {
     private final Optional<SiteId> site;
     private final RunSettings run;
     private final LinkSettings link;
-    private final Settings settings;
+    private final WorkerProperties properties;
+    private final Telemetry local;
     private final StopSignal stop;
     private final Resources resources = new Resources();
     private Telemetry telemetry;
@@ -31,13 +30,15 @@ public final class RunContext implements AutoCloseable {
             Optional<SiteId> site,
             RunSettings run,
             LinkSettings link,
-            Settings settings,
+            WorkerProperties properties,
+            Telemetry local,
             StopSignal stop) {
         this.kind = kind;
         this.site = site;
         this.run = run;
         this.link = link;
-        this.settings = settings;
+        this.properties = properties;
+        this.local = local;
         this.stop = stop;
     }
 
@@ -52,7 +53,7 @@ public final class RunContext implements AutoCloseable {
     /** The worker's folder for this run; see {@link StateFolder#open}. */
     public Path state() {
         String worker = site.map(name -> "site-" + name).orElse(kind);
-        return StateFolder.open(settings.bean(WorkerProperties.class).stateOf(run, worker), run);
+        return StateFolder.open(properties.stateOf(run, worker), run);
     }
 
     /** Publishes to the site's topic of events, or else to the centre's. */
@@ -60,14 +61,13 @@ public final class RunContext implements AutoCloseable {
         if (telemetry == null) {
             LossyOutbox<RunEvent> outbox =
                     own(site.isPresent() ? LossyOutbox.events(link, run, site.get()) : LossyOutbox.events(link, run));
-            telemetry = new Telemetry(
-                    site.map(RunEvent::sourceOf).orElse(kind), outbox::send, settings.bean(Meters.class), health());
+            telemetry = local.publishingAs(site.map(RunEvent::sourceOf).orElse(kind), outbox::send);
         }
         return telemetry;
     }
 
     public WorkerHealth health() {
-        return settings.bean(WorkerHealth.class);
+        return local.health();
     }
 
     /** Closes the resource with this context, in reverse order of the calls. */

@@ -1,10 +1,13 @@
 package org.asyndgan.worker;
 
 import io.micronaut.runtime.server.EmbeddedServer;
+import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.worker.setting.EffectiveSettings;
+import org.asyndgan.worker.setting.EngineProperties;
 import org.asyndgan.worker.setting.HttpProperties;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
@@ -13,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A worker's process: settings, HTTP server, signals and exit code. All settings are checked before anything connects. */
+@Singleton
 public final class Worker {
 
     /** The work is done, or the worker was asked to stop. */
@@ -26,22 +30,45 @@ public final class Worker {
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-    private Worker() {}
+    private final WorkerProperties properties;
+    private final HttpProperties http;
+    private final EngineProperties engine;
+    private final WorkerLoop loop;
+    private final EffectiveSettings settings;
+    private final EmbeddedServer server;
+    private final StopSignal stop;
+
+    Worker(
+            WorkerProperties properties,
+            HttpProperties http,
+            EngineProperties engine,
+            WorkerLoop loop,
+            EffectiveSettings settings,
+            EmbeddedServer server,
+            StopSignal stop) {
+        this.properties = properties;
+        this.http = http;
+        this.engine = engine;
+        this.loop = loop;
+        this.settings = settings;
+        this.server = server;
+        this.stop = stop;
+    }
 
     /**
      * Runs a worker on the calling thread until it is done, fails, or gets SIGTERM. After SIGTERM it completes its turn and
      * saves its state, however long that takes.
      *
-     * @param kind {@code generator}, {@code site}, {@code segmenter} or {@code live}
-     * @param role binds the worker's own settings
+     * @param kind {@code generator}, {@code site}, {@code segmenter} or {@code live}; selects the {@link WorkerRole}
+     * @param beans existing objects that the role can inject
      * @return the exit code
      */
-    public static int run(String kind, WorkerArguments arguments, Function<Settings, WorkerRole> role) {
+    public static int run(String kind, WorkerArguments arguments, Object... beans) {
         StopSignal stop = new StopSignal();
         CompletableFuture<Integer> code = new CompletableFuture<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> terminate(stop, code), "stop-" + kind));
         try {
-            code.complete(run(kind, arguments, role, stop));
+            code.complete(runUntil(stop, kind, arguments, beans));
         } finally {
             code.complete(FAILED);
         }
@@ -49,21 +76,10 @@ public final class Worker {
     }
 
     /** The same, stopped by the given signal instead of SIGTERM. */
-    public static int run(
-            String kind, WorkerArguments arguments, Function<Settings, WorkerRole> role, StopSignal stop) {
-        try (Settings settings = Settings.open(kind, arguments)) {
-            if (settings.bind(WorkerProperties.class).exitWithParent()) {
-                stopWithParent(stop);
-            }
-            HttpProperties http = settings.bind(HttpProperties.class);
-            settings.useEngine();
-            WorkerLoop loop = new WorkerLoop(kind, role.apply(settings), settings, arguments, stop);
-            LOG.info("Starting {} {}", kind, settings.line());
-            serve(settings, http);
-            loop.run();
-            stop.await(http.linger());
-            LOG.info("Ended {} {}", kind, stop.isRequested() ? "because " + stop.reason() : "done=true");
-            return DONE;
+    public static int runUntil(StopSignal stop, String kind, WorkerArguments arguments, Object... beans) {
+        try {
+            Object[] all = Stream.concat(Stream.of(stop), Stream.of(beans)).toArray();
+            return Settings.withBean(kind, arguments, Worker.class, worker -> worker.work(kind), all);
         } catch (Throwable e) { // Errors too: a missing native library is one.
             Failure failure = Failure.of(kind, e);
             (failure.isExplained() ? LOG.atDebug() : LOG.atError()).setCause(e).log("The worker failed");
@@ -76,6 +92,19 @@ public final class Worker {
         }
     }
 
+    private int work(String kind) {
+        if (properties.exitWithParent()) {
+            stopWithParent();
+        }
+        engine.activate(properties.threads());
+        LOG.info("Starting {} {}", kind, settings.line());
+        serve();
+        loop.run(kind);
+        stop.await(http.linger());
+        LOG.info("Ended {} {}", kind, stop.isRequested() ? "because " + stop.reason() : "done=true");
+        return DONE;
+    }
+
     /** Halts with the worker's exit code, because the JVM's own after SIGTERM is 143. */
     private static void terminate(StopSignal stop, CompletableFuture<Integer> code) {
         if (!code.isDone()) {
@@ -84,7 +113,7 @@ public final class Worker {
         }
     }
 
-    private static void stopWithParent(StopSignal stop) {
+    private void stopWithParent() {
         var unused = ProcessHandle.current()
                 .parent()
                 .map(ProcessHandle::onExit)
@@ -92,9 +121,9 @@ public final class Worker {
                 .thenRun(() -> stop.request("the process that started it is gone"));
     }
 
-    private static void serve(Settings settings, HttpProperties http) {
+    private void serve() {
         try {
-            EmbeddedServer server = settings.bean(EmbeddedServer.class).start();
+            server.start();
             LOG.info("Serving /health and /prometheus url={}", server.getURI());
         } catch (RuntimeException e) {
             throw new WorkerException(

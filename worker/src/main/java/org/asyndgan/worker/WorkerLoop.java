@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -8,15 +9,10 @@ import org.asyndgan.transport.ClientCertificate;
 import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.log.LinkSettings;
-import org.asyndgan.worker.setting.LinkProperties;
-import org.asyndgan.worker.setting.Settings;
-import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
 import org.asyndgan.worker.telemetry.ConnectionHealth;
 import org.asyndgan.worker.telemetry.EventType;
-import org.asyndgan.worker.telemetry.Meters;
 import org.asyndgan.worker.telemetry.Telemetry;
-import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.slf4j.MDC;
 
 /**
@@ -25,6 +21,7 @@ import org.slf4j.MDC;
  * <p>When brokers or registry do not answer, at the start or later, it closes everything, waits, and begins again as after a
  * crash.
  */
+@Singleton
 final class WorkerLoop {
 
     private static final Duration IDLE_PAUSE = Duration.ofMillis(1);
@@ -37,37 +34,42 @@ final class WorkerLoop {
     private static final EventType IDLE = EventType.info("idle").health("read the list of runs", "{waitingFor}");
     private static final EventType OPENING = EventType.info("opening").health("chose run {run}", "its own recovery");
 
-    private final String kind;
     private final WorkerRole role;
-    private final Settings settings;
+    private final WorkerProperties properties;
     private final StopSignal stop;
     private final LinkSettings link;
     private final RunChoice choice;
     private final Telemetry telemetry;
+    private final ConnectionHealth connections;
     private int waits;
     private int doublings;
 
-    WorkerLoop(String kind, WorkerRole role, Settings settings, WorkerArguments arguments, StopSignal stop) {
-        this.kind = kind;
+    WorkerLoop(
+            WorkerRole role,
+            LinkSettings link,
+            WorkerProperties properties,
+            RunChoice choice,
+            Telemetry telemetry,
+            ConnectionHealth connections,
+            StopSignal stop) {
+        this.link = link;
+        this.properties = properties;
         this.role = role;
-        this.settings = settings;
+        this.choice = choice;
+        this.telemetry = telemetry;
+        this.connections = connections;
         this.stop = stop;
-        this.link = settings.bind(LinkProperties.class).settings();
-        this.telemetry =
-                new Telemetry(kind, event -> {}, settings.bean(Meters.class), settings.bean(WorkerHealth.class));
-        this.choice = new RunChoice(
-                role, Optional.ofNullable(settings.bean(WorkerProperties.class).run()), arguments, telemetry);
     }
 
-    void run() {
+    void run(String kind) {
         MDC.put("worker", kind);
         role.site().ifPresent(site -> MDC.put("site", site.slug()));
-        settings.bean(ConnectionHealth.class).watch(link);
+        connections.watch(link);
         while (goesOn()) {
             try {
                 ClientCertificate.of(link.broker()).ifPresent(own -> own.requireValid(Instant.now()));
                 role.announce();
-                workOnRuns();
+                workOnRuns(kind);
             } catch (RunContext.Stopped e) {
                 return;
             } catch (TransportException e) {
@@ -88,13 +90,13 @@ final class WorkerLoop {
         return !stop.isRequested() && !choice.isOver();
     }
 
-    private void workOnRuns() {
+    private void workOnRuns(String kind) {
         try (RunCatalog catalog = new RunCatalog(link)) {
             String waitingFor = "";
             while (goesOn()) {
                 Optional<RunSettings> run = choice.among(catalog);
                 if (run.isPresent()) {
-                    workOn(run.get(), catalog);
+                    workOn(kind, run.get(), catalog);
                     waitingFor = "";
                 } else if (waitingFor.equals(choice.wanted())) {
                     stop.await(MIN_PAUSE);
@@ -106,10 +108,10 @@ final class WorkerLoop {
         }
     }
 
-    private void workOn(RunSettings run, RunCatalog catalog) {
+    private void workOn(String kind, RunSettings run, RunCatalog catalog) {
         MDC.put("run", run.name());
         telemetry.event(OPENING).with("run", run.name()).emit();
-        try (RunContext context = new RunContext(kind, role.site(), run, link, settings, stop)) {
+        try (RunContext context = new RunContext(kind, role.site(), run, link, properties, telemetry, stop)) {
             RunTask task = role.open(context);
             while (!task.isDone() && !stop.isRequested() && choice.staysWith(run, catalog)) {
                 if (task.pollOnce() == 0) {

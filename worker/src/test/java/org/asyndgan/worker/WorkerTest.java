@@ -114,6 +114,6 @@ class WorkerTest {
         WorkerRole role = context -> {
             throw new AssertionError("There is no run to open");
         };
-        return Worker.run("test", WorkerArguments.of(all), settings -> role, stop);
+        return Worker.runUntil(stop, "test", WorkerArguments.of(all), role);
     }
 }

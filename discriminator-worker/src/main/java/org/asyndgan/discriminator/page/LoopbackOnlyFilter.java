@@ -9,7 +9,7 @@ import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
 import java.net.InetAddress;
-import java.net.URI;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -64,15 +64,6 @@ final class LoopbackOnlyFilter {
         String host = request.getHeaders().get("Host", String.class).orElse("");
         String origin = request.getHeaders().get("Origin", String.class).orElse("");
         String given = request.getHeaders().get(TOKEN, String.class).orElse("");
-        return token.is(given) && (origin.isEmpty() || authority(origin).equals(host));
-    }
-
-    private static String authority(String origin) {
-        try {
-            String authority = URI.create(origin).getAuthority();
-            return authority == null ? "" : authority;
-        } catch (IllegalArgumentException e) {
-            return "";
-        }
+        return token.is(given) && List.of("", "http://" + host, "https://" + host).contains(origin);
     }
 }

@@ -25,14 +25,13 @@ import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
-import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.worker.page.Drawing;
-import org.asyndgan.worker.page.Json;
 import org.asyndgan.worker.page.PageFiles;
+import org.asyndgan.worker.page.Series;
 import org.asyndgan.worker.telemetry.WorkerHealth;
 
 /** Serves a site's page and its JSON API. The browser caches no data. */
@@ -46,11 +45,13 @@ final class SiteController {
     private final PageFiles files = new PageFiles(
             SiteController.class, "/org/asyndgan/discriminator/page/", Set.of(PAGE, "site.js", "audit.js"));
     private final SiteView view;
+    private final SiteDecisions decisions;
     private final PageToken token;
     private final WorkerHealth health;
     private final MeterRegistry meters;
 
-    SiteController(SiteView view, PageToken token, WorkerHealth health, MeterRegistry meters) {
+    SiteController(SiteView view, SiteDecisions decisions, PageToken token, WorkerHealth health, MeterRegistry meters) {
+        this.decisions = decisions;
         this.view = view;
         this.token = token;
         this.health = health;
@@ -69,14 +70,14 @@ final class SiteController {
 
     /** All but series and images. */
     @Get("/api/site")
-    HttpResponse<String> site() {
-        return fresh(new SiteStatus(
+    SiteStatus site() {
+        return new SiteStatus(
                 view.summary(Instant.now()),
-                decisions().pause().orElse(null),
+                decisions.pause().orElse(null),
                 health.waitingFor(),
                 bytes("asyndgan.kafka.sent"),
                 bytes("asyndgan.kafka.received"),
-                token.text()));
+                token.text());
     }
 
     private Double bytes(String meter) {
@@ -85,24 +86,15 @@ final class SiteController {
     }
 
     @Get("/api/series")
-    HttpResponse<String> series() {
-        return fresh(view.series());
-    }
-
-    private static HttpResponse<String> fresh(Object value) {
-        return HttpResponse.ok(Json.of(value))
-                .contentType(MediaType.APPLICATION_JSON_TYPE)
-                .header("Cache-Control", "no-store");
+    Series.Table series() {
+        return view.series();
     }
 
     /** @param kind mask, overlay, synthetic, real (of the same mask) or nearest */
     @Get("/api/images/{number}/{row}/{kind}.png")
     @Produces(MediaType.IMAGE_PNG)
-    HttpResponse<byte[]> image(@PathVariable long number, @PathVariable int row, @PathVariable String kind) {
-        return view.image(number, row)
-                .flatMap(judged -> view.real().flatMap(real -> drawn(judged, real, kind)))
-                .map(png -> HttpResponse.ok(png).header("Cache-Control", "no-store"))
-                .orElseGet(HttpResponse::notFound);
+    Optional<byte[]> image(@PathVariable long number, @PathVariable int row, @PathVariable String kind) {
+        return view.image(number, row).flatMap(judged -> view.real().flatMap(real -> drawn(judged, real, kind)));
     }
 
     private static Optional<byte[]> drawn(ScoredImage judged, RealImages real, String kind) {
@@ -122,19 +114,18 @@ final class SiteController {
 
     /** The runs that the site has seen, and its audit log without run files and without superseded counts. */
     @Get("/api/audit")
-    HttpResponse<String> audit() {
-        SiteDecisions decisions = decisions();
+    Audit audit() {
         List<AuditEntry> entries = new ArrayList<>(decisions.log().entries());
         Collections.reverse(entries);
         Set<String> counted = new HashSet<>();
-        return fresh(new Audit(
+        return new Audit(
                 decisions.log().file().toString(),
                 decisions.reviews(),
                 view.refusals(),
                 entries.stream()
                         .filter(entry -> entry.type() != AuditEvent.SENT || counted.add(entry.sha256()))
                         .map(entry -> entry.withRunFile(""))
-                        .toList()));
+                        .toList());
     }
 
     /**
@@ -143,49 +134,40 @@ final class SiteController {
      * @param choice take-part, pause or leave
      */
     @Post("/api/participation/{choice}")
-    HttpResponse<String> choose(@PathVariable String choice, @QueryValue(defaultValue = "") String by) {
-        AuditLog log = decisions().log();
+    HttpStatus choose(@PathVariable String choice, @QueryValue(defaultValue = "") String by) {
         return switch (choice) {
-            case "take-part" -> decided(() -> log.append(AuditEntry.of(AuditEvent.RESUMED, author(by), "")));
+            case "take-part" -> {
+                decisions.log().append(AuditEntry.of(AuditEvent.RESUMED, author(by), ""));
+                yield HttpStatus.OK;
+            }
             case "pause", "leave" -> {
                 var type = choice.equals("pause") ? AuditEvent.PAUSED : AuditEvent.SHUT_DOWN;
-                yield log.appendOrRemember(AuditEntry.of(type, author(by), ""))
-                        ? fresh("")
-                        : HttpResponse.status(HttpStatus.INSUFFICIENT_STORAGE);
+                boolean isSaved = decisions.log().appendOrRemember(AuditEntry.of(type, author(by), ""));
+                yield isSaved ? HttpStatus.OK : HttpStatus.INSUFFICIENT_STORAGE;
             }
-            default -> HttpResponse.notFound();
+            default -> HttpStatus.NOT_FOUND;
         };
     }
 
     @Post("/api/runs/{run}/approve")
-    HttpResponse<String> approve(
-            @PathVariable String run, @QueryValue String sha256, @QueryValue(defaultValue = "") String by) {
-        return decided(() -> decisions().approve(run, sha256, author(by)));
+    void approve(@PathVariable String run, @QueryValue String sha256, @QueryValue(defaultValue = "") String by) {
+        decisions.approve(run, sha256, author(by));
     }
 
     @Post("/api/runs/{run}/decline")
-    HttpResponse<String> decline(@PathVariable String run, @QueryValue(defaultValue = "") String by) {
-        return decided(() -> decisions().decline(run, author(by), ""));
+    void decline(@PathVariable String run, @QueryValue(defaultValue = "") String by) {
+        decisions.decline(run, author(by), "");
     }
 
-    private static HttpResponse<String> decided(Runnable decision) {
-        try {
-            decision.run();
-            return fresh("");
-        } catch (CodedException e) {
-            return HttpResponse.<String>status(HttpStatus.CONFLICT)
-                    .contentType(MediaType.TEXT_PLAIN_TYPE)
-                    .body(e.getMessage());
-        }
+    @io.micronaut.http.annotation.Error
+    HttpResponse<String> conflict(CodedException e) {
+        return HttpResponse.<String>status(HttpStatus.CONFLICT)
+                .contentType(MediaType.TEXT_PLAIN_TYPE)
+                .body(e.getMessage());
     }
 
     private static String author(String name) {
         return (name.isBlank() ? "someone" : name.strip()) + " (page)";
-    }
-
-    /** The server starts only after the site's role has handed them over. */
-    private SiteDecisions decisions() {
-        return view.decisions().orElseThrow();
     }
 
     /** @param entries the latest first */

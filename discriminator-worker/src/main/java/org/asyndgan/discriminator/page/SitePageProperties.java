@@ -1,6 +1,9 @@
 package org.asyndgan.discriminator.page;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.context.annotation.Context;
+import io.micronaut.context.annotation.Requires;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.bind.annotation.Bindable;
 
 /**
@@ -9,6 +12,9 @@ import io.micronaut.core.bind.annotation.Bindable;
  * @param dangerouslyOpenToOtherMachines says that whoever reaches the port, not this machine alone, sees real images and may
  *     approve runs, pause the site or make it leave; there is no login
  */
+@Context
+@Requires(env = "site")
+@Introspected
 @ConfigurationProperties(SitePageProperties.PREFIX)
 public record SitePageProperties(@Bindable(defaultValue = "false") boolean dangerouslyOpenToOtherMachines) {
 

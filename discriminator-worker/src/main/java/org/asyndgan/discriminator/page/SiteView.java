@@ -11,7 +11,6 @@ import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.worker.page.Series;
 
 /**
@@ -27,17 +26,7 @@ public final class SiteView {
     private static final int MAX_SERIES = 16;
 
     private final Map<String, String> refusals = new TreeMap<>();
-    private Optional<SiteDecisions> decisions = Optional.empty();
     private Shown shown = new Shown();
-
-    /** Gives the page the site's audit log; until then it shows no runs and takes no decision. */
-    public synchronized void decisions(SiteDecisions ofSite) {
-        decisions = Optional.of(ofSite);
-    }
-
-    synchronized Optional<SiteDecisions> decisions() {
-        return decisions;
-    }
 
     /** Notes why the site cannot join a run, or has raised an alarm in it. The message may name patients' files, which only the page may show. */
     public synchronized void refusedRun(String run, String message) {

@@ -1,7 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
 import java.nio.file.Path;
-import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
@@ -9,7 +8,7 @@ import org.asyndgan.worker.setting.WorkerArguments;
 /** Trains one site's discriminator and answers the generator's batches, in one run after the other. */
 public final class DiscriminatorWorker {
 
-    private static final String KIND = "site";
+    static final String KIND = "site";
 
     private DiscriminatorWorker() {}
 
@@ -20,7 +19,7 @@ public final class DiscriminatorWorker {
 
     /** Runs until it is told to end, or until the end of the run if one is named. Returns the exit code. */
     public static int run(WorkerArguments arguments) {
-        return Worker.run(KIND, arguments, settings -> new SiteRole(settings, arguments));
+        return Worker.run(KIND, arguments);
     }
 
     /**
@@ -32,9 +31,6 @@ public final class DiscriminatorWorker {
      * @throws WorkerException ADG-424 if the folder holds something or cannot be written
      */
     public static String dryRun(WorkerArguments arguments, Path folder) {
-        try (Settings settings = Settings.open(KIND, arguments)) {
-            settings.useEngine();
-            return new DryRun(settings, arguments.runFlags().apply(RunSettings.DEFAULT), folder).write();
-        }
+        return Settings.withBean(KIND, arguments, DryRun.class, dryRun -> dryRun.write(folder.toAbsolutePath()));
     }
 }

@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.worker;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -36,12 +37,11 @@ import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.page.Drawing;
-import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.EngineProperties;
 import org.asyndgan.worker.setting.SettingsLine;
+import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
-import org.asyndgan.worker.telemetry.Meters;
 import org.asyndgan.worker.telemetry.Telemetry;
-import org.asyndgan.worker.telemetry.WorkerHealth;
 
 /**
  * Writes what a site would publish by joining a run into a folder, so that people see it before it leaves.
@@ -56,29 +56,38 @@ import org.asyndgan.worker.telemetry.WorkerHealth;
  *   <li>{@code settings.txt}, {@code run.json}: what all this follows from
  * </ul>
  */
+@Singleton
 final class DryRun {
 
     private static final ObjectWriter JSON = new ObjectMapper().writerWithDefaultPrettyPrinter();
 
-    private final Settings settings;
     private final SiteProperties properties;
     private final SiteId site;
     private final RunSettings run;
     private final Topics topics;
-    private final Path folder;
+    private final PolicyProperties policyProperties;
+    private final Path state;
+    private final Telemetry local;
 
-    DryRun(Settings settings, RunSettings run, Path folder) {
-        this.settings = settings;
-        this.properties = settings.bind(SiteProperties.class);
+    DryRun(
+            SiteProperties properties,
+            PolicyProperties policyProperties,
+            WorkerProperties worker,
+            EngineProperties engine,
+            WorkerArguments arguments,
+            Telemetry local) {
+        engine.activate(worker.threads());
+        this.properties = properties;
+        this.policyProperties = policyProperties;
         this.site = properties.site();
-        this.run = run;
+        this.run = arguments.runFlags().apply(RunSettings.DEFAULT);
         this.topics = new Topics(LinkSettings.DEFAULT_FEDERATION, run);
-        this.folder = folder.toAbsolutePath();
+        this.state = Path.of(worker.state());
+        this.local = local;
     }
 
     /** Fills the folder and returns the summary. */
-    String write() {
-        Path state = Path.of(settings.bind(WorkerProperties.class).state());
+    String write(Path folder) {
         SiteImages images = SiteImages.read(properties, state, run, 0);
         byte[] secret = SiteSecret.keptIn(SiteSecret.file(state, site));
         SharedMasks masks = SharedMasks.of(run, images.dataset(), properties.maskSource(), secret);
@@ -89,10 +98,10 @@ final class DryRun {
                         .statement(book.epsilon(properties.privacyDelta())));
         SiteManifest manifest = masks.manifest(
                 UUID.randomUUID().toString(), Participation.JOINED, properties.initialCopyCheck(), privacy);
-        String summary = summary(manifest, images);
+        String summary = summary(manifest, images, folder);
         try {
-            requireEmptyFolder();
-            writeMasks(masks);
+            requireEmpty(folder);
+            writeMasks(masks, folder);
             JSON.writeValue(
                     folder.resolve("manifest.json").toFile(),
                     fields(topics.sites(site).encode(manifest), ""));
@@ -107,19 +116,19 @@ final class DryRun {
             Files.writeString(folder.resolve("summary.txt"), summary + "\n");
             return summary;
         } catch (IOException e) {
-            throw unusable("cannot be written: " + FileErrors.reason(e), e);
+            throw unusable(folder, "cannot be written: " + FileErrors.reason(e), e);
         }
     }
 
-    private void requireEmptyFolder() throws IOException {
+    private static void requireEmpty(Path folder) throws IOException {
         try (Stream<Path> held = Files.list(Files.createDirectories(folder))) {
             if (held.findAny().isPresent()) {
-                throw unusable("is not empty, and its files would be taken for what the site publishes", null);
+                throw unusable(folder, "is not empty, and its files would be taken for what the site publishes", null);
             }
         }
     }
 
-    private void writeMasks(SharedMasks masks) throws IOException {
+    private void writeMasks(SharedMasks masks, Path folder) throws IOException {
         List<Object> records = new ArrayList<>();
         for (SharedMask mask : masks.all()) {
             String file = "masks/" + mask.id() + ".png";
@@ -135,11 +144,9 @@ final class DryRun {
 
     private List<Object> firstEvents(Optional<PrivacyStatement> privacy) {
         List<Object> events = new ArrayList<>();
-        Telemetry telemetry = new Telemetry(
+        Telemetry telemetry = local.publishingAs(
                 RunEvent.sourceOf(site),
-                event -> events.add(fields(topics.events(site).encode(event), "")),
-                settings.bean(Meters.class),
-                settings.bean(WorkerHealth.class));
+                event -> events.add(fields(topics.events(site).encode(event), "")));
         new SiteTelemetry(
                         properties,
                         telemetry,
@@ -152,7 +159,7 @@ final class DryRun {
         return events;
     }
 
-    private String summary(SiteManifest manifest, SiteImages images) {
+    private String summary(SiteManifest manifest, SiteImages images, Path folder) {
         return String.join(
                 "\n",
                 disclosure(properties, images, manifest),
@@ -167,8 +174,7 @@ final class DryRun {
     }
 
     private String policyVerdict(SiteImages images) {
-        var policy = new SitePolicy(
-                settings.bind(PolicyProperties.class), properties.ledger().isPresent(), UnaryOperator.identity());
+        var policy = new SitePolicy(policyProperties, properties.ledger().isPresent(), UnaryOperator.identity());
         try {
             policy.check(run);
             policy.checkPatients(images.patientCount());
@@ -265,7 +271,7 @@ final class DryRun {
         return value instanceof Instant ? value.toString() : value;
     }
 
-    private WorkerException unusable(String why, IOException cause) {
+    private static WorkerException unusable(Path folder, String why, IOException cause) {
         return new WorkerException(
                 ErrorCode.DRY_RUN_FOLDER,
                 "Folder " + folder + " of the dry run " + why + ". Name another with --dry-run.",

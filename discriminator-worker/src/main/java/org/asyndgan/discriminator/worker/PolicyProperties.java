@@ -1,12 +1,15 @@
 package org.asyndgan.discriminator.worker;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
+import jakarta.validation.constraints.Min;
 import java.util.List;
 import org.asyndgan.worker.setting.Flag;
 
 /** Which runs a site may join, and who approves them. Neither a run file nor a kit can set any of this. */
+@Introspected
 @ConfigurationProperties(PolicyProperties.PREFIX)
 public record PolicyProperties(
         @Flag(
@@ -17,6 +20,7 @@ public record PolicyProperties(
         @Flag(
                         "Declines all runs if the training images are of fewer patients. Unless all are named, images are counted.")
                 @Bindable(defaultValue = "10")
+                @Min(1)
                 int minPatients,
         @Flag(
                         label = "RULE",
@@ -29,9 +33,6 @@ public record PolicyProperties(
 
     public PolicyProperties {
         allow = allow == null ? List.of() : List.copyOf(allow);
-        if (minPatients < 1) {
-            throw new IllegalArgumentException("min-patients " + minPatients + " must be at least 1");
-        }
     }
 
     /** Who approves a run. */

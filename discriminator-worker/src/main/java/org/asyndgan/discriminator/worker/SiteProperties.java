@@ -1,8 +1,12 @@
 package org.asyndgan.discriminator.worker;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
+import jakarta.validation.constraints.DecimalMax;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.Positive;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +19,7 @@ import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 
 /** A site's own settings. The run file has none of them, and a kit may set only the name. */
+@Introspected
 @ConfigurationProperties(SiteProperties.PREFIX)
 public record SiteProperties(
         @Flag(label = "SITE", value = "Name of the site.") @Nullable String name,
@@ -37,13 +42,18 @@ public record SiteProperties(
                 CopyCheck.Mode copyCheck,
         @Flag(label = "E", value = "Turns differential privacy on: the budget of all runs on these images together.")
                 @Nullable
+                @Positive
                 Double privacyEpsilon,
         @Flag(label = "D", value = "Delta of that budget, well below one over the number of units.")
                 @Bindable(defaultValue = "1e-5")
+                @Positive
+                @DecimalMax(value = "1", inclusive = false)
                 double privacyDelta,
         @Flag("What is protected; patients if manifest.csv names one for each image.") @Nullable
                 PrivacyUnit privacyUnit,
-        @Flag("Units that a private step draws on average; all where there are fewer.") @Bindable(defaultValue = "8")
+        @Flag("Expected number of units sampled per private step; all units if there are fewer.")
+                @Bindable(defaultValue = "8")
+                @Min(1)
                 int privacyBatch,
         @Flag(label = "DIR", value = "Folder of the privacy ledger: one for all runs, outside the state folder.")
                 @Nullable
@@ -61,16 +71,12 @@ public record SiteProperties(
         }
         if (privacyEpsilon == null) {
             if (privacyUnit != null || privacyLedger != null) {
-                throw new IllegalArgumentException("privacy-unit or privacy-ledger is set, but without privacy-epsilon"
+                throw SettingsException.refused("privacy-unit or privacy-ledger is set, but without privacy-epsilon"
                         + " the site has no differential privacy; set privacy-epsilon, or leave them out");
             }
-        } else if (!(privacyEpsilon > 0 && Double.isFinite(privacyEpsilon) && privacyDelta > 0 && privacyDelta < 1)
-                || privacyBatch < 1) {
-            throw new IllegalArgumentException("privacy-epsilon " + privacyEpsilon + " and privacy-batch "
-                    + privacyBatch + " must be above 0, and privacy-delta " + privacyDelta + " between 0 and 1");
         } else if (sendRealScores) {
-            throw new IllegalArgumentException(
-                    "differential privacy does not cover scores of real images; leave out send-real-scores");
+            throw SettingsException.refused(
+                    "Differential privacy does not cover scores of real images; remove send-real-scores");
         } else if (privacyLedger == null) {
             throw SettingsException.missing(
                     PREFIX + ".privacy-ledger", "a folder for the ledger, the same for all runs on these images");

@@ -1,5 +1,7 @@
 package org.asyndgan.discriminator.worker;
 
+import io.micronaut.context.annotation.Requires;
+import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +28,7 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
-import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.SiteDecisions;
-import org.asyndgan.discriminator.page.SitePageProperties;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.link.SiteLink;
@@ -38,8 +38,7 @@ import org.asyndgan.worker.RunSelector;
 import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.WorkerRole;
-import org.asyndgan.worker.setting.LinkProperties;
-import org.asyndgan.worker.setting.Settings;
+import org.asyndgan.worker.setting.EffectiveSettings;
 import org.asyndgan.worker.setting.SettingsLine;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
@@ -48,14 +47,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reviews runs against a site's policy and data, and puts the site's parts together for the run that it joins. */
+@Singleton
+@Requires(env = DiscriminatorWorker.KIND)
 final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteRole.class);
 
     private final String session = UUID.randomUUID().toString();
-    private final Settings settings;
+    private final EffectiveSettings settings;
     private final SiteProperties properties;
-    private final WorkerProperties worker;
     private final Path state;
     private final SiteView view;
     private final byte[] secret;
@@ -71,36 +71,36 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private Optional<LedgerAccount> account = Optional.empty();
 
     /** Fails at once for settings or folders that no run could work with. */
-    SiteRole(Settings settings, WorkerArguments arguments) {
+    SiteRole(
+            SiteProperties properties,
+            PolicyProperties policyProperties,
+            WorkerProperties worker,
+            WorkerArguments arguments,
+            EffectiveSettings settings,
+            LinkSettings link,
+            SiteDecisions decisions,
+            SiteView view,
+            WorkerHealth health) {
         this.settings = settings;
-        this.properties = settings.bind(SiteProperties.class);
-        this.worker = settings.bind(WorkerProperties.class);
+        this.properties = properties;
         this.state = Path.of(worker.state());
-        this.view = settings.bean(SiteView.class);
-        settings.bind(SitePageProperties.class);
-        PolicyProperties policyProperties = settings.bind(PolicyProperties.class);
+        this.view = view;
         this.policy = new SitePolicy(policyProperties, properties.ledger().isPresent(), arguments.runFlags());
-        this.link = settings.bind(LinkProperties.class).settings();
+        this.link = link;
         try {
             SiteImages.list(properties, state);
         } catch (RuntimeException e) {
             throw SiteImages.withoutFileNames(properties, e);
         }
         this.secret = SiteSecret.keptIn(SiteSecret.file(state, properties.site()));
-        this.decisions = new SiteDecisions(new AuditLog(state, properties.site().slug()));
-        this.runs = new SiteRuns(
-                this,
-                decisions,
-                policy.approval(),
-                Optional.ofNullable(worker.run()),
-                settings.bean(WorkerHealth.class));
+        this.decisions = decisions;
+        this.runs = new SiteRuns(this, decisions, policy.approval(), Optional.ofNullable(worker.run()), health);
         Map<String, String> inForce = new TreeMap<>(SettingsLine.entries(properties, policyProperties));
         policy.rules().forEach((path, allowed) -> inForce.put("policy." + path, allowed));
         decisions
                 .log()
                 .appendOrRemember(
                         AuditEntry.of(AuditEvent.STARTED, AuditEntry.WORKER, "").withDetails(inForce));
-        view.decisions(decisions);
     }
 
     @Override

@@ -28,11 +28,13 @@ const kinds = {
   computeMillis: 'time of one answer, ms',
 };
 
-async function json(path, options) {
-  const answer = await fetch(path, options);
-  if (!answer.ok) throw new Error(await answer.text(), { cause: answer.status });
-  return answer.json();
+async function request(path, options) {
+  const response = await fetch(path, options);
+  if (!response.ok) throw new Error(await response.text(), { cause: response.status });
+  return response;
 }
+
+const json = async (path) => (await request(path)).json();
 
 async function refresh() {
   try {
@@ -113,7 +115,7 @@ async function post(path, parameters, done) {
   const query = new URLSearchParams({ ...parameters, by: find('by').value });
   let isTaken = true;
   try {
-    await json(`${path}?${query}`, { method: 'POST', headers: { 'X-AsynDGAN-Token': worker.token } });
+    await request(`${path}?${query}`, { method: 'POST', headers: { 'X-AsynDGAN-Token': worker.token } });
     find('answer').textContent = done;
   } catch (failure) {
     isTaken = failure.cause === 507;

@@ -25,7 +25,12 @@ class SitePropertiesTest {
     @CsvSource({
         "privacy-unit=patient, without privacy-epsilon the site has no differential privacy",
         "privacy-epsilon=3, Setting asyndgan.site.privacy-ledger is missing",
-        "privacy-epsilon=0 privacy-ledger=l, must be above 0",
+        "privacy-epsilon=0 privacy-ledger=l, asyndgan.site.privacy-epsilon is 0.0",
+        "privacy-epsilon=Infinity privacy-ledger=l, ADG-502",
+        "privacy-epsilon=NaN privacy-ledger=l, ADG-502",
+        "privacy-epsilon=0.5 privacy-ledger=l privacy-delta=1, asyndgan.site.privacy-delta is 1.0",
+        "privacy-epsilon=0.5 privacy-ledger=l privacy-delta=0, asyndgan.site.privacy-delta is 0.0",
+        "privacy-epsilon=0.5 privacy-ledger=l privacy-batch=0, asyndgan.site.privacy-batch is 0",
         "privacy-epsilon=3 privacy-ledger=l send-real-scores=true, does not cover scores of real images",
         "privacy-epsilon=3 privacy-ledger=state/l, lies within the state folder",
         "privacy-epsilon=3 privacy-ledger=l privacy-unit=patient, needs the patient of every training image",
@@ -48,7 +53,7 @@ class SitePropertiesTest {
         assertThat(Settings.bind(all, SiteProperties.class).effectiveCopyCheck())
                 .isEqualTo(CopyCheck.Mode.PAUSE);
 
-        all.putAll(Map.of("asyndgan.site.privacy-epsilon", "3", "asyndgan.site.privacy-ledger", "ledger"));
+        all.putAll(Map.of("asyndgan.site.privacy-epsilon", "0.5", "asyndgan.site.privacy-ledger", "ledger"));
 
         assertThat(Settings.bind(all, SiteProperties.class).effectiveCopyCheck())
                 .isEqualTo(CopyCheck.Mode.OFF);

@@ -356,7 +356,7 @@ class SiteWorkerIT {
         StopSignal stop = new StopSignal();
         var arguments = new WorkerArguments(settings(more), Map.of(), run -> run.with("image.views", 1));
         var exit = CompletableFuture.supplyAsync(
-                () -> Worker.run("site", arguments, settings -> new SiteRole(settings, arguments), stop),
+                () -> Worker.runUntil(stop, "site", arguments),
                 work -> new Thread(work).start());
         Started started = new Started(stop, exit);
         workers.add(started);

@@ -1,11 +1,13 @@
 package org.asyndgan.generator.worker;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import java.util.List;
 import org.asyndgan.worker.setting.Flag;
 
 /** Settings local to the generator. They are not published to the sites. */
+@Introspected
 @ConfigurationProperties(GeneratorProperties.PREFIX)
 public record GeneratorProperties(
         @Flag(

@@ -1,5 +1,6 @@
 package org.asyndgan.generator.worker;
 
+import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,15 +20,23 @@ import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.InitialWeights;
 import org.asyndgan.worker.WorkerException;
-import org.asyndgan.worker.setting.LinkProperties;
+import org.asyndgan.worker.setting.EngineProperties;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
 
 /** Replays a run from its topics and verifies the weights of every step against the journal's checksums. */
+@Singleton
 public final class GeneratorReplay {
 
-    private GeneratorReplay() {}
+    private final WorkerProperties worker;
+    private final LinkSettings link;
+
+    GeneratorReplay(WorkerProperties worker, EngineProperties engine, LinkSettings link) {
+        this.worker = worker;
+        this.link = link;
+        engine.activate(worker.threads());
+    }
 
     /**
      * Replays the named run, or else the latest one, whether or not it has finished. Writes nothing.
@@ -39,11 +48,14 @@ public final class GeneratorReplay {
      */
     public static void run(
             WorkerArguments arguments, String initialWeights, boolean fromSnapshot, Consumer<String> lines) {
-        try (Settings settings = Settings.open("replay", arguments);
-                Resources resources = new Resources()) {
-            settings.useEngine();
-            WorkerProperties worker = settings.bind(WorkerProperties.class);
-            LinkSettings link = settings.bind(LinkProperties.class).settings();
+        Settings.withBean("replay", arguments, GeneratorReplay.class, replay -> {
+            replay.replay(initialWeights, fromSnapshot, lines);
+            return null;
+        });
+    }
+
+    private void replay(String initialWeights, boolean fromSnapshot, Consumer<String> lines) {
+        try (Resources resources = new Resources()) {
             RunCatalog catalog = resources.add(new RunCatalog(link));
             RunSettings run = catalog.require(Optional.ofNullable(worker.run())).settings();
 

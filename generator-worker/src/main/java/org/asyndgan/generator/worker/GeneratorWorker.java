@@ -1,5 +1,7 @@
 package org.asyndgan.generator.worker;
 
+import io.micronaut.context.annotation.Requires;
+import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,13 +29,14 @@ import org.asyndgan.worker.RunContext;
 import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.WorkerRole;
-import org.asyndgan.worker.setting.LinkProperties;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
 
 /** Creates or resumes a run, trains the central generator against the sites, and publishes the synthetic data set. */
+@Singleton
+@Requires(env = GeneratorWorker.NAME)
 public final class GeneratorWorker implements WorkerRole {
 
     static final String NAME = "generator";
@@ -50,14 +53,15 @@ public final class GeneratorWorker implements WorkerRole {
     private boolean isAnnounced;
     private boolean isFinished;
 
-    GeneratorWorker(Settings settings, WorkerArguments arguments) {
-        this.worker = settings.bind(WorkerProperties.class);
+    GeneratorWorker(
+            WorkerProperties worker, GeneratorProperties properties, LinkSettings link, WorkerArguments arguments) {
+        this.worker = worker;
         if (worker.run() == null) {
             throw SettingsException.missing("asyndgan.run (--run)", "the name of the run to create or resume");
         }
-        this.properties = settings.bind(GeneratorProperties.class);
+        this.properties = properties;
         this.arguments = arguments;
-        this.link = settings.bind(LinkProperties.class).settings();
+        this.link = link;
         this.sites = idsOf(properties.sites());
         this.without = idsOf(properties.without());
     }
@@ -69,7 +73,7 @@ public final class GeneratorWorker implements WorkerRole {
 
     /** Runs until the data set is published or the process is stopped, and returns a {@link Worker} exit code. */
     public static int run(WorkerArguments arguments) {
-        return Worker.run(NAME, arguments, settings -> new GeneratorWorker(settings, arguments));
+        return Worker.run(NAME, arguments);
     }
 
     @Override

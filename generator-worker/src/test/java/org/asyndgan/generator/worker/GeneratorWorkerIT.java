@@ -3,6 +3,7 @@ package org.asyndgan.generator.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.micronaut.context.annotation.Context;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -29,7 +29,6 @@ import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.StopSignal;
 import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.WorkerRole;
-import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.junit.jupiter.api.AfterAll;
@@ -199,20 +198,18 @@ class GeneratorWorkerIT {
     private Running generator(String run, Map<String, Object> own, Map<String, Object> runFlags) {
         WorkerArguments arguments = arguments(own, runFlags);
         arguments.flags().put("asyndgan.run", run);
-        return start("generator", arguments, settings -> new GeneratorWorker(settings, arguments));
+        return start("generator", arguments);
     }
 
     private Running site(ScriptedSite site, Map<String, Object> own, Map<String, Object> conditions) {
-        return start("site", arguments(own, conditions), settings -> site);
+        return start("site", arguments(own, conditions), site);
     }
 
-    private Running start(String kind, WorkerArguments arguments, Function<Settings, WorkerRole> role) {
+    private Running start(String kind, WorkerArguments arguments, WorkerRole... role) {
         Running worker = new Running(new StopSignal(), new CompletableFuture<>(), new CompletableFuture<>());
-        Function<Settings, WorkerRole> observed = settings -> {
-            worker.health().complete(settings.bean(WorkerHealth.class));
-            return role.apply(settings);
-        };
-        new Thread(() -> worker.code().complete(Worker.run(kind, arguments, observed, worker.signal())), kind).start();
+        Object[] beans = Stream.concat(Stream.of(worker), Stream.of(role)).toArray();
+        new Thread(() -> worker.code().complete(Worker.runUntil(worker.signal(), kind, arguments, beans)), kind)
+                .start();
         started.add(worker);
         return worker;
     }
@@ -250,7 +247,16 @@ class GeneratorWorkerIT {
         return stderr.toString(StandardCharsets.UTF_8);
     }
 
-    private record Running(StopSignal signal, CompletableFuture<Integer> code, CompletableFuture<WorkerHealth> health) {
+    /** Hands a worker's health bean to the test. */
+    @Context
+    static final class HealthProbe {
+
+        HealthProbe(Optional<Running> worker, WorkerHealth health) {
+            worker.ifPresent(running -> running.health().complete(health));
+        }
+    }
+
+    record Running(StopSignal signal, CompletableFuture<Integer> code, CompletableFuture<WorkerHealth> health) {
 
         String waitingFor() {
             return health.thenApply(WorkerHealth::waitingFor).getNow("");

@@ -2,6 +2,7 @@ package org.asyndgan.live.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,6 @@ import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.worker.page.Json;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -293,7 +293,7 @@ class RunViewTest {
             assertThat(summary.activities())
                     .hasSize(WorkerMessages.MAX_PER_SITE + 1)
                     .anyMatch(line -> line.source().equals("generator"));
-            assertThat(Json.of(summary)).hasSizeLessThan(20_000);
+            assertThat(new ObjectMapper().valueToTree(summary).toString()).hasSizeLessThan(20_000);
         }
 
         @Test

@@ -1,5 +1,7 @@
 package org.asyndgan.segmentation.worker;
 
+import io.micronaut.context.annotation.Requires;
+import jakarta.inject.Singleton;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -13,6 +15,8 @@ import org.asyndgan.worker.setting.SettingsException;
 import org.asyndgan.worker.setting.WorkerArguments;
 
 /** The worker that trains a U-Net on a run's synthetic data set and evaluates it on real cases. */
+@Singleton
+@Requires(env = SegmentationTrainer.NAME)
 public final class SegmentationTrainer implements WorkerRole {
 
     /** The worker's name in events, snapshots and the state folder. */
@@ -28,7 +32,7 @@ public final class SegmentationTrainer implements WorkerRole {
     private final Optional<Consumer<TrainerResult>> report;
 
     /** Validates the local settings immediately, because the run may not start for days. */
-    SegmentationTrainer(SegmenterProperties properties, Optional<Consumer<TrainerResult>> report) {
+    SegmentationTrainer(SegmenterProperties properties, Optional<Report> report) {
         if (properties.testFolders().isEmpty()) {
             throw SettingsException.missing(
                     SegmenterProperties.PREFIX + ".test-folders",
@@ -40,7 +44,7 @@ public final class SegmentationTrainer implements WorkerRole {
             }
         }
         this.properties = properties;
-        this.report = report;
+        this.report = report.map(Report::consumer);
     }
 
     /**
@@ -50,8 +54,7 @@ public final class SegmentationTrainer implements WorkerRole {
      * @return the exit code, see {@link Worker#run}
      */
     public static int run(WorkerArguments arguments, Optional<Consumer<TrainerResult>> report) {
-        return Worker.run(
-                NAME, arguments, settings -> new SegmentationTrainer(settings.bind(SegmenterProperties.class), report));
+        return Worker.run(NAME, arguments, report.map(Report::new).stream().toArray());
     }
 
     @Override
@@ -63,4 +66,6 @@ public final class SegmentationTrainer implements WorkerRole {
         task.recover();
         return task;
     }
+
+    record Report(Consumer<TrainerResult> consumer) {}
 }

@@ -1,6 +1,7 @@
 package org.asyndgan.segmentation.worker;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
 import java.util.List;
@@ -9,6 +10,7 @@ import org.asyndgan.worker.setting.Flag;
 import org.asyndgan.worker.setting.Settings;
 
 /** Settings local to the segmentation trainer. The network and training settings come from the run file. */
+@Introspected
 @ConfigurationProperties(SegmenterProperties.PREFIX)
 public record SegmenterProperties(
         @Flag(

@@ -42,27 +42,27 @@ public final class PageFiles {
     /** The file, or 404. */
     public HttpResponse<byte[]> of(String name) {
         if (own.contains(name)) {
-            return answer(name, owner.getResourceAsStream(folder + name));
+            return answer(name, read(owner, folder + name));
         }
         return SHARED.contains(name)
-                ? answer(name, PageFiles.class.getResourceAsStream(SHARED_FOLDER + name))
+                ? answer(name, read(PageFiles.class, SHARED_FOLDER + name))
                 : HttpResponse.notFound();
     }
 
     /** The text of a shared file, for a page that must be one file. */
     public static String shared(String name) {
-        try (InputStream file = PageFiles.class.getResourceAsStream(SHARED_FOLDER + name)) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("The page's file " + name + " cannot be read", e);
-        }
+        return new String(read(PageFiles.class, SHARED_FOLDER + name), StandardCharsets.UTF_8);
     }
 
-    private static HttpResponse<byte[]> answer(String name, InputStream opened) {
-        try (InputStream file = opened) {
-            return HttpResponse.ok(file.readAllBytes())
-                    .contentType(type(name) + ";charset=utf-8")
-                    .header("Cache-Control", "no-cache");
+    private static HttpResponse<byte[]> answer(String name, byte[] content) {
+        return HttpResponse.ok(content)
+                .contentType(type(name) + ";charset=utf-8")
+                .header("Cache-Control", "no-cache");
+    }
+
+    private static byte[] read(Class<?> owner, String name) {
+        try (InputStream file = owner.getResourceAsStream(name)) {
+            return file.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException("The page's file " + name + " cannot be read", e);
         }

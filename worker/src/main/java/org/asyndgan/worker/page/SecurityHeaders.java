@@ -5,7 +5,7 @@ import io.micronaut.http.annotation.Filter;
 import io.micronaut.http.annotation.ResponseFilter;
 import io.micronaut.http.annotation.ServerFilter;
 
-/** Sets a content security policy that allows only this server's scripts, styles and images. */
+/** Sets a content security policy that allows only this server's scripts, styles and images; disables caching. */
 @ServerFilter(Filter.MATCH_ALL_PATTERN)
 final class SecurityHeaders {
 
@@ -18,5 +18,8 @@ final class SecurityHeaders {
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Referrer-Policy", "no-referrer")
                 .header("Cross-Origin-Resource-Policy", "same-origin");
+        if (!response.getHeaders().contains("Cache-Control")) {
+            response.header("Cache-Control", "no-store");
+        }
     }
 }

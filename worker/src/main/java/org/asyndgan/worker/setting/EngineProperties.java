@@ -1,7 +1,9 @@
 package org.asyndgan.worker.setting;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.bind.annotation.Bindable;
+import org.asyndgan.nn.backend.Engine;
 
 /**
  * The compute backend of a worker. A replay needs the same one.
@@ -9,9 +11,18 @@ import io.micronaut.core.bind.annotation.Bindable;
  * @param backend {@code nd4j}, or {@code torch} where its module is on the class path
  * @param device {@code cpu} or {@code cuda}; of torch alone
  */
+@Introspected
 @ConfigurationProperties(EngineProperties.PREFIX)
 public record EngineProperties(
         @Bindable(defaultValue = "nd4j") String backend, @Bindable(defaultValue = "cpu") String device) {
 
     static final String PREFIX = "asyndgan.engine";
+
+    /** Selects this backend for the process; 0 threads keeps the default. Call it before opening a network. */
+    public void activate(int threads) {
+        Engine.use(backend, device);
+        if (threads > 0) {
+            Engine.useThreads(threads);
+        }
+    }
 }

@@ -1,8 +1,11 @@
 package org.asyndgan.worker.setting;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,11 +17,14 @@ import java.util.List;
  *     generator} where Prometheus scrapes {@code generator:8080}
  * @param linger how long a worker that has done its work goes on serving, for its last numbers to be fetched
  */
+@Introspected
 @ConfigurationProperties(HttpProperties.PREFIX)
 public record HttpProperties(
         @Bindable(defaultValue = "127.0.0.1") String host,
         @Flag(name = "http-port", value = "Port of /health, /prometheus and the page; 0 takes a free one.")
                 @Bindable(defaultValue = "0")
+                @Min(0)
+                @Max(65535)
                 int port,
         @Nullable List<String> allowedHosts,
         @Bindable(defaultValue = "0s") Duration linger) {
@@ -26,11 +32,8 @@ public record HttpProperties(
     static final String PREFIX = "asyndgan.http";
 
     public HttpProperties {
-        if (port < 0 || port > 65535) {
-            throw new IllegalArgumentException("port " + port + " must be in 1 … 65535, or 0 for a free one");
-        }
         if (linger.isNegative()) {
-            throw new IllegalArgumentException("linger " + linger + " must not be negative");
+            throw SettingsException.refused("Setting " + PREFIX + ".linger is " + linger + ", but must not be negative");
         }
         allowedHosts = allowedHosts == null ? List.of() : List.copyOf(allowedHosts);
     }

@@ -6,9 +6,9 @@ import io.micronaut.context.env.PropertySource.PropertyConvention;
 import io.micronaut.context.env.SystemPropertiesPropertySource;
 import io.micronaut.core.io.service.SoftServiceLoader;
 import io.micronaut.inject.BeanDefinitionReference;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -30,9 +30,9 @@ final class KnownSettings {
     private static final String ROOT = WorkerProperties.PREFIX;
 
     /** The built-in application.yml configures Micronaut under these prefixes. */
-    private static final List<String> FRAMEWORK = List.of("micronaut.", "endpoints.");
+    private static final List<String> FRAMEWORK = List.of("micronaut.", "endpoints.", "jackson.");
 
-    private static final SortedMap<String, Class<?>> SETTINGS = discover();
+    static final List<RecordComponent> COMPONENTS = discover();
     private static final KnownSettings KEYS = new KnownSettings(name -> name);
 
     // The additional names are read directly, not through a record.
@@ -45,13 +45,13 @@ final class KnownSettings {
     private final List<String> mapPrefixes = new ArrayList<>();
 
     private KnownSettings(UnaryOperator<String> spelling, String... additional) {
-        SETTINGS.forEach((name, type) -> {
-            if (Map.class.isAssignableFrom(type)) {
-                mapPrefixes.add(spelling.apply(name + "."));
+        for (RecordComponent setting : COMPONENTS) {
+            if (Map.class.isAssignableFrom(setting.getType())) {
+                mapPrefixes.add(spelling.apply(Settings.nameOf(setting) + "."));
             } else {
-                types.put(spelling.apply(name), type);
+                types.put(spelling.apply(Settings.nameOf(setting)), setting.getType());
             }
-        });
+        }
         Stream.of(additional).forEach(name -> types.put(name, String.class));
     }
 
@@ -146,18 +146,15 @@ final class KnownSettings {
     }
 
     /** Reads Micronaut's index of beans, which also lists those that are disabled for this kind of worker. */
-    private static SortedMap<String, Class<?>> discover() {
-        SortedMap<String, Class<?>> settings = new TreeMap<>();
+    private static List<RecordComponent> discover() {
         ClassLoader loader = KnownSettings.class.getClassLoader();
-        for (BeanDefinitionReference<?> bean : SoftServiceLoader.load(
-                        BeanDefinitionReference.class, loader, name -> name.startsWith("org.asyndgan."))
-                .collectAll()) {
-            Class<?> type = bean.getBeanType();
-            if (type.isRecord() && type.isAnnotationPresent(ConfigurationProperties.class)) {
-                Stream.of(type.getRecordComponents())
-                        .forEach(component -> settings.put(Settings.nameOf(component), component.getType()));
-            }
-        }
-        return Collections.unmodifiableSortedMap(settings);
+        return SoftServiceLoader.load(BeanDefinitionReference.class, loader, name -> name.startsWith("org.asyndgan."))
+                .collectAll()
+                .stream()
+                .<Class<?>>map(bean -> bean.getBeanType())
+                .filter(type -> type.isRecord() && type.isAnnotationPresent(ConfigurationProperties.class))
+                .flatMap(type -> Stream.of(type.getRecordComponents()))
+                .sorted(Comparator.comparing(setting -> Settings.nameOf(setting)))
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package org.asyndgan.worker.setting;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.core.convert.format.MapFormat;
@@ -19,6 +20,7 @@ import org.asyndgan.transport.log.LinkSettings;
  * @param dangerouslyAllowPlainText lets masks, images and gradients travel unencrypted, for networks that
  *     nobody else reaches; this machine's own network needs no permission
  */
+@Introspected
 @ConfigurationProperties(LinkProperties.PREFIX)
 public record LinkProperties(
         @Flag(label = "NAME", value = "The federation, whose name begins the names of all its topics.")
@@ -46,7 +48,11 @@ public record LinkProperties(
         return Map.copyOf(dotted);
     }
 
-    /** @throws SettingsException if brokers or registry are missing or a value cannot be */
+    /**
+     * Returns the connection settings.
+     *
+     * @throws SettingsException if the brokers or the registry are missing, or a value is invalid
+     */
     public LinkSettings settings() {
         requireGiven(brokers, "brokers", "the Kafka brokers' addresses, such as broker-1:9092,broker-2:9092");
         requireGiven(registry, "registry", "the schema registry's URL, such as http://registry:8081");

@@ -2,10 +2,12 @@ package org.asyndgan.worker.setting;
 
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.context.env.Environment;
 import io.micronaut.context.env.EnvironmentPropertySource;
 import io.micronaut.context.env.PropertySource;
 import io.micronaut.context.env.SystemPropertiesPropertySource;
-import io.micronaut.context.exceptions.BeanInstantiationException;
+import io.micronaut.context.exceptions.BeanContextException;
+import io.micronaut.context.exceptions.ConfigurationException;
 import io.micronaut.core.convert.ArgumentConversionContext;
 import io.micronaut.core.convert.ConversionContext;
 import io.micronaut.core.naming.NameUtils;
@@ -14,52 +16,48 @@ import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.asyndgan.nn.backend.Engine;
 
-/** A worker's Micronaut application and its settings: flags win over the environment, that over files, those over the kit. */
-public final class Settings implements AutoCloseable {
+/** Starts Micronaut with checked settings. Precedence, from highest to lowest: flags, environment, files, kit. */
+public final class Settings {
 
     private static final int FLAGS_ORDER = 1000;
     private static final int KIT_ORDER = -1000;
 
-    private final ApplicationContext context;
-    private final Set<Record> bound = new LinkedHashSet<>();
-
-    Settings(ApplicationContext context) {
-        // Micronaut also finds files by itself, such as config/application.yml.
-        context.getEnvironment().getPropertySources().forEach(KnownSettings::require);
-        this.context = context;
-    }
+    private Settings() {}
 
     /**
-     * Starts the application, without its HTTP server.
+     * Starts an application context, applies an action to its root bean, and closes the context.
      *
-     * @param kind of worker, such as {@code site}: the Micronaut environment, which selects the beans of its page
-     * @throws SettingsException if any source has an unknown name or an empty value. Flags, kit and {@code --config}
-     *     cannot configure Micronaut either, which could make the HTTP server hand out files
+     * @param kind the Micronaut environment, such as {@code site}, which selects a worker's beans
+     * @param beans existing objects that other beans can inject, in addition to {@code arguments}
+     * @throws SettingsException if a setting is unknown, empty or invalid. Flags, kit and {@code --config} cannot
+     *     configure Micronaut itself, because that could make the HTTP server expose files
      */
-    public static Settings open(String kind, WorkerArguments arguments) {
+    public static <T, R> R withBean(
+            String kind, WorkerArguments arguments, Class<T> root, Function<T, R> action, Object... beans) {
         KnownSettings.require(arguments.kit());
         requireKnown(arguments.flags());
-        ApplicationContext context = ApplicationContext.builder(kind)
+        try (ApplicationContext context = ApplicationContext.builder(kind)
                 .deduceEnvironment(false)
                 .banner(false)
                 .propertySources(
                         PropertySource.of("flags", arguments.flags(), FLAGS_ORDER),
                         PropertySource.of("kit", arguments.kit(), KIT_ORDER))
-                .start();
-        try {
-            return new Settings(context);
-        } catch (SettingsException e) {
-            context.close();
-            throw e;
+                .singletons(arguments)
+                .singletons(beans)
+                .start()) {
+            // Micronaut also loads files on its own, such as config/application.yml.
+            context.getEnvironment().getPropertySources().forEach(KnownSettings::require);
+            KnownSettings.COMPONENTS.forEach(setting -> requireReadable(setting, context.getEnvironment()));
+            return action.apply(context.getBean(root));
+        } catch (BeanContextException e) {
+            throw unwrap(e);
         }
     }
 
@@ -74,52 +72,13 @@ public final class Settings implements AutoCloseable {
         KnownSettings.require(new SystemPropertiesPropertySource());
     }
 
-    /** Binds one record for a command that is no worker. */
+    /** Binds and validates one {@code @ConfigurationProperties} record, for a command that is not a worker. */
+    public static <T extends Record> T bind(WorkerArguments arguments, Class<T> type) {
+        return withBean("command", arguments, type, properties -> properties);
+    }
+
     public static <T extends Record> T bind(Map<String, Object> flags, Class<T> type) {
-        try (Settings settings = open("command", WorkerArguments.of(flags))) {
-            return settings.bind(type);
-        }
-    }
-
-    /**
-     * Binds a {@code @ConfigurationProperties} record.
-     *
-     * @throws SettingsException if a setting under its prefix is empty, unreadable or out of range
-     */
-    public <T extends Record> T bind(Class<T> type) {
-        String prefix = prefixOf(type);
-        requireReadable(type);
-        try {
-            T properties = context.getBean(type);
-            bound.add(properties);
-            return properties;
-        } catch (BeanInstantiationException e) {
-            throw refusal(prefix, e);
-        }
-    }
-
-    public <T> T bean(Class<T> type) {
-        return context.getBean(type);
-    }
-
-    /** All settings bound so far as {@code name=value}, without secrets. */
-    public String line() {
-        return SettingsLine.of(bound.toArray(Record[]::new));
-    }
-
-    /** Chooses engine and threads for the process. Call it before a network is opened. */
-    public void useEngine() {
-        EngineProperties engine = bind(EngineProperties.class);
-        Engine.use(engine.backend(), engine.device());
-        int threads = bind(WorkerProperties.class).threads();
-        if (threads > 0) {
-            Engine.useThreads(threads);
-        }
-    }
-
-    @Override
-    public void close() {
-        context.close();
+        return bind(WorkerArguments.of(flags), type);
     }
 
     /** Converts settings to other values; an {@link IllegalArgumentException} becomes ADG-503, which names the prefix. */
@@ -133,19 +92,16 @@ public final class Settings implements AutoCloseable {
 
     /** The full name of a setting, such as {@code asyndgan.link.registry-client}. */
     public static String nameOf(RecordComponent setting) {
-        return prefixOf(setting.getDeclaringRecord()) + "." + NameUtils.hyphenate(setting.getName());
+        return nameOf(setting.getDeclaringRecord(), setting.getName());
     }
 
-    private static RuntimeException refusal(String prefix, RuntimeException failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SettingsException known) {
-                return known;
-            }
-            if (cause instanceof IllegalArgumentException why) {
-                return SettingsException.refused(prefix, why);
-            }
-        }
-        return failure;
+    static String nameOf(Class<?> type, String component) {
+        return type.getAnnotation(ConfigurationProperties.class).value() + "." + NameUtils.hyphenate(component);
+    }
+
+    /** Returns the exception that a bean's constructor threw, without Micronaut's wrappers. */
+    private static RuntimeException unwrap(RuntimeException e) {
+        return e instanceof BeanContextException && e.getCause() instanceof RuntimeException cause ? unwrap(cause) : e;
     }
 
     private static String wanted(Class<?> type) {
@@ -166,10 +122,6 @@ public final class Settings implements AutoCloseable {
         return type == double.class || type == Double.class ? "a number" : "a whole number";
     }
 
-    private static String prefixOf(Class<?> type) {
-        return type.getAnnotation(ConfigurationProperties.class).value();
-    }
-
     /** Micronaut converts an empty placeholder to no value, any unknown word to false, and a list to its first element. */
     private static void requireExact(RecordComponent setting, Object value) {
         Class<?> type = setting.getType();
@@ -177,28 +129,29 @@ public final class Settings implements AutoCloseable {
             throw SettingsException.empty(nameOf(setting));
         }
         if (value instanceof Collection && !Collection.class.isAssignableFrom(type)) {
-            throw SettingsException.unreadable(nameOf(setting), value, "a single value", null);
+            throw SettingsException.unreadable(nameOf(setting), value, "a single value");
         }
         if ((type == boolean.class || type == Boolean.class)
                 && !value.toString().matches("(?i)true|false")) {
-            throw SettingsException.unreadable(nameOf(setting), value, wanted(type), null);
+            throw SettingsException.unreadable(nameOf(setting), value, wanted(type));
         }
     }
 
-    /** Binding itself takes the default, without a word, in place of a value that it cannot read. */
-    private void requireReadable(Class<?> type) {
-        for (RecordComponent component : type.getRecordComponents()) {
-            String name = nameOf(component);
-            if (!Map.class.isAssignableFrom(component.getType())) {
-                context.getEnvironment()
-                        .getProperty(name, Object.class)
-                        .ifPresent(value -> requireExact(component, value));
-                ArgumentConversionContext<?> reading = ConversionContext.of(Argument.of(component.getGenericType()));
-                context.getEnvironment().getProperty(name, reading);
-                reading.getLastError().ifPresent(error -> {
-                    throw SettingsException.unreadable(
-                            name, error.getOriginalValue().orElse(""), wanted(component.getType()), error.getCause());
-                });
+    /** Rejects a value that cannot be converted. Micronaut would silently use the default instead. */
+    private static void requireReadable(RecordComponent setting, Environment environment) {
+        String name = nameOf(setting);
+        Object given;
+        try {
+            given = environment.getProperty(name, Object.class).orElse(null);
+        } catch (ConfigurationException e) {
+            return; // An unresolved placeholder fails during binding, and only in workers that use the setting.
+        }
+        if (given != null && !Map.class.isAssignableFrom(setting.getType())) {
+            requireExact(setting, given);
+            ArgumentConversionContext<?> conversion = ConversionContext.of(Argument.of(setting.getGenericType()));
+            Object value = environment.getProperty(name, conversion).orElse(null);
+            if (conversion.hasErrors() || (value instanceof Double number && !Double.isFinite(number))) {
+                throw SettingsException.unreadable(name, given, wanted(setting.getType()));
             }
         }
     }

@@ -21,11 +21,9 @@ public final class SettingsException extends CodedException {
                 ErrorCode.SETTING_MISSING, "Setting " + setting + " is missing; set it to " + purpose + ".", null);
     }
 
-    static SettingsException unreadable(String setting, Object value, String wanted, Throwable cause) {
-        return new SettingsException(
-                ErrorCode.SETTING_UNREADABLE,
-                "Setting " + setting + " is \"" + value + "\", which is not " + wanted + ".",
-                cause);
+    static SettingsException unreadable(String setting, Object value, String expected) {
+        String message = "Setting " + setting + " is \"" + value + "\", which is not " + expected + ".";
+        return new SettingsException(ErrorCode.SETTING_UNREADABLE, message, null);
     }
 
     /** @param sentences what contradicts what and how to resolve it, naming the settings in full */

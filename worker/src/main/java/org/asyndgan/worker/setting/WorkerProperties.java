@@ -1,12 +1,15 @@
 package org.asyndgan.worker.setting;
 
 import io.micronaut.context.annotation.ConfigurationProperties;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import io.micronaut.core.bind.annotation.Bindable;
+import jakarta.validation.constraints.Min;
 import java.nio.file.Path;
 import org.asyndgan.core.protocol.RunSettings;
 
 /** The settings that every worker has. */
+@Introspected
 @ConfigurationProperties(WorkerProperties.PREFIX)
 public record WorkerProperties(
         @Flag(label = "NAME", value = "The run. The generator needs it; the others take the latest without it.")
@@ -17,6 +20,7 @@ public record WorkerProperties(
                 String state,
         @Flag("Threads that compute; 0 for OMP_NUM_THREADS or all processors. A replay needs the same number.")
                 @Bindable(defaultValue = "0")
+                @Min(0)
                 int threads,
         @Flag("Stops when the process that started it is gone.") @Bindable(defaultValue = "false")
                 boolean exitWithParent) {
@@ -24,13 +28,6 @@ public record WorkerProperties(
     public static final String DEFAULT_STATE = "state";
 
     static final String PREFIX = "asyndgan";
-
-    public WorkerProperties {
-        if (threads < 0) {
-            throw new IllegalArgumentException(
-                    "threads " + threads + " must be at least 1, or 0 for OMP_NUM_THREADS or all processors");
-        }
-    }
 
     /**
      * Where one worker keeps its state of one run. The folder may not exist yet.

@@ -1,6 +1,8 @@
 package org.asyndgan.worker.telemetry;
 
 import io.micrometer.core.instrument.Tags;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** Turns a worker's events into log lines, meters, health texts and records, as their types say. Not thread-safe. */
+@Singleton
 public final class Telemetry {
 
     private static final Logger LOG = LoggerFactory.getLogger(Telemetry.class);
@@ -32,12 +35,25 @@ public final class Telemetry {
     private long step;
     private boolean hasStep;
 
-    /** @param source {@code generator}, {@code segmenter} or {@code site/NAME} */
+    /** Creates the process-wide instance, which publishes nothing. */
+    @Inject
+    Telemetry(Meters meters, WorkerHealth health) {
+        this("", event -> {}, meters, health);
+    }
     public Telemetry(String source, Consumer<RunEvent> outbox, Meters meters, WorkerHealth health) {
         this.source = source;
         this.outbox = outbox;
         this.meters = meters;
         this.health = health;
+    }
+
+    /** Returns an instance that publishes as {@code generator}, {@code segmenter} or {@code site/NAME}. */
+    public Telemetry publishingAs(String name, Consumer<RunEvent> target) {
+        return new Telemetry(name, target, meters, health);
+    }
+
+    public WorkerHealth health() {
+        return health;
     }
 
     /** Begins an event, which takes effect with {@link Event#emit}. */

@@ -85,7 +85,24 @@ class SettingsTest {
     void aKitCannotConfigureTheFramework(String name) {
         var arguments = new WorkerArguments(Map.of(), Map.of(name, "file:/data"), run -> run);
 
-        assertThatThrownBy(() -> Settings.open("site", arguments)).hasMessageContainingAll("ADG-504", name);
+        assertThatThrownBy(() -> Settings.bind(arguments, WorkerProperties.class))
+                .hasMessageContainingAll("ADG-504", name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"asyndgan.http.port, 65536, 65535", "asyndgan.http.port, -1, 0", "asyndgan.http.linger, -1s, negative"})
+    void namesASettingThatIsOutOfRange(String name, String value, String bound) {
+        assertThatThrownBy(() -> Settings.bind(Map.of(name, value), HttpProperties.class))
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContainingAll("ADG-503", name, bound);
+    }
+
+    @Test
+    void anUnresolvedPlaceholderStopsOnlyTheWorkersThatUseIt() {
+        Map<String, Object> flags = Map.of("asyndgan.link.brokers", "${NO_SUCH_VARIABLE}");
+
+        assertThat(Settings.bind(flags, HttpProperties.class).port()).isZero();
+        assertThatThrownBy(() -> Settings.bind(flags, LinkProperties.class)).hasMessageContaining("NO_SUCH_VARIABLE");
     }
 
     @Test

@@ -1,0 +1,18 @@
+package org.asyndgan.discriminator.worker;
+
+import io.micronaut.context.annotation.Factory;
+import jakarta.inject.Singleton;
+import java.nio.file.Path;
+import org.asyndgan.discriminator.audit.AuditLog;
+import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.asyndgan.worker.setting.WorkerProperties;
+
+@Factory
+final class SiteFactory {
+
+    @Singleton
+    SiteDecisions decisions(WorkerProperties worker, SiteProperties properties) {
+        return new SiteDecisions(
+                new AuditLog(Path.of(worker.state()), properties.site().slug()));
+    }
+}

@@ -1,0 +1,86 @@
+package org.asyndgan.discriminator.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micronaut.context.annotation.Property;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.client.HttpClient;
+import io.micronaut.http.client.annotation.Client;
+import io.micronaut.http.client.exceptions.HttpClientResponseException;
+import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
+import jakarta.inject.Inject;
+import java.util.Map;
+import org.asyndgan.discriminator.audit.AuditEntry;
+import org.asyndgan.discriminator.audit.AuditEvent;
+import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.junit.jupiter.api.Test;
+
+@MicronautTest(environments = "site")
+@Property(name = "asyndgan.state", value = "target/site-controller-${random.uuid}")
+@Property(name = "asyndgan.site.name", value = "mercy")
+@Property(name = "asyndgan.site.data", value = "data")
+@Property(name = "micronaut.http.client.read-timeout", value = "5m")
+class SiteControllerTest {
+
+    @Inject
+    @Client("/")
+    HttpClient client;
+
+    @Inject
+    PageToken token;
+
+    @Inject
+    SiteDecisions decisions;
+
+    @Test
+    void servesItsStatusUncached() {
+        HttpResponse<?> status = send(HttpRequest.GET("/api/site"));
+
+        assertThat(status.header("Cache-Control")).isEqualTo("no-store");
+        assertThat(status.getBody(String.class).orElseThrow()).contains("\"facts\":null", "\"gallery\":[]");
+        assertThat(send(HttpRequest.GET("/api/images/1/0/real.png")).code()).isEqualTo(404);
+    }
+
+    @Test
+    void pausesOnlyWithTheToken() {
+        assertThat(send(HttpRequest.POST("/api/participation/pause", "")).code()).isEqualTo(403);
+        assertThat(decisions.pause()).isEmpty();
+
+        assertThat(post("/api/participation/pause?by=ada").code()).isEqualTo(200);
+        assertThat(decisions.pause()).map(AuditEntry::by).hasValue("ada (page)");
+
+        assertThat(post("/api/participation/take-part").code()).isEqualTo(200);
+        assertThat(decisions.pause()).isEmpty();
+    }
+
+    @Test
+    void approvesOnlyTheRunFileThatWasReviewed() {
+        Map<String, String> terms = Map.of("data.images", "12");
+        decisions
+                .log()
+                .append(AuditEntry.of(AuditEvent.SEEN, AuditEntry.WORKER, "")
+                        .about("nuclei", "abc")
+                        .withDetails(terms));
+        assertThat(client.toBlocking().retrieve("/api/audit")).contains("\"isApprovable\":true");
+
+        HttpResponse<?> refused = post("/api/runs/nuclei/approve?sha256=def");
+        assertThat(refused.code()).isEqualTo(409);
+        assertThat(refused.getBody(String.class).orElseThrow()).contains("ADG-436");
+
+        assertThat(post("/api/runs/nuclei/approve?sha256=abc").code()).isEqualTo(200);
+        assertThat(decisions.isApproved("abc", terms)).isTrue();
+    }
+
+    private HttpResponse<?> post(String path) {
+        return send(HttpRequest.POST(path, "").header(LoopbackOnlyFilter.TOKEN, token.text()));
+    }
+
+    private HttpResponse<?> send(HttpRequest<?> request) {
+        try {
+            return client.toBlocking().exchange(request, String.class);
+        } catch (HttpClientResponseException e) {
+            return e.getResponse();
+        }
+    }
+}
