@@ -1,10 +1,10 @@
-# What no setting of ours decides. Settings have their defaults in the ...Properties records.
+# Framework configuration. The defaults of AsynDGAN's own settings are in the ...Properties records.
 micronaut:
   application:
     name: asyndgan
   health:
     monitor:
-      # Health is found out when it is asked for.
+      # Health is evaluated on request.
       enabled: false
   metrics:
     enabled: true

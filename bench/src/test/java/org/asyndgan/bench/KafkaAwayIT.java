@@ -39,8 +39,8 @@ class KafkaAwayIT {
             workers.kill("site-west");
             workers.start("site-west");
             attendance.until("a worker that waits at its start", () -> attendance.count("site-west", "Waits ") > 0);
-            untilEachSays(attendance, "Away end=broker");
-            untilEachSays(attendance, "Away end=registry");
+            untilEachSays(attendance, "Unreachable endpoint=broker");
+            untilEachSays(attendance, "Unreachable endpoint=registry");
             assertThat(attendance.get(ManagedWorkers.GENERATOR, "/health"))
                     .startsWith("503 ")
                     .contains("(ADG-101)");
@@ -49,7 +49,7 @@ class KafkaAwayIT {
             attendance.until("the end", () -> ROLES.stream().noneMatch(workers::isAlive));
 
             workers.requireHealthy();
-            assertThat(ROLES).allMatch(role -> attendance.count(role, "Away end=broker") == 1);
+            assertThat(ROLES).allMatch(role -> attendance.count(role, "Unreachable endpoint=broker") == 1);
             try (JournalReader log = new JournalReader(workers.link(), run.settings())) {
                 RunAudit audit = RunAudit.of(run.settings(), log);
                 assertThat(audit.folds()).isEqualTo(2 * STEPS);

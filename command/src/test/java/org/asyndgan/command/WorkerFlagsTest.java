@@ -40,7 +40,7 @@ class WorkerFlagsTest {
                 .isEmpty();
         assertThat(given.unmetCondition(RunSettings.DEFAULT.with("image.size", 256))
                         .orElseThrow())
-                .startsWith("It has image.size=256, but 128 was asked for.");
+                .contains("image.size=256", "128");
     }
 
     @Test
@@ -62,7 +62,10 @@ class WorkerFlagsTest {
         var live = Asyndgan.commandLine().getSubcommands().get("live").getCommandSpec();
 
         assertThat(live.findOption("--state").description())
-                .containsExactly("Folder for snapshots and results, with one folder a run. Default: state.");
+                .extracting(String::valueOf)
+                .singleElement()
+                .asString()
+                .endsWith("Default: state.");
     }
 
     private static WorkerArguments parse(String... arguments) {

@@ -10,6 +10,6 @@ import org.asyndgan.worker.setting.Flag;
 @Introspected
 @ConfigurationProperties("asyndgan.live")
 public record LiveProperties(
-        @Flag(value = "Folder for TensorBoard. A run's event file is written anew at each start.", label = "DIR")
+        @Flag(value = "TensorBoard log folder. A run's event file is rewritten on every start.", label = "DIR")
                 @Nullable
                 Path tensorboard) {}

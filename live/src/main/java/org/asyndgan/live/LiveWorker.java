@@ -19,7 +19,7 @@ import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.WorkerRole;
 import org.asyndgan.worker.setting.WorkerArguments;
 
-/** Serves the live page of the named run, or else of whichever run is the latest. */
+/** Serves the live page of the named run, or else of the latest run. */
 @Singleton
 @Requires(env = "live")
 public final class LiveWorker implements WorkerRole {
@@ -32,7 +32,7 @@ public final class LiveWorker implements WorkerRole {
         this.tensorboard = Optional.ofNullable(properties.tensorboard());
     }
 
-    /** Takes settings such as {@code --asyndgan.http.port=8088}. */
+    /** Accepts settings such as {@code --asyndgan.http.port=8088}. */
     public static void main(String[] arguments) {
         System.exit(run(WorkerArguments.parse(arguments)));
     }
@@ -47,7 +47,7 @@ public final class LiveWorker implements WorkerRole {
         return true;
     }
 
-    /** Reads the run from its start, also after a lost connection, so that view and file get each record once. */
+    /** Reads the run from the beginning, also after a reconnect, so that the view and the file see each record once. */
     @Override
     public RunTask open(RunContext context) {
         RunSettings run = context.run();

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** Fields of a Protocol Buffers message, in the order in which they are added. */
+/** Encodes a Protocol Buffers message, with fields in the order in which they are added. */
 final class ProtoMessage {
 
     private static final int VARINT = 0;

@@ -19,7 +19,7 @@ import org.asyndgan.worker.page.Drawing;
 import org.asyndgan.worker.page.PageFiles;
 import org.asyndgan.worker.page.Series;
 
-/** The page's files, and the run's summary, series and previews. */
+/** Serves the page's files and the run's summary, series and previews. */
 @Requires(env = "live")
 @Controller
 @ExecuteOn(TaskExecutors.BLOCKING)
@@ -54,7 +54,7 @@ final class RunController {
         return shown.view().summary(clock.instant());
     }
 
-    /** @param names separated by commas */
+    /** Returns the series with the given comma-separated names. */
     @Get("/api/series")
     Series.Table series(@QueryValue String names) {
         return shown.view().series(List.of(names.split(",", MAX_NAMES)));
@@ -70,7 +70,7 @@ final class RunController {
         return shown.view().segmentation();
     }
 
-    /** @param kind image, mask or overlay */
+    /** Renders a preview; {@code kind} is image, mask or overlay. */
     @Get("/api/previews/{step}/{probe}/{kind}.png")
     @Produces(MediaType.IMAGE_PNG)
     HttpResponse<byte[]> preview(@PathVariable long step, @PathVariable int probe, @PathVariable String kind) {

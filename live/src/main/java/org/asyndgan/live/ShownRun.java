@@ -7,7 +7,7 @@ import jakarta.inject.Singleton;
 import java.util.Optional;
 import org.asyndgan.live.view.RunView;
 
-/** Hands the view from the thread that fills it to the HTTP threads. */
+/** Passes the view from the worker thread to the HTTP threads. */
 @Requires(env = "live")
 @Singleton
 public final class ShownRun {
@@ -22,6 +22,6 @@ public final class ShownRun {
 
     RunView view() {
         return view.orElseThrow(
-                () -> new HttpStatusException(HttpStatus.NOT_FOUND, "The page waits for the brokers or for a run."));
+                () -> new HttpStatusException(HttpStatus.NOT_FOUND, "Waiting for the brokers or for a run."));
     }
 }

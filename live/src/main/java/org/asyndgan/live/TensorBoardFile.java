@@ -19,11 +19,11 @@ import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.page.Drawing;
 
 /**
- * An event file of TensorBoard: a scalar for every number of a step, an image for every probe.
+ * Writes a TensorBoard event file, with one scalar per metric and step, and one image per probe.
  *
  * <p>The format is TensorFlow's TFRecord (length, masked CRC-32C of the length, data, masked CRC-32C of the data, all
- * little-endian) of {@code Event} messages (tensorflow/core/util/event.proto). A tag is the name of a value with a
- * slash for its first dot. The trainer's tags begin with {@code segmentation/} and count its own steps.
+ * little-endian) of {@code Event} messages (tensorflow/core/util/event.proto). A tag is the metric's name with its
+ * first dot replaced by a slash. The trainer's tags start with {@code segmentation/} and use the trainer's step count.
  */
 public final class TensorBoardFile implements AutoCloseable {
 
@@ -35,19 +35,19 @@ public final class TensorBoardFile implements AutoCloseable {
     private final Path folder;
     private final OutputStream out;
 
-    /** @throws WorkerException ADG-512, here and in all methods, if the folder cannot be written */
+    /** Creates the file. This and all methods throw {@link WorkerException} ADG-512 if it cannot be written. */
     public TensorBoardFile(Path folder) {
         this.folder = folder;
         try {
             Files.createDirectories(folder);
             out = new BufferedOutputStream(Files.newOutputStream(folder.resolve(NAME)));
         } catch (IOException e) {
-            throw unwritten(e);
+            throw writeFailure(e);
         }
         write(new ProtoMessage().number(1, 0.0).text(3, "brain.Event:2"));
     }
 
-    /** Writes the numbers of a step or a score. Other events, and all of sites, are ignored. */
+    /** Writes the metrics of a step or an evaluation. Other events, and all site events, are ignored. */
     public void event(RunEvent event) {
         if (!PLOTTED.contains(event.type()) || event.source().startsWith("site/")) {
             return;
@@ -91,11 +91,11 @@ public final class TensorBoardFile implements AutoCloseable {
             out.write(data);
             out.write(tail.array());
         } catch (IOException e) {
-            throw unwritten(e);
+            throw writeFailure(e);
         }
     }
 
-    /** CRC-32C, rotated and shifted as TFRecord has it. */
+    /** Returns the masked CRC-32C defined by TFRecord. */
     static int masked(byte[] bytes, int length) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, 0, length);
@@ -107,7 +107,7 @@ public final class TensorBoardFile implements AutoCloseable {
         try {
             out.flush();
         } catch (IOException e) {
-            throw unwritten(e);
+            throw writeFailure(e);
         }
     }
 
@@ -116,15 +116,15 @@ public final class TensorBoardFile implements AutoCloseable {
         try {
             out.close();
         } catch (IOException e) {
-            throw unwritten(e);
+            throw writeFailure(e);
         }
     }
 
-    private WorkerException unwritten(IOException why) {
+    private WorkerException writeFailure(IOException cause) {
         return new WorkerException(
                 ErrorCode.TENSORBOARD_NOT_WRITTEN,
-                "The TensorBoard file in " + folder + " cannot be written (" + FileErrors.reason(why)
-                        + "). Free space or name another folder with --tensorboard.",
-                why);
+                "The TensorBoard file in " + folder + " cannot be written (" + FileErrors.reason(cause)
+                        + "). Free up disk space or specify another folder with --tensorboard.",
+                cause);
     }
 }

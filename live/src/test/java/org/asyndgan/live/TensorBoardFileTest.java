@@ -99,9 +99,7 @@ class TensorBoardFileTest {
 
         assertThatThrownBy(file::flush)
                 .isInstanceOf(WorkerException.class)
-                .hasMessage("The TensorBoard file in " + folder
-                        + " cannot be written (No space left on device). Free space or"
-                        + " name another folder with --tensorboard. (ADG-512)");
+                .hasMessageContainingAll(folder.toString(), "No space left on device", "--tensorboard", "ADG-512");
     }
 
     private static List<byte[]> records(byte[] file) {

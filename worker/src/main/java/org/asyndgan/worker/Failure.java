@@ -5,25 +5,25 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.JvmErrors;
 
 /**
- * The message for an exception that ended a worker.
+ * The error message for an exception that terminated a worker.
  *
- * @param sentence what happened, why, what to do; with the code of its section in docs/troubles.md
- * @param isExplained false for an exception nobody foresaw, whose stack trace is needed
+ * @param message what happened, why and what to do, with a code from docs/troubles.md
+ * @param isExplained false for an unexpected exception, whose stack trace must be logged
  */
-record Failure(String sentence, boolean isExplained) {
+record Failure(String message, boolean isExplained) {
 
-    /** Looks through wrappers for the first exception whose message was written for people. */
+    /** Searches the chain of causes for the first exception with a user-facing message. */
     static Failure of(String worker, Throwable thrown) {
         return JvmErrors.sentence(thrown)
                 .or(() -> CodedException.in(thrown).map(Throwable::getMessage))
-                .map(sentence -> new Failure(oneLine(sentence), true))
-                .orElseGet(() -> unforeseen(worker, thrown));
+                .map(message -> new Failure(oneLine(message), true))
+                .orElseGet(() -> unexpected(worker, thrown));
     }
 
-    private static Failure unforeseen(String worker, Throwable thrown) {
+    private static Failure unexpected(String worker, Throwable thrown) {
         return new Failure(
-                "The " + worker + " stopped on an error that was not foreseen: " + oneLine(String.valueOf(thrown))
-                        + ". Its state is that of the last snapshot: start it again, and if it comes back, report it with"
+                "The " + worker + " failed with an unexpected error: " + oneLine(String.valueOf(thrown))
+                        + ". Restart it to resume from the last snapshot. If the error recurs, report it with"
                         + " the log. (" + ErrorCode.UNEXPECTED + ")",
                 false);
     }

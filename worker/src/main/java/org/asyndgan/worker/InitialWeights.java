@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The weights of a safetensors file that a training begins with, instead of random ones.
+ * Pretrained weights from a safetensors file, used instead of random initialization.
  *
- * <p>At its first start a worker copies them into its state folder, and from then on it takes the copy. So a restart and a
- * replay begin with the same weights, whatever becomes of the file.
+ * <p>On its first start, a worker copies them to its state folder and then always uses the copy. Restarts and replays
+ * therefore start from the same weights, even if the original file changes.
  */
 public final class InitialWeights {
 
@@ -30,26 +30,26 @@ public final class InitialWeights {
     private final Path state;
     private final String setting;
     private final Optional<Path> given;
-    private final boolean makesCopy;
+    private final boolean writesCopy;
 
-    private InitialWeights(Path state, String setting, String file, boolean makesCopy) {
+    private InitialWeights(Path state, String setting, String file, boolean writesCopy) {
         this.state = state;
         this.setting = setting;
         this.given = Optional.ofNullable(file).filter(name -> !name.isBlank()).map(Path::of);
-        this.makesCopy = makesCopy;
+        this.writesCopy = writesCopy;
     }
 
     /**
-     * The initial weights of a worker.
+     * Returns the initial weights of a worker.
      *
-     * @param setting that names the file, for messages
+     * @param setting name of the setting that specifies the file, for error messages
      * @param file null or blank if the setting is not set
      */
     public static InitialWeights keptIn(Path state, String setting, String file) {
         return new InitialWeights(state, setting, file, true);
     }
 
-    /** As {@link #keptIn}, for a replay: no copy is made. */
+    /** Like {@link #keptIn}, but never writes a copy. Used for replays. */
     public static InitialWeights lookedUpIn(Path state, String setting, String file) {
         return new InitialWeights(state, setting, file, false);
     }
@@ -60,35 +60,35 @@ public final class InitialWeights {
     }
 
     /**
-     * Gives a network the weights of the copy or else of the file.
+     * Loads the weights into a network, from the copy if it exists and otherwise from the file.
      *
-     * @param shaping names of the settings that decide the network's shape, for messages
-     * @return the checksum of the weights, hexadecimal; nothing if there is neither copy nor file
-     * @throws WorkerException ADG-616 if the file cannot be read or is not finite, ADG-617 if it is another network's, ADG-618
-     *     if the training has begun without it, ADG-511 if the copy cannot be written
+     * @param shapeSettings names of the settings that determine the network's shape, for error messages
+     * @return the hexadecimal checksum of the weights; empty if there is neither a copy nor a file
+     * @throws WorkerException ADG-616 if the file is unreadable or not finite, ADG-617 if it belongs to another
+     *     network, ADG-618 if training has already started without it, ADG-511 if the copy cannot be written
      */
-    public Optional<String> assignTo(Parameters parameters, String shaping) {
+    public Optional<String> assignTo(Parameters parameters, String shapeSettings) {
         Path copy = state.resolve(COPY);
         boolean hasCopy = Files.exists(copy);
         if (!hasCopy && given.isEmpty()) {
             return Optional.empty();
         }
         Path file = hasCopy ? copy : given.get();
-        String subject = (hasCopy ? "The training began with " : setting + " names ") + file;
+        String subject = (hasCopy ? "Training started from " : setting + " names ") + file;
         NetworkFile weights = read(file, subject);
         try {
             StateDictionary.assignExactly(parameters, weights.tensors());
         } catch (IllegalArgumentException e) {
             throw new WorkerException(
                     ErrorCode.INITIAL_WEIGHTS_MISMATCH,
-                    subject + ", which does not fit. " + e.getMessage() + ". Set " + shaping
-                            + " as they were when these weights were trained, or name another file"
+                    subject + ", which does not match the network. " + e.getMessage() + ". Set " + shapeSettings
+                            + " to the values these weights were trained with, or use another file"
                             + (weights.run().isEmpty() ? "." : "; this one has " + weights.networkSettings() + "."),
                     e);
         }
         if (hasCopy) {
             given.ifPresent(named -> warnIfOther(named, weights));
-        } else if (makesCopy) {
+        } else if (writesCopy) {
             keep(weights, subject);
         }
         String checksum = Long.toHexString(parameters.checksum());
@@ -101,7 +101,7 @@ public final class InitialWeights {
         return Optional.of(state.resolve(COPY))
                 .filter(Files::exists)
                 .or(() -> given)
-                .map(file -> read(file, "The training begins with " + file).origin());
+                .map(file -> read(file, "Training starts from " + file).origin());
     }
 
     private static NetworkFile read(Path file, String subject) {
@@ -114,29 +114,29 @@ public final class InitialWeights {
             throw unusable(subject, e instanceof FileSystemException ? FileErrors.reason(e) : e.getMessage(), e);
         }
         if (weights.tensors().isEmpty()) {
-            throw unusable(subject, "it holds no tensor of 32-bit floats (F32)", null);
+            throw unusable(subject, "it contains no float32 (F32) tensors", null);
         }
         weights.tensors().forEach((name, tensor) -> {
             if (!tensor.isFinite()) {
-                throw unusable(subject, "its tensor " + name + " holds NaN or infinite numbers", null);
+                throw unusable(subject, "its tensor " + name + " contains NaN or infinite values", null);
             }
         });
         return weights;
     }
 
     private static WorkerException unusable(String subject, String why, Exception cause) {
-        String sentence = why.endsWith(".") ? why : why + ". Name one that ./asyndgan export wrote.";
+        String reason = why.endsWith(".") ? why : why + ". Use a file written by ./asyndgan export.";
         return new WorkerException(
-                ErrorCode.INITIAL_WEIGHTS_UNREADABLE, subject + ", which cannot be used: " + sentence, cause);
+                ErrorCode.INITIAL_WEIGHTS_UNREADABLE, subject + ", which cannot be used: " + reason, cause);
     }
 
     private void warnIfOther(Path file, NetworkFile copy) {
         try {
             if (!NetworkFile.read(file).tensors().equals(copy.tensors())) {
-                LOG.warn("Not used file={} because=\"the training began with other weights\" state={}", file, state);
+                LOG.warn("Ignored file={} because=\"training started from other weights\" state={}", file, state);
             }
         } catch (IOException e) {
-            LOG.debug("Not compared file={} because=\"{}\"", file, e.getMessage());
+            LOG.debug("Cannot compare file={} because=\"{}\"", file, e.getMessage());
         }
     }
 
@@ -144,9 +144,9 @@ public final class InitialWeights {
         if (SnapshotFolder.isUsed(state)) {
             throw new WorkerException(
                     ErrorCode.INITIAL_WEIGHTS_TOO_LATE,
-                    subject + ", but the training in the state folder " + state + " began with other weights: it has"
-                            + " snapshots and no " + COPY + ". Leave the setting out to go on with it, or take another"
-                            + " state folder and another run to begin anew.",
+                    subject + ", but the training in the state folder " + state + " started from other weights: it has"
+                            + " snapshots and no " + COPY + ". Remove the setting to resume it, or use a new state"
+                            + " folder and a new run to start over.",
                     null);
         }
         try {
@@ -155,7 +155,7 @@ public final class InitialWeights {
             throw new WorkerException(
                     ErrorCode.STATE_FOLDER_UNUSABLE,
                     "The initial weights cannot be copied to " + state + " (" + FileErrors.reason(e)
-                            + "). Free space or fix the folder's permissions.",
+                            + "). Free up disk space or fix the folder's permissions.",
                     e);
         }
     }

@@ -9,13 +9,13 @@ public final class MemoryCheck {
     private MemoryCheck() {}
 
     /**
-     * Compares with the heap's limit and with the memory of the machine or container.
+     * Compares an estimate with the heap limit and with the memory of the machine or container.
      *
-     * @throws WorkerException with one sentence if it is not enough
+     * @throws WorkerException if there is not enough memory
      */
-    public static void require(MemoryEstimate need) {
-        need.shortage().ifPresent(sentence -> {
-            throw new WorkerException(ErrorCode.OUT_OF_MEMORY, sentence + ".", null);
+    public static void require(MemoryEstimate estimate) {
+        estimate.shortage().ifPresent(message -> {
+            throw new WorkerException(ErrorCode.OUT_OF_MEMORY, message + ".", null);
         });
     }
 }

@@ -19,8 +19,8 @@ import org.asyndgan.worker.telemetry.EventType;
 import org.asyndgan.worker.telemetry.Telemetry;
 
 /**
- * Decides which run a worker works on: the named one, or else the latest that meets its conditions and is not done. For a
- * site the run must also be open and have topics for it. A role's {@link RunSelector} may choose among those runs instead.
+ * Selects a worker's run: the named one, or else the latest unfinished run that meets the worker's conditions. For a
+ * site, the run must also be open and have topics for that site. A role's {@link RunSelector} can override this.
  */
 @Singleton
 final class RunChoice {
@@ -35,7 +35,7 @@ final class RunChoice {
     private final Set<String> done = new HashSet<>();
     private final Map<String, Boolean> accepted = new HashMap<>();
     private final Map<String, Boolean> hasTopics = new HashMap<>();
-    private long topicsAskedAt = System.nanoTime();
+    private long topicsQueriedAt = System.nanoTime();
     private Optional<String> only;
 
     RunChoice(WorkerRole role, WorkerProperties properties, WorkerArguments arguments, Telemetry telemetry) {
@@ -46,8 +46,8 @@ final class RunChoice {
         this.telemetry = telemetry;
     }
 
-    /** @throws WorkerException ADG-505 if the named run does not fit */
-    Optional<RunSettings> among(RunCatalog catalog) {
+    /** Selects a run. Throws a {@link WorkerException} ADG-505 if the named run does not meet the conditions. */
+    Optional<RunSettings> select(RunCatalog catalog) {
         List<RunStatus> latestFirst = catalog.runs();
         if (role.site().isPresent()) {
             latestFirst.stream().filter(RunStatus::finished).forEach(status -> done(status.settings()));
@@ -70,7 +70,7 @@ final class RunChoice {
     }
 
     boolean staysWith(RunSettings run, RunCatalog catalog) {
-        return !role.followsLatestRun() || among(catalog).equals(Optional.of(run));
+        return !role.followsLatestRun() || select(catalog).equals(Optional.of(run));
     }
 
     void done(RunSettings run) {
@@ -87,8 +87,8 @@ final class RunChoice {
                 || role.selector().filter(RunSelector::isShutDown).isPresent();
     }
 
-    /** What the worker waits for while no run is chosen. */
-    String wanted() {
+    /** Describes what the worker is waiting for while no run is selected. */
+    String waitingFor() {
         return role.selector()
                 .flatMap(RunSelector::waitingFor)
                 .orElseGet(() -> "the generator to open "
@@ -96,11 +96,11 @@ final class RunChoice {
                         + role.site().map(site -> " with site " + site).orElse(""));
     }
 
-    /** A no is asked again after a while, because a site may be added to an open run. */
+    /** Negative results are rechecked every 5 seconds, because a site may be added to an open run. */
     private boolean hasTopics(RunSettings run, RunCatalog catalog) {
-        if (System.nanoTime() - topicsAskedAt > TOPIC_QUERY_NANOS) {
-            hasTopics.values().removeIf(yes -> !yes);
-            topicsAskedAt = System.nanoTime();
+        if (System.nanoTime() - topicsQueriedAt > TOPIC_QUERY_NANOS) {
+            hasTopics.values().removeIf(found -> !found);
+            topicsQueriedAt = System.nanoTime();
         }
         return role.site()
                 .map(site -> hasTopics.computeIfAbsent(run.name(), name -> catalog.hasTopicsFor(run, site)))
@@ -108,16 +108,16 @@ final class RunChoice {
     }
 
     private boolean accepts(RunSettings run) {
-        Optional<String> objection = arguments.unmetCondition(run);
-        if (objection.isPresent() && only.isPresent()) {
+        Optional<String> mismatch = arguments.unmetCondition(run);
+        if (mismatch.isPresent() && only.isPresent()) {
             throw new WorkerException(
-                    ErrorCode.RUN_MISMATCH, "Run " + run.name() + " does not fit. " + objection.get(), null);
+                    ErrorCode.RUN_MISMATCH, "Run " + run.name() + " does not match. " + mismatch.get(), null);
         }
-        objection.ifPresent(why -> telemetry
+        mismatch.ifPresent(why -> telemetry
                 .event(DECLINED)
                 .with("run", run.name())
                 .with("because", why)
                 .emit());
-        return objection.isEmpty();
+        return mismatch.isEmpty();
     }
 }

@@ -12,7 +12,7 @@ import org.asyndgan.worker.setting.WorkerProperties;
 import org.asyndgan.worker.telemetry.Telemetry;
 import org.asyndgan.worker.telemetry.WorkerHealth;
 
-/** What a {@link RunTask} works with, from the opening of a run until the task ends or the connection is lost. */
+/** The resources of a {@link RunTask}, valid until the task ends or the connection is lost. */
 public final class RunContext implements AutoCloseable {
 
     private final String kind;
@@ -56,7 +56,7 @@ public final class RunContext implements AutoCloseable {
         return StateFolder.open(properties.stateOf(run, worker), run);
     }
 
-    /** Publishes to the site's topic of events, or else to the centre's. */
+    /** Returns telemetry that publishes to the site's event topic, or to the centre's if this is not a site. */
     public Telemetry telemetry() {
         if (telemetry == null) {
             LossyOutbox<RunEvent> outbox =
@@ -70,14 +70,14 @@ public final class RunContext implements AutoCloseable {
         return local.health();
     }
 
-    /** Closes the resource with this context, in reverse order of the calls. */
+    /** Registers a resource to be closed with this context, in reverse order of registration. */
     public <T extends AutoCloseable> T own(T resource) {
         return resources.add(resource);
     }
 
     /**
-     * Ends the worker by an exception, with exit code 0, if it was asked to stop. For long work that the next start repeats,
-     * such as a recovery; {@link RunTask#stop} is not called.
+     * Aborts the worker with exit code 0 if a stop was requested; {@link RunTask#stop} is not called. Use it in long
+     * operations that the next start repeats, such as recovery.
      */
     public void checkStop() {
         if (stop.isRequested()) {

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.Optional;
 import org.asyndgan.core.protocol.RunSettings;
 
-/** A role's own choice of the run to work on, in place of the latest run that meets the worker's conditions. */
+/** A custom run selection that replaces the default: the latest run that meets the worker's conditions. */
 public interface RunSelector {
 
     /**
-     * Called before every turn of a task, and while there is none. A task whose run is no longer selected is left.
+     * Selects a run. Called before every poll and while idle. The worker leaves a run that is no longer selected.
      *
-     * @param open the runs that the worker is not done with, latest first, whether or not one run is named
+     * @param open the runs that the worker has not completed, latest first, even if one run is named
      */
     Optional<RunSettings> select(List<RunSettings> open);
 
-    /** What has to happen before a run is selected; empty if it is only that a run is opened. */
+    /** Describes what blocks the selection; empty if the worker is only waiting for a run to open. */
     Optional<String> waitingFor();
 
-    /** Whether the worker has to end, with exit code 0. */
+    /** Whether the worker must exit, with code 0. */
     boolean isShutDown();
 }

@@ -9,13 +9,14 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.RunSettings;
 
-/** The folder in which one worker keeps its state of one run. */
+/** The folder that holds one worker's state for one run. */
 public final class StateFolder {
 
     private StateFolder() {}
 
     /**
-     * Creates the folder, for its owner alone, with the run's settings as {@code run.json}. Later calls only compare, so they work on a full disk.
+     * Creates the folder with owner-only permissions and saves the run's settings as {@code run.json}. Later calls only
+     * compare the settings, so they succeed on a full disk.
      *
      * @throws WorkerException ADG-511 if it cannot be written, ADG-507 if it was created for other settings
      */
@@ -29,12 +30,12 @@ public final class StateFolder {
                 }
                 AtomicFile.write(file, written -> Files.writeString(written, run.toJson()));
             }
-            if (!holds(file, run)) {
+            if (!matches(file, run)) {
                 throw new WorkerException(
                         ErrorCode.RUN_NAME_REUSED,
-                        "Run " + run.name() + " now has other settings than " + file
-                                + ", but a run's settings never change."
-                                + " If the name was used again for a new run, move that folder away.",
+                        "Run " + run.name() + " has settings that differ from " + file
+                                + ", but a run's settings are immutable."
+                                + " If the name was reused for a new run, move or delete that folder.",
                         null);
             }
             return folder;
@@ -42,12 +43,12 @@ public final class StateFolder {
             throw new WorkerException(
                     ErrorCode.STATE_FOLDER_UNUSABLE,
                     "The folder " + folder + " cannot be written (" + FileErrors.reason(e)
-                            + "). Set --state to a folder that this process may write.",
+                            + "). Set --state to a writable folder.",
                     e);
         }
     }
 
-    private static boolean holds(Path file, RunSettings run) throws IOException {
+    private static boolean matches(Path file, RunSettings run) throws IOException {
         try {
             return RunSettings.fromJson(Files.readString(file)).equals(run);
         } catch (IllegalArgumentException e) {

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A request that a worker or a run stop, from Ctrl-C, SIGTERM, the end of the parent process, or a test.
+ * A request to stop a worker or a run, triggered by Ctrl-C, SIGTERM, the exit of the parent process, or a test.
  *
- * <p>Thread-safe. The worker completes its turn, saves its state and ends.
+ * <p>Thread-safe. The worker completes its current poll, saves its state and exits.
  */
 public final class StopSignal implements AutoCloseable {
 
@@ -18,25 +18,21 @@ public final class StopSignal implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicReference<String> reason = new AtomicReference<>("");
 
-    /** A signal that Ctrl-C and SIGTERM give; the process then waits until it is closed, at most a minute. */
+    /** Returns a signal triggered by Ctrl-C and SIGTERM. Shutdown waits up to a minute for it to be closed. */
     public static StopSignal ofThisProcess() {
         StopSignal stop = new StopSignal();
-        Runtime.getRuntime().addShutdownHook(new Thread(stop::endProcess, "stop-run"));
+        Runtime.getRuntime().addShutdownHook(new Thread(stop::onShutdown, "stop-run"));
         return stop;
     }
 
-    private void endProcess() {
-        request("the process was told to end");
+    private void onShutdown() {
+        request("the process received a termination signal");
         await(closed, SHUTDOWN_LIMIT);
     }
 
-    /**
-     * Asks for the end; only the first request counts.
-     *
-     * @param why completes the sentence "it stops because …"
-     */
-    public void request(String why) {
-        reason.compareAndSet("", why);
+    /** Requests a stop. Only the first reason is kept; it is logged after the word "because". */
+    public void request(String cause) {
+        reason.compareAndSet("", cause);
         requested.countDown();
     }
 
@@ -44,26 +40,26 @@ public final class StopSignal implements AutoCloseable {
         return requested.getCount() == 0;
     }
 
-    /** Why it is to stop; empty as long as nobody asked. */
+    /** Returns the reason for stopping; empty if no stop was requested. */
     public String reason() {
         return reason.get();
     }
 
-    /** Waits until somebody asks for the end, at most this long. */
-    public void await(Duration atMost) {
-        await(requested, atMost);
+    /** Waits until a stop is requested or the timeout elapses. */
+    public void await(Duration timeout) {
+        await(requested, timeout);
     }
 
-    private void await(CountDownLatch latch, Duration atMost) {
+    private void await(CountDownLatch latch, Duration timeout) {
         try {
-            boolean unused = latch.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
+            boolean unused = latch.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             request("its thread was interrupted");
         }
     }
 
-    /** Shutdown is complete: the process may end. */
+    /** Signals that shutdown is complete and the process may exit. */
     @Override
     public void close() {
         closed.countDown();

@@ -15,17 +15,17 @@ import org.asyndgan.worker.setting.WorkerProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A worker's process: settings, HTTP server, signals and exit code. All settings are checked before anything connects. */
+/** Runs a worker process: HTTP server, signals and exit code. All settings are checked before anything connects. */
 @Singleton
 public final class Worker {
 
-    /** The work is done, or the worker was asked to stop. */
+    /** Exit code: the work is done, or a stop was requested. */
     public static final int DONE = 0;
 
-    /** The worker cannot go on; one sentence on stderr says why. */
+    /** Exit code: the worker failed, and printed the reason to stderr. */
     public static final int FAILED = 1;
 
-    /** A newer worker of the same party has taken over. Restarting this one would replace that one in turn. */
+    /** Exit code: a newer worker of the same party has taken over. Restarting this one would fence the newer one. */
     public static final int REPLACED = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
@@ -56,8 +56,8 @@ public final class Worker {
     }
 
     /**
-     * Runs a worker on the calling thread until it is done, fails, or gets SIGTERM. After SIGTERM it completes its turn and
-     * saves its state, however long that takes.
+     * Runs a worker on the calling thread until it is done, fails, or receives SIGTERM. On SIGTERM it completes the
+     * current poll and saves its state, however long that takes.
      *
      * @param kind {@code generator}, {@code site}, {@code segmenter} or {@code live}; selects the {@link WorkerRole}
      * @param beans existing objects that the role can inject
@@ -75,15 +75,15 @@ public final class Worker {
         return code.join();
     }
 
-    /** The same, stopped by the given signal instead of SIGTERM. */
+    /** Like {@link #run}, but stops on the given signal instead of SIGTERM. */
     public static int runUntil(StopSignal stop, String kind, WorkerArguments arguments, Object... beans) {
         try {
             Object[] all = Stream.concat(Stream.of(stop), Stream.of(beans)).toArray();
             return Settings.withBean(kind, arguments, Worker.class, worker -> worker.work(kind), all);
-        } catch (Throwable e) { // Errors too: a missing native library is one.
+        } catch (Throwable e) { // Includes errors such as a missing native library.
             Failure failure = Failure.of(kind, e);
             (failure.isExplained() ? LOG.atDebug() : LOG.atError()).setCause(e).log("The worker failed");
-            System.err.println(failure.sentence());
+            System.err.println(failure.message());
             return CodedException.in(e)
                             .filter(it -> it.code() == ErrorCode.WORKER_FENCED)
                             .isPresent()
@@ -101,14 +101,14 @@ public final class Worker {
         serve();
         loop.run(kind);
         stop.await(http.linger());
-        LOG.info("Ended {} {}", kind, stop.isRequested() ? "because " + stop.reason() : "done=true");
+        LOG.info("Stopped {} {}", kind, stop.isRequested() ? "because " + stop.reason() : "done=true");
         return DONE;
     }
 
-    /** Halts with the worker's exit code, because the JVM's own after SIGTERM is 143. */
+    /** Halts with the worker's exit code; the JVM would exit with 143 after SIGTERM. */
     private static void terminate(StopSignal stop, CompletableFuture<Integer> code) {
         if (!code.isDone()) {
-            stop.request("the process was told to end");
+            stop.request("the process received a termination signal");
             Runtime.getRuntime().halt(code.join());
         }
     }
@@ -118,7 +118,7 @@ public final class Worker {
                 .parent()
                 .map(ProcessHandle::onExit)
                 .orElse(CompletableFuture.completedFuture(null))
-                .thenRun(() -> stop.request("the process that started it is gone"));
+                .thenRun(() -> stop.request("its parent process exited"));
     }
 
     private void serve() {
@@ -129,7 +129,7 @@ public final class Worker {
             throw new WorkerException(
                     ErrorCode.HTTP_BIND_FAILED,
                     "The HTTP server cannot listen on " + http.host() + ":" + http.port()
-                            + ". Set asyndgan.http.port to a port that is free, or to 0 to take any, and asyndgan.http.host"
+                            + ". Set asyndgan.http.port to a free port (0 picks one), and asyndgan.http.host"
                             + " to an address of this machine.",
                     e);
         }

@@ -4,7 +4,7 @@ import java.io.Serial;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
-/** A worker cannot go on; the message says what, why and what to do. */
+/** A fatal worker error. The message states what happened, why, and what to do. */
 public final class WorkerException extends CodedException {
 
     @Serial

@@ -16,10 +16,10 @@ import org.asyndgan.worker.telemetry.Telemetry;
 import org.slf4j.MDC;
 
 /**
- * A worker's life cycle: connect, wait for a run, work on it, go on to the next.
+ * A worker's life cycle: connect, wait for a run, work on it, and move on to the next.
  *
- * <p>When brokers or registry do not answer, at the start or later, it closes everything, waits, and begins again as after a
- * crash.
+ * <p>If the brokers or the registry are unreachable, the loop closes all connections, backs off, and recovers as it
+ * would after a crash.
  */
 @Singleton
 final class WorkerLoop {
@@ -32,7 +32,8 @@ final class WorkerLoop {
             .gauge("asyndgan.worker.waits", "waits")
             .health("has no connection: {because}", "brokers and registry");
     private static final EventType IDLE = EventType.info("idle").health("read the list of runs", "{waitingFor}");
-    private static final EventType OPENING = EventType.info("opening").health("chose run {run}", "its own recovery");
+    private static final EventType OPENING = EventType.info("opening").health("chose run {run}", "recovery to"
+            + " complete");
 
     private final WorkerRole role;
     private final WorkerProperties properties;
@@ -65,7 +66,7 @@ final class WorkerLoop {
         MDC.put("worker", kind);
         role.site().ifPresent(site -> MDC.put("site", site.slug()));
         connections.watch(link);
-        while (goesOn()) {
+        while (shouldContinue()) {
             try {
                 ClientCertificate.of(link.broker()).ifPresent(own -> own.requireValid(Instant.now()));
                 role.announce();
@@ -86,22 +87,22 @@ final class WorkerLoop {
         }
     }
 
-    private boolean goesOn() {
+    private boolean shouldContinue() {
         return !stop.isRequested() && !choice.isOver();
     }
 
     private void workOnRuns(String kind) {
         try (RunCatalog catalog = new RunCatalog(link)) {
             String waitingFor = "";
-            while (goesOn()) {
-                Optional<RunSettings> run = choice.among(catalog);
+            while (shouldContinue()) {
+                Optional<RunSettings> run = choice.select(catalog);
                 if (run.isPresent()) {
                     workOn(kind, run.get(), catalog);
                     waitingFor = "";
-                } else if (waitingFor.equals(choice.wanted())) {
+                } else if (waitingFor.equals(choice.waitingFor())) {
                     stop.await(MIN_PAUSE);
-                } else if (goesOn()) {
-                    waitingFor = choice.wanted();
+                } else if (shouldContinue()) {
+                    waitingFor = choice.waitingFor();
                     telemetry.event(IDLE).with("waitingFor", waitingFor).emit();
                 }
             }

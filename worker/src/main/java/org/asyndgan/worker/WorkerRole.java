@@ -3,13 +3,13 @@ package org.asyndgan.worker;
 import java.util.Optional;
 import org.asyndgan.core.protocol.SiteId;
 
-/** What one kind of worker does in a run. By default it works on one run: the one that is named, or else the latest. */
+/** The behaviour of one kind of worker. By default it works on a single run: the named one, or else the latest. */
 public interface WorkerRole {
 
     /** Connects to a run and recovers the worker's state. Called again after each lost connection. */
     RunTask open(RunContext context);
 
-    /** The site that the worker serves. A site takes part in one open run after the other, the latest first. */
+    /** The site that the worker serves. A site joins open runs one at a time, latest first. */
     default Optional<SiteId> site() {
         return Optional.empty();
     }
@@ -19,11 +19,11 @@ public interface WorkerRole {
         return site().isPresent();
     }
 
-    /** The role's own choice of runs, if it has one. It then also applies the worker's conditions and its named run. */
+    /** The role's custom run selection, if any. It must apply the worker's conditions and named run itself. */
     default Optional<RunSelector> selector() {
         return Optional.empty();
     }
 
-    /** Called at each connection, before a run is chosen. The generator creates its run here. */
+    /** Called on every connection, before a run is chosen. The generator creates its run here. */
     default void announce() {}
 }

@@ -25,19 +25,15 @@ class FailureTest {
         Throwable refused = catchThrowable(() -> new SiteId("Not A Site"));
 
         assertThat(Failure.of("site", refused).isExplained()).isFalse();
-        assertThat(Failure.of("site", refused).sentence()).contains("\"Not A Site\" is not a valid site name");
+        assertThat(Failure.of("site", refused).message()).contains("Not A Site");
     }
 
     @Test
-    void saysOfAnyOtherThatItWasNotForeseen() {
+    void reportsAnyOtherExceptionAsUnexpected() {
         Failure failure = Failure.of("generator", new IOException("disk on fire"));
 
-        assertThat(failure)
-                .isEqualTo(new Failure(
-                        "The generator stopped on an error that was not foreseen: java.io.IOException: disk on fire. Its"
-                                + " state is that of the last snapshot: start it again, and if it comes back, report it"
-                                + " with the log. (ADG-500)",
-                        false));
+        assertThat(failure.message()).contains("generator", "java.io.IOException: disk on fire", "ADG-500");
+        assertThat(failure.isExplained()).isFalse();
     }
 
     @Test

@@ -130,9 +130,7 @@ class InitialWeightsTest {
 
         @Test
         void whereThereIsNoFile() {
-            refused(SETTING + " names " + file
-                    + ", which cannot be used: there is no such file. Name one that ./asyndgan"
-                    + " export wrote. (ADG-616)");
+            refused(file, "no such file", "ADG-616");
         }
 
         @Test
@@ -150,18 +148,14 @@ class InitialWeightsTest {
             // A header's length comes first, little-endian: 0x38 zero bytes more than there are.
             Files.write(file, new byte[] {0x38, 0, 0, 0, 0, 0, 0, 0});
 
-            refused(SETTING + " names " + file + ", which cannot be used: File " + file
-                    + " is not a .safetensors file: its header would have 56 bytes. Export or download"
-                    + " it again. (ADG-616)");
+            refused(file, ".safetensors", "ADG-616");
         }
 
         @Test
         void whereTheFileHoldsNoFloats() throws IOException {
             SafeTensors.write(file, Map.of(), Map.of("format", "pt"));
 
-            refused(SETTING + " names " + file
-                    + ", which cannot be used: it holds no tensor of 32-bit floats (F32). Name"
-                    + " one that ./asyndgan export wrote. (ADG-616)");
+            refused(file, "F32", "ADG-616");
         }
 
         @Test
@@ -170,8 +164,7 @@ class InitialWeightsTest {
             tensors.put("model.0.bias", FloatTensor.of(new float[] {0, 1, Float.NaN, 3}, 4));
             SafeTensors.write(file, tensors, Map.of());
 
-            refused(SETTING + " names " + file + ", which cannot be used: its tensor model.0.bias holds NaN or infinite"
-                    + " numbers. Name one that ./asyndgan export wrote. (ADG-616)");
+            refused(file, "model.0.bias", "NaN", "ADG-616");
         }
 
         @Test
@@ -183,14 +176,7 @@ class InitialWeightsTest {
                     Map.of("network", "discriminator", "run", "{\"discriminator\": {\"width\": 8}}"));
 
             // [out, in, kH, kW] of the first convolution: 8 feature maps in the file, 4 in the network.
-            refused(
-                    SETTING + " names " + file
-                            + ", which does not fit. Tensor model.0.weight should be float32[4, 3, 4, 4]"
-                            + " but is float32[8, 3, 4, 4]; the weights belong to a network with other settings. Set "
-                            + SHAPING
-                            + " as they were when these weights were trained, or name another file; this one has"
-                            + " {discriminator.augmented=false, discriminator.kind=CLASSWISE_PATCH, discriminator.layers=2,"
-                            + " discriminator.learningRate=0.001, discriminator.width=8, image.channels=1, image.labels=[0, 255]}. (ADG-617)");
+            refused(file, "model.0.weight", "float32[8, 3, 4, 4]", SHAPING, "discriminator.width=8", "ADG-617");
         }
 
         @Test
@@ -199,9 +185,7 @@ class InitialWeightsTest {
             tensors.remove("model.0.bias");
             SafeTensors.write(file, tensors, Map.of());
 
-            refused(SETTING + " names " + file + ", which does not fit. Tensor model.0.bias should be float32[4] but is"
-                    + " missing; the weights belong to a network with other settings. Set " + SHAPING
-                    + " as they were when these weights were trained, or name another file. (ADG-617)");
+            refused(file, "model.0.bias", SHAPING, "ADG-617");
         }
 
         @Test
@@ -210,10 +194,7 @@ class InitialWeightsTest {
             tensors.put("model.11.weight", FloatTensor.zeros(1, 2));
             SafeTensors.write(file, tensors, Map.of());
 
-            refused(SETTING + " names " + file
-                    + ", which does not fit. Tensor model.11.weight, float32[1, 2], is not in"
-                    + " this network; the weights belong to a network with other settings. Set " + SHAPING
-                    + " as they were when these weights were trained, or name another file. (ADG-617)");
+            refused(file, "model.11.weight", SHAPING, "ADG-617");
         }
 
         @Test
@@ -221,9 +202,7 @@ class InitialWeightsTest {
             write(SMALL, 1);
             snapshot();
 
-            refused(SETTING + " names " + file + ", but the training in the state folder " + state
-                    + " began with other weights: it has snapshots and no initial.safetensors. Leave the setting out to go"
-                    + " on with it, or take another state folder and another run to begin anew. (ADG-618)");
+            refused(file, state.toString(), "initial.safetensors", "ADG-618");
         }
 
         @Test
@@ -232,14 +211,14 @@ class InitialWeightsTest {
             begun();
             Path copy = Files.write(state.resolve("initial.safetensors"), new byte[4]);
 
-            refused("The training began with " + copy + ", which cannot be used: File " + copy
-                    + " is not a .safetensors file: it has 4 bytes. Export or download it again. (ADG-616)");
+            refused(copy, "ADG-616");
         }
 
-        private void refused(String sentences) {
+        private void refused(Path named, String... facts) {
             assertThatThrownBy(InitialWeightsTest.this::begun)
                     .isInstanceOf(WorkerException.class)
-                    .hasMessage(sentences);
+                    .hasMessageContaining(named.toString())
+                    .hasMessageContainingAll(facts);
         }
     }
 

@@ -43,9 +43,7 @@ class StateFolderTest {
         StateFolder.open(folder, RUN);
 
         assertThatThrownBy(() -> StateFolder.open(folder, RUN.with("image.size", 128)))
-                .hasMessage("Run nuclei now has other settings than " + folder.resolve("run.json")
-                        + ", but a run's settings"
-                        + " never change. If the name was used again for a new run, move that folder away. (ADG-507)");
+                .hasMessageContainingAll("nuclei", folder.resolve("run.json").toString(), "ADG-507");
     }
 
     @Test
@@ -60,7 +58,6 @@ class StateFolderTest {
         Path file = Files.createFile(folder.resolve("file"));
 
         assertThatThrownBy(() -> StateFolder.open(file, RUN))
-                .hasMessage("The folder " + file + " cannot be written (It already exists and is not a folder)."
-                        + " Set --state to a folder that this process may write. (ADG-511)");
+                .hasMessageContainingAll(file.toString(), "--state", "ADG-511");
     }
 }

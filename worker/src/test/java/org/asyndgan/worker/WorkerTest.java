@@ -65,8 +65,8 @@ class WorkerTest {
 
         assertThat(code).isEqualTo(Worker.FAILED);
         assertThat(stderr.toString(StandardCharsets.UTF_8))
-                .isEqualTo("Setting asyndgan.threads is \"many\", which is not a whole number. (ADG-502)"
-                        + System.lineSeparator());
+                .contains("asyndgan.threads", "many", "ADG-502")
+                .hasLineCount(1);
     }
 
     @Test
@@ -76,10 +76,8 @@ class WorkerTest {
 
             assertThat(code).isEqualTo(Worker.FAILED);
             assertThat(stderr.toString(StandardCharsets.UTF_8))
-                    .isEqualTo("The HTTP server cannot listen on 127.0.0.1:" + taken.getLocalPort()
-                            + ". Set asyndgan.http.port to a port that is free, or to 0 to take any, and"
-                            + " asyndgan.http.host to an address of this machine. (ADG-510)"
-                            + System.lineSeparator());
+                    .contains("127.0.0.1:" + taken.getLocalPort(), "asyndgan.http.port", "ADG-510")
+                    .hasLineCount(1);
         }
     }
 

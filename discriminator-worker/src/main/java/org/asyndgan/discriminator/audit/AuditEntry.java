@@ -12,8 +12,8 @@ import java.util.TreeMap;
  * One line of a site's audit log. It never names a patient or a patient's file. Fields that do not apply are empty.
  *
  * @param at UTC, in ISO 8601
- * @param by {@value #WORKER}, or the name that a person has given and how they acted
- * @param sha256 of the run file
+ * @param by {@value #WORKER}, or the name that a person entered and the interface they used
+ * @param sha256 hash of the run file
  * @param runFile the text that {@code sha256} is the hash of
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -27,7 +27,7 @@ public record AuditEntry(
         Map<String, String> details,
         String runFile) {
 
-    /** The author of all entries that no person has caused. */
+    /** The author of all entries that were not caused by a person. */
     public static final String WORKER = "worker";
 
     public AuditEntry {
@@ -41,7 +41,7 @@ public record AuditEntry(
         runFile = Objects.requireNonNullElse(runFile, "");
     }
 
-    /** An entry of the current time that concerns no run. */
+    /** Creates an entry with the current time that refers to no run. */
     public static AuditEntry of(AuditEvent type, String by, String text) {
         return new AuditEntry(
                 Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(), type, by, "", "", text, Map.of(), "");

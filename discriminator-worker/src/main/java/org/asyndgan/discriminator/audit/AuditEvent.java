@@ -11,13 +11,13 @@ public enum AuditEvent {
     SEEN,
     /** A person has approved a run under the terms in the details. */
     APPROVED,
-    /** The worker has approved a run, because its policy says so. It counts only while the policy does. */
+    /** The worker has approved a run, as its policy allows. Valid only while automatic approval is enabled. */
     AUTO_APPROVED,
     /** A person has declined a run, or withdrawn its approval. */
     DECLINED,
     /** The site takes part in no run until {@link #RESUMED}. */
     PAUSED,
-    /** As {@link #PAUSED}, and the running worker ends. */
+    /** Like {@link #PAUSED}, but the running worker also exits. */
     SHUT_DOWN,
     RESUMED,
     /** The site's state in a run has changed. The text is what the centre is told. */
@@ -26,6 +26,6 @@ public enum AuditEvent {
     SENT,
     /** The run is finished, or no longer open to this site. */
     CLOSED,
-    /** Never written: stands for a line that cannot be parsed, such as one that a power failure has cut. */
+    /** Never written: stands for a line that cannot be parsed, such as one truncated by a power failure. */
     UNREADABLE
 }

@@ -43,15 +43,15 @@ public final class AuditLog {
 
     private boolean endsInPartialLine;
 
-    /** @param state the folder of all runs; the file is created there by the first entry */
+    /** Opens a site's log in a state folder. The file is created with the first entry. */
     public AuditLog(Path state, String site) {
         this.file = state.resolve(PREFIX + site + SUFFIX).toAbsolutePath();
     }
 
     /**
-     * The log that a site's worker has created in a state folder.
+     * Opens the log that a site's worker has created in a state folder.
      *
-     * @param site may be empty if the folder has the log of only one
+     * @param site may be empty if the folder contains only one site's log
      * @throws WorkerException ADG-435 unless exactly one log matches
      */
     public static AuditLog existing(Path state, Optional<String> site) {
@@ -64,8 +64,7 @@ public final class AuditLog {
                     ErrorCode.AUDIT_LOG_NOT_FOUND,
                     "The folder " + state.toAbsolutePath()
                             + (sites.isEmpty()
-                                    ? " has no audit log of a site. Give --state as the site's worker has it, and start the"
-                                            + " worker first."
+                                    ? " contains no audit log. Start the site's worker first, and use the same --state."
                                     : " has the audit logs of the sites " + sites + ". Choose one with --name."),
                     null);
         }
@@ -91,7 +90,7 @@ public final class AuditLog {
     }
 
     /**
-     * Returns when the entry is on disk.
+     * Appends an entry and returns once it is on disk.
      *
      * @throws WorkerException ADG-434 if it cannot be written; it then has no effect
      */
@@ -112,7 +111,7 @@ public final class AuditLog {
     /**
      * Appends an entry that must take effect even on a full disk, such as a pause.
      *
-     * @return false if it could not be written; it is then logged, and this object alone remembers it
+     * @return false if it could not be written; it is then logged, and kept only in memory
      */
     public synchronized boolean appendOrRemember(AuditEntry entry) {
         try {
@@ -120,7 +119,7 @@ public final class AuditLog {
             return true;
         } catch (WorkerException e) {
             LoggerFactory.getLogger(AuditLog.class)
-                    .warn("A restart will forget entry={} because={}", entry, e.getMessage());
+                    .warn("Not saved, and lost on restart: entry={} because={}", entry, e.getMessage());
             entries.add(entry);
             return false;
         }
@@ -152,7 +151,7 @@ public final class AuditLog {
     private void refresh() {
         try {
             long length = Files.exists(file) ? Files.size(file) : 0;
-            // After someone has moved the file away, the new one is read from its start.
+            // If the file was rotated, read the new one from the start.
             position = length < position ? 0 : position;
             endsInPartialLine = false;
             if (length > position) {
@@ -193,7 +192,7 @@ public final class AuditLog {
         return new WorkerException(
                 ErrorCode.AUDIT_LOG_UNUSABLE,
                 "The audit log at " + path + " cannot be " + verb + ": " + FileErrors.reason(cause)
-                        + ". Act as the user that runs the site's worker, and check the free space.",
+                        + ". Run the command as the same user as the site's worker, and check the free disk space.",
                 cause);
     }
 }

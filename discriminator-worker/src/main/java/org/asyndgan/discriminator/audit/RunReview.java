@@ -3,15 +3,16 @@ package org.asyndgan.discriminator.audit;
 import java.util.List;
 
 /**
- * What a person at the site reads before deciding on a run. The page and {@code asyndgan runs} show the same.
+ * The information for deciding on a run, shown by both the site's page and {@code asyndgan runs}.
  *
  * @param state the site's latest state in the run with its reason, or {@code closed}
- * @param decision the latest one, with its author and time; empty if there is none
- * @param isApprovable whether the run is open, within the policy, fits the site and is not approved under the current terms
+ * @param decision the latest decision, with its author and time; empty if there is none
+ * @param isApprovable whether the run is open, within the policy, fits the site and is not approved under the current
+ *     terms
  * @param isDeclinable whether the run is open and no person has declined it
  * @param summary what would leave the site, or why the site cannot join
  * @param comparedWith name of the last approved run; empty if there is none
- * @param differences from that run and the site's settings at that time, such as {@code steps: 10000 -> 20000}
+ * @param differences changes from that run and the site's settings at that time, such as {@code steps: 10000 -> 20000}
  */
 public record RunReview(
         String run,

@@ -33,9 +33,9 @@ public record SiteDecisions(AuditLog log) {
     /**
      * Approves a run under the terms of its latest review.
      *
-     * @param sha256 of the run file that the person has read
-     * @throws WorkerException ADG-436 if the site's latest run of this name has another hash or there is none, ADG-437 if the
-     *     site cannot join it, ADG-434 if the log cannot be written
+     * @param sha256 hash of the run file that the person has read
+     * @throws WorkerException ADG-436 if the site's latest run of this name has another hash or there is none, ADG-437
+     *     if the site cannot join it, ADG-434 if the log cannot be written
      */
     public void approve(String run, String sha256, String by) {
         AuditEntry seen = seen(run);
@@ -43,13 +43,13 @@ public record SiteDecisions(AuditLog log) {
             throw new WorkerException(
                     ErrorCode.RUN_NOT_SEEN,
                     "The run file of " + run + " does not have the SHA-256 " + sha256
-                            + ". Read it again with `asyndgan runs" + " show " + run + "`, and give the whole hash.",
+                            + ". Read it again with `asyndgan runs" + " show " + run + "`, and pass the full hash.",
                     null);
         }
         if (seen.details().isEmpty()) {
             throw new WorkerException(
                     ErrorCode.RUN_NOT_APPROVABLE,
-                    "An approval cannot make the site join run " + run + ": " + seen.text(),
+                    "Run " + run + " cannot be approved, because the site cannot join it: " + seen.text(),
                     null);
         }
         log.append(AuditEntry.of(AuditEvent.APPROVED, by, "")
@@ -60,7 +60,7 @@ public record SiteDecisions(AuditLog log) {
     /**
      * Declines a run, or withdraws its approval.
      *
-     * @param note stays at the site
+     * @param note a comment, which is never published
      * @throws WorkerException ADG-436 if the site has seen no such run, ADG-434 if the log cannot be written
      */
     public void decline(String run, String by, String note) {
@@ -73,9 +73,9 @@ public record SiteDecisions(AuditLog log) {
                         entry -> entry.type() == AuditEvent.SEEN && entry.run().equals(run))
                 .orElseThrow(() -> new WorkerException(
                         ErrorCode.RUN_NOT_SEEN,
-                        "The site has seen no run " + run + "; it has seen "
+                        "The site has not seen run " + run + "; known runs are "
                                 + reviews().stream().map(RunReview::run).toList()
-                                + ". A run appears once the centre has opened it and the site's worker runs.",
+                                + ". A run appears once the centre has opened it and the site's worker is running.",
                         null));
     }
 
@@ -118,7 +118,7 @@ public record SiteDecisions(AuditLog log) {
         return seen.values().stream().map(this::review).toList();
     }
 
-    /** @throws WorkerException ADG-436 if the site has seen no such run */
+    /** Returns the latest review of a run. Throws ADG-436 if the site has not seen the run. */
     public RunReview review(String run) {
         return review(seen(run));
     }

@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.DiscriminatorInput;
 
-/** The synthetic images that a page can ask for: whole recent batches, and single images from all of the run. Not thread-safe. */
+/**
+ * The synthetic images available to the page: recent batches, and single images from across the run. Not thread-safe.
+ */
 final class Gallery {
 
     static final int MAX_COUNT = 24;
@@ -24,7 +26,7 @@ final class Gallery {
     private Optional<Kept> latest = Optional.empty();
     private long spacing = 1;
 
-    /** Over {@value #MAX_COUNT} single images, every other one goes and half as many are taken from then on. */
+    /** Adds a batch. Above {@value #MAX_COUNT} single images, drops every other one and halves the sampling rate. */
     void offer(SyntheticBatch batch, long number, Instant at) {
         latest = Optional.of(
                 kept(batch, number, at, IntStream.range(0, batch.size()).boxed().toList()));
@@ -44,7 +46,7 @@ final class Gallery {
         return new Kept(new SiteView.Judged(number, batch.generatedBy().step(), at.toEpochMilli(), rows), images);
     }
 
-    /** The latest batch. The last {@value #PINNED} that were handed out here stay available. */
+    /** Returns the latest batch. The last {@value #PINNED} batches returned remain available. */
     Optional<SiteView.Judged> pinLatest() {
         latest.filter(batch -> !pinned.contains(batch)).ifPresent(pinned::addLast);
         if (pinned.size() > PINNED) {

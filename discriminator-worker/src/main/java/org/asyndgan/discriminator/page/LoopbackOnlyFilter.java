@@ -37,25 +37,25 @@ final class LoopbackOnlyFilter {
     @Nullable
     HttpResponse<String> filter(HttpRequest<?> request) {
         boolean isOpen = OPEN.contains(request.getPath());
-        if (!isOpen && !properties.dangerouslyOpenToOtherMachines() && !isOfThisMachine(request)) {
-            return refusal("A site's page shows real images and is for this machine alone. Open it at"
+        if (!isOpen && !properties.dangerouslyOpenToOtherMachines() && !isLoopback(request)) {
+            return refusal("A site's page shows real images and is only served to this machine. Open it at"
                     + " http://127.0.0.1:PORT/ here, or through an SSH tunnel. /health and /prometheus are open.");
         }
         boolean isReading =
                 request.getMethodName().equals("GET") || request.getMethodName().equals("HEAD");
         if (!isReading && !isFromThePage(request)) {
-            return refusal("Only the site's own page may change something.");
+            return refusal("Changes are only accepted from the site's own page.");
         }
         return null;
     }
 
-    private static HttpResponse<String> refusal(String sentence) {
+    private static HttpResponse<String> refusal(String message) {
         return HttpResponse.<String>status(HttpStatus.FORBIDDEN)
                 .contentType(MediaType.TEXT_PLAIN_TYPE)
-                .body(sentence + "\n");
+                .body(message + "\n");
     }
 
-    private static boolean isOfThisMachine(HttpRequest<?> request) {
+    private static boolean isLoopback(HttpRequest<?> request) {
         InetAddress from = request.getRemoteAddress().getAddress();
         return from != null && from.isLoopbackAddress();
     }

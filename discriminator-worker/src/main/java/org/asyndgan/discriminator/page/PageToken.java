@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** The page's CSRF token, new at each start. */
+/** The page's CSRF token, regenerated on every start. */
 @Requires(env = "site")
 @Singleton
 final class PageToken {
@@ -17,12 +17,12 @@ final class PageToken {
     private final String text;
 
     PageToken() {
-        byte[] drawn = new byte[BYTES];
-        new SecureRandom().nextBytes(drawn);
-        this.text = HexFormat.of().formatHex(drawn);
+        byte[] bytes = new byte[BYTES];
+        new SecureRandom().nextBytes(bytes);
+        this.text = HexFormat.of().formatHex(bytes);
     }
 
-    /** For the page alone. */
+    /** Returns the token, which must only be sent to the page. */
     String text() {
         return text;
     }

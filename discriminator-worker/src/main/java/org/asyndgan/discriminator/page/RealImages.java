@@ -9,11 +9,11 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 
 /**
- * The site's own images, for its own page alone.
+ * The site's real images, for display on its own page only.
  *
- * <p>Which one a synthetic image resembles most is decided by the mean squared difference of both at {@value #SIDE} x {@value
- * #SIDE} pixels: it shows whether the generator repeats a real image, not how good it is. At most {@value #MAX_COUNT} of the
- * site's images are looked at, once, when somebody asks for the first time. Thread-safe.
+ * <p>The most similar real image is found by mean squared error between {@value #SIDE} x {@value #SIDE} thumbnails.
+ * This detects copies, not image quality. Thumbnails of up to {@value #MAX_COUNT} images are computed on first use.
+ * Thread-safe.
  */
 final class RealImages {
 
@@ -27,30 +27,30 @@ final class RealImages {
         this.masks = masks;
     }
 
-    /** A synthetic image with the mask that it was drawn from. A morphed mask is not that of the real pair. */
-    TrainingSample synthetic(ScoredImage judged) {
-        return new TrainingSample(judged.image(), masks.labels(judged.mask()));
+    /** Returns a synthetic image with the mask it was generated from, which may be morphed. */
+    TrainingSample synthetic(ScoredImage scored) {
+        return new TrainingSample(scored.image(), masks.labels(scored.mask()));
     }
 
-    /** The real pair behind a mask, in the orientation in which the mask was used. */
+    /** Returns the real sample behind a mask, in the orientation in which the mask was used. */
     TrainingSample pair(MaskUse use) {
         return masks.pair(use);
     }
 
-    /** The real pair whose image a synthetic one resembles most, in the synthetic one's orientation. */
+    /** Returns the real sample most similar to a synthetic image, in the synthetic image's orientation. */
     TrainingSample nearest(ScoredImage synthetic) {
         int flip = synthetic.mask().flip();
-        FloatTensor wanted = thumbnail(new Dihedral(flip).inverse().of(synthetic.image()));
+        FloatTensor query = thumbnail(new Dihedral(flip).inverse().of(synthetic.image()));
         String best = synthetic.mask().mask();
-        double least = Double.POSITIVE_INFINITY;
+        double minDistance = Double.POSITIVE_INFINITY;
         for (Thumbnail one : thumbnails()) {
             double distance = 0;
-            for (int i = 0; i < wanted.size(); i++) {
-                double difference = wanted.at(i) - one.pixels().at(i);
+            for (int i = 0; i < query.size(); i++) {
+                double difference = query.at(i) - one.pixels().at(i);
                 distance += difference * difference;
             }
-            if (distance < least) {
-                least = distance;
+            if (distance < minDistance) {
+                minDistance = distance;
                 best = one.mask();
             }
         }
@@ -69,7 +69,7 @@ final class RealImages {
         return thumbnails;
     }
 
-    /** Means over the blocks of a grid, channel by channel. */
+    /** Downsamples each channel by average pooling. */
     private static FloatTensor thumbnail(FloatTensor image) {
         int channels = image.dim(0);
         int height = image.dim(1);

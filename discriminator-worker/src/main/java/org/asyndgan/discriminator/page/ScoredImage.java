@@ -4,7 +4,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.MaskUse;
 
 /**
- * A synthetic image with the mask it was drawn from.
+ * A synthetic image with the mask it was generated from.
  *
  * @param image in [-1, 1], shape [C, H, W]
  */

@@ -68,7 +68,7 @@ final class SiteController {
         return files.of(name);
     }
 
-    /** All but series and images. */
+    /** Returns everything except series and images. */
     @Get("/api/site")
     SiteStatus site() {
         return new SiteStatus(
@@ -90,26 +90,26 @@ final class SiteController {
         return view.series();
     }
 
-    /** @param kind mask, overlay, synthetic, real (of the same mask) or nearest */
+    /** Renders an image; {@code kind} is mask, overlay, synthetic, real (for the same mask) or nearest. */
     @Get("/api/images/{number}/{row}/{kind}.png")
     @Produces(MediaType.IMAGE_PNG)
     Optional<byte[]> image(@PathVariable long number, @PathVariable int row, @PathVariable String kind) {
-        return view.image(number, row).flatMap(judged -> view.real().flatMap(real -> drawn(judged, real, kind)));
+        return view.image(number, row).flatMap(scored -> view.real().flatMap(real -> render(scored, real, kind)));
     }
 
-    private static Optional<byte[]> drawn(ScoredImage judged, RealImages real, String kind) {
+    private static Optional<byte[]> render(ScoredImage scored, RealImages real, String kind) {
         return switch (kind) {
-            case "mask" -> Optional.of(png(Drawing.MASK, real.synthetic(judged)));
-            case "overlay" -> Optional.of(png(Drawing.OVERLAY, real.synthetic(judged)));
-            case "real" -> Optional.of(png(Drawing.IMAGE, real.pair(judged.mask())));
-            case "nearest" -> Optional.of(png(Drawing.IMAGE, real.nearest(judged)));
-            case "synthetic" -> Optional.of(png(Drawing.IMAGE, real.synthetic(judged)));
+            case "mask" -> Optional.of(png(Drawing.MASK, real.synthetic(scored)));
+            case "overlay" -> Optional.of(png(Drawing.OVERLAY, real.synthetic(scored)));
+            case "real" -> Optional.of(png(Drawing.IMAGE, real.pair(scored.mask())));
+            case "nearest" -> Optional.of(png(Drawing.IMAGE, real.nearest(scored)));
+            case "synthetic" -> Optional.of(png(Drawing.IMAGE, real.synthetic(scored)));
             default -> Optional.empty();
         };
     }
 
-    private static byte[] png(Drawing drawing, TrainingSample pair) {
-        return drawing.png(pair.labels(), pair.image().dim(0), EightBit.encode(pair.image()));
+    private static byte[] png(Drawing drawing, TrainingSample sample) {
+        return drawing.png(sample.labels(), sample.image().dim(0), EightBit.encode(sample.image()));
     }
 
     /** The runs that the site has seen, and its audit log without run files and without superseded counts. */
@@ -128,11 +128,7 @@ final class SiteController {
                         .toList());
     }
 
-    /**
-     * Answers 507 if a pause holds but could not be saved.
-     *
-     * @param choice take-part, pause or leave
-     */
+    /** Applies take-part, pause or leave. Returns 507 if a pause took effect but could not be saved. */
     @Post("/api/participation/{choice}")
     HttpStatus choose(@PathVariable String choice, @QueryValue(defaultValue = "") String by) {
         return switch (choice) {
@@ -170,15 +166,15 @@ final class SiteController {
         return (name.isBlank() ? "someone" : name.strip()) + " (page)";
     }
 
-    /** @param entries the latest first */
+    /** The audit view, with the latest entry first. */
     record Audit(String file, List<RunReview> runs, Map<String, String> refusals, List<AuditEntry> entries) {}
 
     /**
      * The status that the page polls.
      *
      * @param pause the entry that has paused the site; null if it is not paused
-     * @param waitingFor what has to come before the worker does more
-     * @param bytesSent by all Kafka clients of this process; null before they are there
+     * @param waitingFor what the worker is waiting for
+     * @param bytesSent total over all Kafka clients of this process; null until they exist
      * @param bytesReceived likewise
      */
     record SiteStatus(

@@ -9,8 +9,8 @@ import io.micronaut.core.bind.annotation.Bindable;
 /**
  * Settings of a site's own page.
  *
- * @param dangerouslyOpenToOtherMachines says that whoever reaches the port, not this machine alone, sees real images and may
- *     approve runs, pause the site or make it leave; there is no login
+ * @param dangerouslyOpenToOtherMachines lets anyone who can reach the port view real images, approve runs, and pause or
+ *     shut down the site; there is no login
  */
 @Context
 @Requires(env = "site")

@@ -14,9 +14,9 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.worker.page.Series;
 
 /**
- * What a site's page shows of the present run, in bounded memory.
+ * The state of the current run for a site's page, in bounded memory.
  *
- * <p>Thread-safe. Readers only copy a few numbers under the lock; they draw pictures and write to the network outside it.
+ * <p>Thread-safe. Readers hold the lock only to copy a few numbers; rendering and network I/O happen outside it.
  */
 @Singleton
 @Requires(env = "site")
@@ -28,7 +28,7 @@ public final class SiteView {
     private final Map<String, String> refusals = new TreeMap<>();
     private Shown shown = new Shown();
 
-    /** Notes why the site cannot join a run, or has raised an alarm in it. The message may name patients' files, which only the page may show. */
+    /** Records why the site declined a run or raised an alarm. The message may contain patient file names. */
     public synchronized void refusedRun(String run, String message) {
         refusals.put(run, message);
     }
@@ -37,12 +37,12 @@ public final class SiteView {
         return new TreeMap<>(refusals);
     }
 
-    /** Forgets the run, and lets go of its images. */
+    /** Clears the run and releases its images. */
     public synchronized void clear() {
         shown = new Shown();
     }
 
-    /** The worker connects to a run. Curves and pictures stay if it is the same run as before. */
+    /** Called when the worker connects to a run. Charts and images are kept if it is the same run as before. */
     public synchronized void opened(
             RunSettings run, SharedMasks masks, long parameters, boolean sendsRealScores, String ownSettings) {
         if (shown.facts != null && !shown.facts.run().equals(run.name())) {
@@ -64,15 +64,12 @@ public final class SiteView {
                 run.values());
     }
 
-    /** @param state taking part, finished or waiting for a run */
+    /** Sets the state: taking part, finished or waiting for a run. */
     public synchronized void state(String state) {
         shown.state = state;
     }
 
-    /**
-     * @param number the discriminator's steps after the batch
-     * @param values one for each curve
-     */
+    /** Records an answer, with the discriminator's step count after the batch and one value per chart series. */
     public synchronized void answered(SyntheticBatch batch, long number, Map<String, Double> values, Instant at) {
         shown.batches++;
         shown.images += batch.size();
@@ -141,7 +138,7 @@ public final class SiteView {
         long refused;
     }
 
-    /** @param settings the site's own, as {@code key=value} with spaces between, without secrets */
+    /** Facts about the run. {@code settings} lists the site's settings as {@code key=value}, without secrets. */
     record Facts(
             String run,
             String site,
@@ -154,7 +151,7 @@ public final class SiteView {
             String settings,
             Map<String, Object> runSettings) {}
 
-    /** All but curves and pictures, as the page's JSON. Unknown values are null; times are milliseconds since 1970. */
+    /** Everything except charts and images. Unknown values are null; times are epoch milliseconds. */
     record Summary(
             Facts facts,
             long now,
@@ -170,10 +167,10 @@ public final class SiteView {
             List<String> seriesNames) {}
 
     /**
-     * Rows of a batch that the page can ask for.
+     * The rows of a batch that the page can request.
      *
-     * @param number the discriminator's steps after the batch
-     * @param step of the generator that drew it
+     * @param number the discriminator's step count after the batch
+     * @param step the generator step that produced the batch
      */
     record Judged(long number, long step, long at, List<Integer> rows) {}
 }

@@ -5,30 +5,30 @@ import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
 
-/** Trains one site's discriminator and answers the generator's batches, in one run after the other. */
+/** Trains one site's discriminator and answers the generator's batches, one run at a time. */
 public final class DiscriminatorWorker {
 
     static final String KIND = "site";
 
     private DiscriminatorWorker() {}
 
-    /** Flags such as {@code --asyndgan.site.name=mercy} win over environment and files. */
+    /** Flags such as {@code --asyndgan.site.name=mercy} override the environment and files. */
     public static void main(String[] arguments) {
         System.exit(run(WorkerArguments.parse(arguments)));
     }
 
-    /** Runs until it is told to end, or until the end of the run if one is named. Returns the exit code. */
+    /** Runs until the process is stopped or, if a run is named, until that run ends. Returns the exit code. */
     public static int run(WorkerArguments arguments) {
         return Worker.run(KIND, arguments);
     }
 
     /**
-     * Writes to a folder what the site would publish by joining a run, and connects to nothing.
+     * Writes everything that the site would publish on joining a run to a folder, without connecting.
      *
-     * @param arguments whose run flags, over the defaults, describe the run
-     * @param folder missing or empty
-     * @return a summary for whoever decides about taking part
-     * @throws WorkerException ADG-424 if the folder holds something or cannot be written
+     * @param arguments their run flags, applied to the defaults, describe the run
+     * @param folder must be missing or empty
+     * @return a summary for the person who approves runs
+     * @throws WorkerException ADG-424 if the folder is not empty or cannot be written
      */
     public static String dryRun(WorkerArguments arguments, Path folder) {
         return Settings.withBean(KIND, arguments, DryRun.class, dryRun -> dryRun.write(folder.toAbsolutePath()));

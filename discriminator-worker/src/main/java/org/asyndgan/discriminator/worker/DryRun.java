@@ -44,16 +44,16 @@ import org.asyndgan.worker.setting.WorkerProperties;
 import org.asyndgan.worker.telemetry.Telemetry;
 
 /**
- * Writes what a site would publish by joining a run into a folder, so that people see it before it leaves.
+ * Writes everything that a site would publish on joining a run to a folder, so that it can be reviewed first.
  *
- * <p>The records are made by the same codecs as Kafka's. Nothing is charged; only the site's secret is made if it is missing.
+ * <p>It uses the same codecs as Kafka and spends no privacy budget. It creates the site's secret if that is missing.
  *
  * <ul>
- *   <li>{@code summary.txt}: sentences for whoever decides
- *   <li>{@code masks/ID.png}: each mask in colours, its palette's index the class; {@code masks.json}: their other fields
- *   <li>{@code manifest.json}, {@code events.json}: these records, whole
- *   <li>{@code later.txt}: the fields of what the site would write while it takes part
- *   <li>{@code settings.txt}, {@code run.json}: what all this follows from
+ *   <li>{@code summary.txt}: a summary for the person who approves runs
+ *   <li>{@code masks/ID.png}: each mask, with the class as palette index; {@code masks.json}: their other fields
+ *   <li>{@code manifest.json}, {@code events.json}: the complete records
+ *   <li>{@code later.txt}: the fields of the records that the site would send during training
+ *   <li>{@code settings.txt}, {@code run.json}: the settings used
  * </ul>
  */
 @Singleton
@@ -86,7 +86,7 @@ final class DryRun {
         this.local = local;
     }
 
-    /** Fills the folder and returns the summary. */
+    /** Writes the files and returns the summary. */
     String write(Path folder) {
         SiteImages images = SiteImages.read(properties, state, run, 0);
         byte[] secret = SiteSecret.keptIn(SiteSecret.file(state, site));
@@ -94,8 +94,8 @@ final class DryRun {
         Optional<PrivacyStatement> privacy = properties
                 .ledger()
                 .map(LedgerState::readOrEmpty)
-                .map(book -> LedgerAccount.plan(properties, images, book)
-                        .statement(book.epsilon(properties.privacyDelta())));
+                .map(ledgerState -> LedgerAccount.plan(properties, images, ledgerState)
+                        .statement(ledgerState.epsilon(properties.privacyDelta())));
         SiteManifest manifest = masks.manifest(
                 UUID.randomUUID().toString(), Participation.JOINED, properties.initialCopyCheck(), privacy);
         String summary = summary(manifest, images, folder);
@@ -121,9 +121,10 @@ final class DryRun {
     }
 
     private static void requireEmpty(Path folder) throws IOException {
-        try (Stream<Path> held = Files.list(Files.createDirectories(folder))) {
-            if (held.findAny().isPresent()) {
-                throw unusable(folder, "is not empty, and its files would be taken for what the site publishes", null);
+        try (Stream<Path> files = Files.list(Files.createDirectories(folder))) {
+            if (files.findAny().isPresent()) {
+                throw unusable(folder, "is not empty, and its files could be mistaken for what the site"
+                        + " publishes", null);
             }
         }
     }
@@ -164,13 +165,13 @@ final class DryRun {
                 "\n",
                 disclosure(properties, images, manifest),
                 policyVerdict(images),
-                "Other runs may ask for larger or more masks. To refuse them, start the site with --image-size "
+                "Other runs may request larger or more masks. To refuse them, start the site with --image-size "
                         + run.image().size() + " --image-views " + run.image().views() + " --image-fit "
                         + run.image().fit() + ".",
-                "All this is in " + folder
+                "The files are in " + folder
                         + ": the run (run.json), the masks (masks/, masks.json), the manifest (manifest.json),"
                         + " the first event (events.json) and the fields of later records (later.txt).",
-                "Nothing was sent and nothing connected.");
+                "No connection was made and nothing was sent.");
     }
 
     private String policyVerdict(SiteImages images) {
@@ -184,7 +185,7 @@ final class DryRun {
         }
     }
 
-    /** What leaves the site and what stays if it joins a run with this manifest, in sentences that name no file. */
+    /** Describes which data leaves the site if it joins a run with this manifest. The text contains no file names. */
     static String disclosure(SiteProperties properties, SiteImages images, SiteManifest manifest) {
         RunSettings run = images.run();
         int size = run.image().size();
@@ -197,28 +198,33 @@ final class DryRun {
                         + (images.patients().isEmpty()
                                 ? "; manifest.csv does not name a patient for each. The policy therefore counts each image as one patient"
                                 : " of " + counted(images.patientCount(), "patient"))
-                        + ". Each mask is " + size + " x " + size + " pixels of " + run.classes() + " classes.",
+                        + ". Each mask is " + size + " x " + size + " pixels with " + run.classes() + " classes.",
                 "It would also publish these counts of masks and images, and its state.",
-                "For each batch of synthetic images it would then send a gradient, and now and then an event. The run has "
+                "For each batch of synthetic images it would then send a gradient, and occasionally an event. The"
+                        + " run has "
                         + counted(run.steps(), "step") + ".",
                 properties.sendRealScores()
-                        ? "It also sends how it judges its real images and how long it computed (send-real-scores)."
-                        : "It keeps how it judges its real images and how long it computed: these fields are sent empty.",
+                        ? "It also sends the losses and scores of its real images, and its compute times"
+                                + " (send-real-scores)."
+                        : "It does not send the losses and scores of its real images, or its compute times: these"
+                                + " fields stay empty.",
                 switch (properties.effectiveCopyCheck()) {
                     case PAUSE ->
-                        "If a synthetic image copies a real one, it pauses and tells the centre that, but not which image.";
+                        "If a synthetic image copies a real one, it pauses and notifies the centre, without"
+                                + " identifying the image.";
                     case REPORT ->
-                        "If a synthetic image copies a real one, it tells the centre that, but not which image, and goes on (copy-check).";
+                        "If a synthetic image copies a real one, it notifies the centre, without identifying the"
+                                + " image, and continues (copy-check).";
                     case OFF ->
                         "It does not compare synthetic images with its real ones (copy-check, or differential privacy).";
                 },
                 privacy(manifest),
                 "What stays at the site: its images, " + (manifest.morphed() ? "its own masks, " : "")
-                        + "the network that judges images, names of files, ids of patients, and which mask belongs to which image.");
+                        + "the discriminator, file names, patient ids, and which mask belongs to which image.");
     }
 
-    private static String privacy(SiteManifest presented) {
-        return presented
+    private static String privacy(SiteManifest manifest) {
+        return manifest
                 .privacy()
                 .map(statement -> "Its images are protected by differential privacy: " + statement.words() + ", for "
                         + counted(statement.units(), statement.unit()) + ". The masks are not.")
@@ -234,24 +240,24 @@ final class DryRun {
     private String later() {
         return Stream.of(topics.gradients(site), topics.events(site), topics.dead(site))
                 .map(topic -> topic.kind().schema())
-                .map(schema -> schema.getName() + ": " + schema.getDoc() + "\n" + explained(schema, "  "))
+                .map(schema -> schema.getName() + ": " + schema.getDoc() + "\n" + describe(schema, "  "))
                 .collect(Collectors.joining("\n"));
     }
 
-    private static String explained(Schema schema, String indent) {
+    private static String describe(Schema schema, String indent) {
         return switch (schema.getType()) {
             case RECORD ->
                 schema.getFields().stream()
                         .map(field -> indent + field.name() + ": " + field.doc() + "\n"
-                                + explained(field.schema(), indent + "  "))
+                                + describe(field.schema(), indent + "  "))
                         .collect(Collectors.joining());
             case UNION ->
-                schema.getTypes().stream().map(one -> explained(one, indent)).collect(Collectors.joining());
+                schema.getTypes().stream().map(one -> describe(one, indent)).collect(Collectors.joining());
             default -> "";
         };
     }
 
-    /** @param file that holds the record's bytes, if it has any */
+    /** Converts a record to a map, replacing any binary field by the name of the file that contains it. */
     private static Map<String, Object> fields(SpecificRecord record, String file) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (Schema.Field field : record.getSchema().getFields()) {
@@ -274,7 +280,7 @@ final class DryRun {
     private static WorkerException unusable(Path folder, String why, IOException cause) {
         return new WorkerException(
                 ErrorCode.DRY_RUN_FOLDER,
-                "Folder " + folder + " of the dry run " + why + ". Name another with --dry-run.",
+                "Folder " + folder + " of the dry run " + why + ". Specify another with --dry-run.",
                 cause);
     }
 }

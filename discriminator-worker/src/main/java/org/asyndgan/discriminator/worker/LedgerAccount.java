@@ -16,10 +16,10 @@ import org.asyndgan.core.site.InputHashChain;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.worker.WorkerException;
 
-/** One run's share of a site's privacy budget. The ledger, which spans all runs, pays. */
+/** Charges one run's steps to the site's privacy ledger, which spans all runs. */
 final class LedgerAccount implements PrivacyAccount, AutoCloseable {
 
-    /** Steps planned beyond the run's, for answers that the generator drops and blocks that crashes lose. */
+    /** Extra steps to plan for: answers that the generator drops, and prepaid blocks that are lost in crashes. */
     private static final long SPARE_STEPS = 64;
 
     private static final double SPARE_SHARE = 0.02;
@@ -32,7 +32,7 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
     private final KeyedRandom keyedRandom;
     private final PrivacyLedger ledger;
 
-    /** Opens the ledger for this process alone. The secret of the noise lies beside it and never follows from a seed. */
+    /** Opens the ledger exclusively. The noise secret is stored next to it and is never derived from a seed. */
     LedgerAccount(Path folder, String run, DpSgdSettings training) {
         this.training = training;
         this.run = run;
@@ -41,10 +41,11 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
     }
 
     /**
-     * Plans the least noise with which a run stays within what earlier runs have left of the budget. A run that was charged
-     * before keeps its noise.
+     * Computes the minimum noise that keeps a run within the remaining budget. A resumed run keeps its noise.
      *
-     * @throws WorkerException ADG-425 if too little is left
+     * <p>It plans for all steps even in async mode, because a site cannot know what share of them it will answer.
+     *
+     * @throws WorkerException ADG-425 if too little budget remains
      */
     static DpSgdSettings plan(SiteProperties properties, SiteImages images, LedgerState book) {
         RunSettings run = images.run();
@@ -73,8 +74,8 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
     static WorkerException spent(PrivacyStatement statement) {
         return new WorkerException(
                 ErrorCode.BUDGET_SPENT,
-                "Too little is left of the site's privacy budget: " + statement.words()
-                        + ". The site takes part again if it is started with a larger --privacy-epsilon.",
+                "The site's remaining privacy budget is too small: " + statement.words()
+                        + ". To take part again, restart the site with a larger --privacy-epsilon.",
                 null);
     }
 

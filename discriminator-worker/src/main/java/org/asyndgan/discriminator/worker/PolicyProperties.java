@@ -13,12 +13,15 @@ import org.asyndgan.worker.setting.Flag;
 @ConfigurationProperties(PolicyProperties.PREFIX)
 public record PolicyProperties(
         @Flag(
-                        "Who approves a run within the policy: a person, with `asyndgan runs` or on the site's page, or the worker."
-                                + " DANGEROUSLY_UNCHECKED also turns the policy off; it is for data that the centre may see.")
+                        "How runs within the policy are approved: manually (`asyndgan runs` or the site's page) or"
+                                + " automatically."
+                                + " DANGEROUSLY_UNCHECKED also disables the policy; use it only for data that the"
+                                + " centre may see.")
                 @Bindable(defaultValue = "MANUAL")
                 Approval approval,
         @Flag(
-                        "Declines all runs if the training images are of fewer patients. Unless all are named, images are counted.")
+                        "Minimum number of patients required to join a run. If any patient id is missing, images are"
+                                + " counted.")
                 @Bindable(defaultValue = "10")
                 @Min(1)
                 int minPatients,

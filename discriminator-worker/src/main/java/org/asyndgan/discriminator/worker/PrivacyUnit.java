@@ -1,10 +1,10 @@
 package org.asyndgan.discriminator.worker;
 
-/** What differential privacy protects. */
+/** The unit of data that differential privacy protects. */
 public enum PrivacyUnit {
-    /** An image. All images of a patient together are protected less. */
+    /** One image. The guarantee is weaker for a patient with several images. */
     IMAGE,
 
-    /** A patient, with all images. */
+    /** All images of one patient. */
     PATIENT
 }

@@ -6,7 +6,7 @@ import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 
-/** Keeps the totals of what a site has sent in one run in its audit log, across restarts. */
+/** Records in the audit log how much a site has sent in one run, across restarts. */
 final class SentCounts {
 
     private final SiteDecisions decisions;
@@ -28,7 +28,7 @@ final class SentCounts {
         this.recorded = atStart;
     }
 
-    /** Appends the totals if they have changed. The arguments count from the creation of this object. */
+    /** Appends the totals if they have changed. The arguments are counts since this object was created. */
     void record(long answers, long events) {
         Map<String, String> totals = Map.of(
                 "masks",

@@ -25,20 +25,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A site's images, read as one run asks.
+ * A site's images, loaded with the settings of one run.
  *
- * @param patients of the training images, in their order; empty unless all are named
- * @param names of their files, in the same order; only the site's page may show them
- * @param heapBytes that they take at most
+ * @param patients the patient id of each training image; empty if any is missing
+ * @param names the file name of each training image; only the site's page may show them
+ * @param heapBytes upper bound of their heap usage
  */
 record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, List<String> names, long heapBytes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
 
     /**
-     * Lists the site's files, and checks what does not depend on a run.
+     * Lists the site's files and runs the checks that do not depend on a run.
      *
-     * @param state folder of all runs; volumes are cut into slices there
+     * @param state the state folder, where volumes are converted to slices
      */
     static SiteFolder list(SiteProperties properties, Path state) {
         if (properties
@@ -46,7 +46,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
                 .filter(ledger -> ledger.startsWith(state.toAbsolutePath().normalize()))
                 .isPresent()) {
             throw SettingsException.refused(
-                    "privacy-ledger " + properties.privacyLedger() + " lies within the state folder " + state
+                    "privacy-ledger " + properties.privacyLedger() + " is inside the state folder " + state
                             + ", which may be deleted or restored from a backup; put the ledger elsewhere");
         }
         LabelMapping mapping =
@@ -59,29 +59,27 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
         if (properties.privacyUnit() == PrivacyUnit.PATIENT
                 && patientsIn(folder).isEmpty()) {
             throw SettingsException.refused("privacy-unit=patient needs the patient of every training image; add a"
-                    + " column patient to manifest.csv, or set privacy-unit=image, which protects less");
+                    + " column patient to manifest.csv, or set privacy-unit=image, which is a weaker guarantee");
         }
         if (properties.privacyEpsilon() != null
                 && properties.privacyUnit() == null
                 && patientsIn(folder).isEmpty()
                 && !folder.patients(Split.TRAIN).isEmpty()) {
             throw SettingsException.refused("manifest.csv names the patient of some training images but not of all, so"
-                    + " differential privacy cannot protect patients; name the missing ones, or set privacy-unit=image,"
-                    + " which protects less");
+                    + " differential privacy cannot protect patients; add the missing ids, or set privacy-unit=image,"
+                    + " which is a weaker guarantee");
         }
         return folder;
     }
 
-    /**
-     * @param heldBytes of the heap that another run's images take meanwhile
-     * @throws CodedException if memory or files do not fit the run
-     */
+    /** Loads the images, or throws a {@link CodedException}. Another run's images occupy {@code heldBytes}. */
     static SiteImages read(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
         SiteFolder folder = list(properties, state);
         long masks = (long) folder.pairs(Split.TRAIN).size() * run.image().views();
         if (masks > MaskLibrary.maxMasksOfASite(run)) {
-            throw SettingsException.refused("The site would share " + masks + " masks, but the generator takes "
+            throw SettingsException.refused("The site would share " + masks + " masks, but the generator accepts"
+                    + " at most "
                     + MaskLibrary.maxMasksOfASite(run)
                     + " of this size; use fewer images, or a run with fewer --image-views");
         }
@@ -103,8 +101,8 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
     }
 
     /**
-     * An error of {@link #list} or {@link #read} as it may appear in logs and in {@code /health}. The messages of the code that
-     * reads images name files and patients, so only the error's code is kept, and not the cause.
+     * Sanitizes an error from {@link #list} or {@link #read} for logs and {@code /health}. Messages from the image
+     * readers contain file names and patient ids, so only the error code is kept.
      */
     static CodedException withoutFileNames(SiteProperties properties, RuntimeException error) {
         boolean isSafe = error instanceof SettingsException
@@ -116,12 +114,12 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
         return new WorkerException(
                 CodedException.in(error).map(CodedException::code).orElse(ErrorCode.RUN_UNSUITABLE),
                 "The files in " + properties.data()
-                        + " cannot be used, or do not fit the run. Logs name no patient's file:"
-                        + " `asyndgan inspect` prints the details, and so does `asyndgan site --dry-run` with the run's file.",
+                        + " cannot be used, or do not fit the run. Logs omit patient file names. For details, run"
+                        + " `asyndgan inspect`, or `asyndgan site --dry-run` with the run file.",
                 null);
     }
 
-    /** Each image counts as one patient unless all are named. */
+    /** Counts each image as one patient if any patient id is missing. */
     long patientCount() {
         return patients.isEmpty()
                 ? dataset.trainSize()

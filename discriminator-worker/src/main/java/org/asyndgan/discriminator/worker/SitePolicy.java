@@ -18,7 +18,8 @@ import org.asyndgan.worker.setting.Settings;
 /**
  * The runs that a site may join: allowed values for run settings, and a minimum number of patients.
  *
- * <p>The centre chooses a run's settings, and some of them decide how much an answer tells about single images.
+ * <p>The centre chooses a run's settings, and some of them determine how much an answer reveals about individual
+ * images.
  */
 final class SitePolicy {
 
@@ -27,7 +28,7 @@ final class SitePolicy {
             // Each step is a query, and more steps let the networks memorise.
             "steps=1..50000",
             "batchSize=1..16",
-            // With a low rate the discriminator stands still while it is queried; with a high one it follows the last
+            // At a low rate the discriminator barely changes between queries; at a high rate it overfits the last
             // image.
             "discriminator.learningRate=0.0001..0.002",
             "discriminator.width=1..64",
@@ -38,17 +39,14 @@ final class SitePolicy {
             "image.size=32..256",
             "image.views=1..32");
 
-    /** Replace defaults at a site with differential privacy, whose guarantee does not depend on the network. */
+    /** Overrides for a site with differential privacy, whose guarantee does not depend on the network. */
     static final List<String> DIFFERENTIAL_PRIVACY_RULES = List.of("discriminator.kind=any");
 
     private final Map<String, Rule> rules = new LinkedHashMap<>();
     private final PolicyProperties properties;
     private final UnaryOperator<RunSettings> runFlags;
 
-    /**
-     * @param runFlags the site's run flags; each is a further rule that allows one value
-     * @throws org.asyndgan.worker.setting.SettingsException ADG-503 if a rule cannot be parsed or names no run setting
-     */
+    /** Creates the policy; each run flag adds a rule that allows one value. Throws ADG-503 for an invalid rule. */
     SitePolicy(PolicyProperties properties, boolean hasDifferentialPrivacy, UnaryOperator<RunSettings> runFlags) {
         this.properties = properties;
         this.runFlags = runFlags;
@@ -75,17 +73,17 @@ final class SitePolicy {
         return texts;
     }
 
-    /** @throws WorkerException ADG-430 if settings of the run are not allowed. The message may leave the site */
+    /** Throws ADG-430 if a run setting is not allowed. The message may be sent to the centre. */
     void check(RunSettings run) {
         List<String> violations = new ArrayList<>();
         Optional<Map<String, Object>> flagged = flagged(run);
         run.values().forEach((path, value) -> {
             Object wanted = flagged.map(values -> values.get(path)).orElse(value);
             if (rules.containsKey(path) && !rules.get(path).allows().test(value)) {
-                violations.add(path + " is " + value + ", allowed is "
+                violations.add(path + " is " + value + ", but must be "
                         + rules.get(path).allowed());
             } else if (!wanted.equals(value)) {
-                violations.add(path + " is " + value + ", allowed is " + wanted);
+                violations.add(path + " is " + value + ", but must be " + wanted);
             }
         });
         if (flagged.isEmpty()) {
@@ -107,7 +105,9 @@ final class SitePolicy {
         }
     }
 
-    /** @throws WorkerException ADG-431 if the site has too few patients. The message may leave the site, so it has no count */
+    /**
+     * Throws ADG-431 if the site has too few patients. The message may be sent to the centre, so it omits the count.
+     */
     void checkPatients(long patients) {
         if (approval() != Approval.DANGEROUSLY_UNCHECKED && patients < properties.minPatients()) {
             throw new WorkerException(
@@ -117,7 +117,7 @@ final class SitePolicy {
         }
     }
 
-    /** @param allowed {@code any}, {@code MIN..MAX} with both ends included, or values separated by slashes */
+    /** A rule that allows {@code any} value, an inclusive range {@code MIN..MAX}, or slash-separated values. */
     private record Rule(String path, String allowed, Predicate<Object> allows) {
 
         static Rule parse(String text) {
@@ -146,7 +146,7 @@ final class SitePolicy {
             String[] ends = allowed.split("\\.\\.", 2);
             String number = "-?\\d+(\\.\\d+)?([eE]-?\\d{1,3})?";
             if (!ends[0].matches(number) || !ends[1].matches(number) || compare(ends[0], ends[1]) > 0) {
-                throw new IllegalArgumentException("'" + text + "' has no range; give two numbers, the lower first");
+                throw new IllegalArgumentException("'" + text + "' is not a valid range; use MIN..MAX");
             }
             return value -> compare(ends[0], value) <= 0 && compare(value, ends[1]) <= 0;
         }

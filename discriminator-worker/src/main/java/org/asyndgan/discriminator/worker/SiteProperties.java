@@ -18,44 +18,45 @@ import org.asyndgan.worker.setting.Flag;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 
-/** A site's own settings. The run file has none of them, and a kit may set only the name. */
+/** A site's local settings. They are not part of the run file, and a kit may set only the name. */
 @Introspected
 @ConfigurationProperties(SiteProperties.PREFIX)
 public record SiteProperties(
         @Flag(label = "SITE", value = "Name of the site.") @Nullable String name,
-        @Flag(label = "DIR", value = "Folder with images/ and labels/ of this site.") @Nullable String data,
+        @Flag(label = "DIR", value = "Folder that contains this site's images/ and labels/.") @Nullable String data,
         @Flag(
                         label = "RULE",
                         value = "Maps this site's label values to the run's, such as 255=1 or 1-65535=1 (a range).")
                 @Nullable
                 List<String> labelMap,
-        @Flag("Takes part although inspect finds something that makes a score mean little.")
+        @Flag("Joins runs even if inspect reports warnings that make scores unreliable.")
                 @Bindable(defaultValue = "false")
                 boolean ignoreWarnings,
-        @Flag("The masks that it shares. Morphed ones are mixed and warped, so that none is a patient's.")
+        @Flag("Which masks to share. Morphed masks are mixed and warped, so that none belongs to a patient.")
                 @Bindable(defaultValue = "OWN")
                 MaskSource maskSource,
-        @Flag("Also sends losses and scores of real images, and computing times.") @Bindable(defaultValue = "false")
+        @Flag("Also sends losses and scores of real images, and compute times.") @Bindable(defaultValue = "false")
                 boolean sendRealScores,
         @Flag("What the site does if a synthetic image copies a real one. The check is off under differential privacy.")
                 @Bindable(defaultValue = "PAUSE")
                 CopyCheck.Mode copyCheck,
-        @Flag(label = "E", value = "Turns differential privacy on: the budget of all runs on these images together.")
+        @Flag(label = "E", value = "Enables differential privacy, with this total budget for all runs on these images.")
                 @Nullable
                 @Positive
                 Double privacyEpsilon,
-        @Flag(label = "D", value = "Delta of that budget, well below one over the number of units.")
+        @Flag(label = "D", value = "Delta of the privacy budget; should be well below 1 / number of units.")
                 @Bindable(defaultValue = "1e-5")
                 @Positive
                 @DecimalMax(value = "1", inclusive = false)
                 double privacyDelta,
-        @Flag("What is protected; patients if manifest.csv names one for each image.") @Nullable
+        @Flag("Unit of privacy. Defaults to PATIENT if manifest.csv lists a patient for every image.") @Nullable
                 PrivacyUnit privacyUnit,
         @Flag("Expected number of units sampled per private step; all units if there are fewer.")
                 @Bindable(defaultValue = "8")
                 @Min(1)
                 int privacyBatch,
-        @Flag(label = "DIR", value = "Folder of the privacy ledger: one for all runs, outside the state folder.")
+        @Flag(label = "DIR", value = "Folder for the privacy ledger, shared by all runs. Must be outside the state"
+                + " folder.")
                 @Nullable
                 String privacyLedger) {
 
@@ -72,7 +73,7 @@ public record SiteProperties(
         if (privacyEpsilon == null) {
             if (privacyUnit != null || privacyLedger != null) {
                 throw SettingsException.refused("privacy-unit or privacy-ledger is set, but without privacy-epsilon"
-                        + " the site has no differential privacy; set privacy-epsilon, or leave them out");
+                        + " the site has no differential privacy; set privacy-epsilon, or remove them");
             }
         } else if (sendRealScores) {
             throw SettingsException.refused(
@@ -83,12 +84,12 @@ public record SiteProperties(
         }
     }
 
-    /** The copy check in force: an alarm would tell the centre something that epsilon does not cover. */
+    /** The effective copy check. It is off under differential privacy, because epsilon does not cover an alarm. */
     CopyCheck.Mode effectiveCopyCheck() {
         return privacyEpsilon == null ? copyCheck : CopyCheck.Mode.OFF;
     }
 
-    /** What the site's manifest says of the copy check when it joins. */
+    /** The copy check status that the site reports when it joins. */
     CopyCheckStatus initialCopyCheck() {
         return effectiveCopyCheck() == CopyCheck.Mode.OFF ? CopyCheckStatus.OFF : CopyCheckStatus.NO_ALARM;
     }

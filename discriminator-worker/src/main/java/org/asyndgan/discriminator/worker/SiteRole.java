@@ -46,7 +46,7 @@ import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reviews runs against a site's policy and data, and puts the site's parts together for the run that it joins. */
+/** Reviews runs against a site's policy and data, and assembles the site's components for the run that it joins. */
 @Singleton
 @Requires(env = DiscriminatorWorker.KIND)
 final class SiteRole implements WorkerRole, SiteRuns.Site {
@@ -65,12 +65,12 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private final SiteRuns runs;
     private Optional<SiteImages> lastRead = Optional.empty();
 
-    /** Of the images of the open run; 0 between runs. */
+    /** Heap used by the images of the open run; 0 between runs. */
     private long heldBytes;
 
     private Optional<LedgerAccount> account = Optional.empty();
 
-    /** Fails at once for settings or folders that no run could work with. */
+    /** Fails fast if the settings or folders are unusable for any run. */
     SiteRole(
             SiteProperties properties,
             PolicyProperties policyProperties,
@@ -95,12 +95,12 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         this.secret = SiteSecret.keptIn(SiteSecret.file(state, properties.site()));
         this.decisions = decisions;
         this.runs = new SiteRuns(this, decisions, policy.approval(), Optional.ofNullable(worker.run()), health);
-        Map<String, String> inForce = new TreeMap<>(SettingsLine.entries(properties, policyProperties));
-        policy.rules().forEach((path, allowed) -> inForce.put("policy." + path, allowed));
+        Map<String, String> effective = new TreeMap<>(SettingsLine.entries(properties, policyProperties));
+        policy.rules().forEach((path, allowed) -> effective.put("policy." + path, allowed));
         decisions
                 .log()
                 .appendOrRemember(
-                        AuditEntry.of(AuditEvent.STARTED, AuditEntry.WORKER, "").withDetails(inForce));
+                        AuditEntry.of(AuditEvent.STARTED, AuditEntry.WORKER, "").withDetails(effective));
     }
 
     @Override
@@ -118,7 +118,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         runs.reconnected();
     }
 
-    /** The policy comes first, so that a run outside it makes the site read no file. */
+    /** Checks the policy first, so that no file is read for a run that violates it. */
     @Override
     public SiteRuns.Review review(RunSettings run) {
         try {
@@ -156,7 +156,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         }
     }
 
-    /** A run whose topics have been deleted must not end the work on another. */
+    /** Only logs most failures: a run whose topics were deleted must not stop the work on another run. */
     @Override
     public void publish(RunSettings run, Participation participation, boolean onlyIfFirst) {
         try (SiteLink topics = new SiteLink(link, run, properties.site())) {
@@ -167,7 +167,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             if (e.isRetriable() || e.code() == ErrorCode.WORKER_FENCED) {
                 throw e;
             }
-            LOG.warn("Cannot tell the centre the site's state run={} because={}", run.name(), e.getMessage());
+            LOG.warn("Cannot publish the site's state run={} because={}", run.name(), e.getMessage());
         }
     }
 
@@ -180,11 +180,11 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             }
         } catch (CodedException e) {
             runs.giveUp(context.run(), e);
-            LOG.warn("Gave up run={} because={}", context.run().name(), e.getMessage());
+            LOG.warn("Abandoned run={} because={}", context.run().name(), e.getMessage());
             view.state("waiting for a run");
             view.refusedRun(context.run().name(), e.getMessage());
         }
-        // The run is no longer selected, so this task is left at once.
+        // The run is no longer selected, so this task is closed immediately.
         return () -> 0;
     }
 

@@ -38,10 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SiteRuns implements RunSelector {
 
-    /**
-     * Codes of the errors that concern one run and recur at each start: other masks, other images or settings, divergence, the
-     * limit of answers, and a name that an earlier run had.
-     */
+    /** Errors that affect only one run and would recur on every restart. */
     private static final Set<ErrorCode> ERRORS_OF_ONE_RUN = EnumSet.of(
             ErrorCode.OTHER_MASKS_SHARED,
             ErrorCode.OTHER_TRAINING,
@@ -60,15 +57,14 @@ final class SiteRuns implements RunSelector {
     private final Optional<AuditEntry> pauseAtStart;
     private final Map<RunSettings, OpenRun> runs = new LinkedHashMap<>();
 
-    /** The run whose task is open. The task has to end as soon as the state in it is not JOINED. */
+    /** The run whose task is open. The task must end as soon as the site's state in that run is not JOINED. */
     private Optional<RunSettings> active = Optional.empty();
 
-    /** The inputs and the result of the last selection; empty if it has to be made again. */
+    /** The inputs and the result of the last selection; empty if it must be recomputed. */
     private Optional<Selection> selection = Optional.empty();
 
     private boolean isShutDown;
 
-    /** @param onlyRun the run that the worker was started for, if any */
     SiteRuns(Site site, SiteDecisions decisions, Approval approval, Optional<String> onlyRun, WorkerHealth health) {
         this.site = site;
         this.decisions = decisions;
@@ -79,7 +75,7 @@ final class SiteRuns implements RunSelector {
         this.pauseAtStart = decisions.pause();
     }
 
-    /** @throws WorkerException ADG-505 if the site cannot join the only run, after it has told the centre */
+    /** Selects a run. If the site cannot join the named run, notifies the centre and throws ADG-505. */
     @Override
     public Optional<RunSettings> select(List<RunSettings> open) {
         if (active.filter(run -> state(run) != JOINED).isPresent()) {
@@ -138,13 +134,13 @@ final class SiteRuns implements RunSelector {
             }
             if (onlyRun.isPresent() && run.review instanceof Refusal refusal) {
                 throw new WorkerException(
-                        ErrorCode.RUN_MISMATCH, "Run " + settings.name() + " does not fit. " + refusal.message(), null);
+                        ErrorCode.RUN_MISMATCH, "Cannot join run " + settings.name() + ". " + refusal.message(), null);
             }
         }
         return selected;
     }
 
-    /** Another worker of this site may serve that run, and a manifest would replace it. */
+    /** Publishes only a first manifest, because a later one would fence another worker that serves this run. */
     private void ignore(OpenRun run) {
         if (run.published == null) {
             run.published = new Participation(LEFT, "the site's worker was started for another run");
@@ -183,7 +179,7 @@ final class SiteRuns implements RunSelector {
             return new Participation(LEFT, "shut down by someone at the site");
         }
         if (pause.isPresent()) {
-            // What a person has noted stays at the site.
+            // An operator's note is never published.
             boolean isByWorker = pause.get().by().equals(AuditEntry.WORKER);
             return new Participation(PAUSED, isByWorker ? pause.get().text() : "paused by someone at the site");
         }
@@ -235,7 +231,7 @@ final class SiteRuns implements RunSelector {
     }
 
     /**
-     * Reviews the selected run again, because files or budget may have changed since, and makes it the active one.
+     * Reviews the selected run again, because files or budget may have changed, and makes it the active one.
      *
      * @return false if the site may no longer join it
      */
@@ -252,7 +248,7 @@ final class SiteRuns implements RunSelector {
         return run.target.is(JOINED);
     }
 
-    /** The active run's task is closed. */
+    /** Called when the active run's task is closed. */
     void deactivate() {
         active = Optional.empty();
         selection = Optional.empty();
@@ -263,13 +259,13 @@ final class SiteRuns implements RunSelector {
         return runs.containsKey(settings) ? runs.get(settings).state.state() : LEFT;
     }
 
-    /** The state in which the loop has to leave a run that is no longer selected. */
+    /** The state that the loop must publish when it leaves a run that is no longer selected. */
     Participation target(RunSettings settings) {
         OpenRun run = runs.get(settings);
         return run.state.is(JOINED) ? run.target : run.state;
     }
 
-    /** The loop is about to publish a state. A pause that it has chosen itself holds for all runs until a person resumes. */
+    /** Called before the loop publishes a state. An automatic pause applies to all runs until a person resumes. */
     void changing(RunSettings settings, Participation next) {
         OpenRun run = runs.get(settings);
         if (next.is(PAUSED) && !next.equals(run.target)) {
@@ -280,9 +276,9 @@ final class SiteRuns implements RunSelector {
     }
 
     /**
-     * Gives up the active run if the error concerns only this run, and tells the centre its code.
+     * Abandons the active run if the error affects only that run, and reports the error code to the centre.
      *
-     * @throws CodedException the error itself if it has to end the worker: it is another one, or the worker has no other run
+     * @throws CodedException the same error, if it is not specific to the run or the worker has no other run
      */
     void giveUp(RunSettings settings, CodedException error) {
         if (ERRORS_OF_ONE_RUN.contains(error.code())) {
@@ -293,7 +289,7 @@ final class SiteRuns implements RunSelector {
         }
     }
 
-    /** Called at each connection: a manifest may have been lost with the previous one. */
+    /** Called on every connection, because a manifest may have been lost with the previous one. */
     void reconnected() {
         runs.values().forEach(run -> run.published = null);
         selection = Optional.empty();
@@ -315,7 +311,7 @@ final class SiteRuns implements RunSelector {
         return isShutDown;
     }
 
-    /** What this class needs of the site's data and of its connection. */
+    /** Access to the site's data and connection. */
     interface Site {
 
         /** Checks a run against the site's policy, data, memory and budget. */
@@ -330,7 +326,7 @@ final class SiteRuns implements RunSelector {
     /**
      * The site can join.
      *
-     * @param summary what would leave the site
+     * @param summary describes the data that would leave the site
      * @param terms what an approval is bound to besides the run file; not empty
      */
     record Offer(String summary, Map<String, String> terms) implements Review {}
@@ -338,7 +334,7 @@ final class SiteRuns implements RunSelector {
     /**
      * The site cannot join.
      *
-     * @param message for the site's own logs; it names no patient's file
+     * @param message for the site's own logs; contains no patient file names
      */
     record Refusal(Participation participation, String message) implements Review {}
 

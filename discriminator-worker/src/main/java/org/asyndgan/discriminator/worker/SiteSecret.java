@@ -16,8 +16,8 @@ import org.asyndgan.worker.WorkerException;
 /**
  * 32 random bytes in a file that only its owner may read.
  *
- * <p>Ids of masks, morphs and the choice of real pairs follow from a site's secret. It is the same in all runs, so a new run
- * draws no new morphs of the same masks.
+ * <p>Mask ids, morphs and the sampling of real images are derived from this secret. It is the same in all runs, so a
+ * new run does not reveal new morphs of the same masks.
  */
 public final class SiteSecret {
 
@@ -25,17 +25,12 @@ public final class SiteSecret {
 
     private SiteSecret() {}
 
-    /**
-     * Sets a site's secret, for repeatable runs on one machine.
-     *
-     * @param state folder of all runs
-     * @throws WorkerException ADG-411 if the file cannot be written
-     */
+    /** Sets a site's secret in a state folder, for reproducible local runs. Throws ADG-411 if writing fails. */
     public static void write(Path state, SiteId site, byte[] secret) {
         write(file(state, site), secret);
     }
 
-    /** @throws WorkerException ADG-411 if the site's secret in this folder of all runs is missing or damaged */
+    /** Reads a site's secret from a state folder. Throws ADG-411 if it is missing or corrupt. */
     public static byte[] read(Path state, SiteId site) {
         return read(file(state, site));
     }
@@ -44,7 +39,7 @@ public final class SiteSecret {
         return state.resolve("site-" + site + ".secret");
     }
 
-    /** Reads the secret, which is drawn first if the file is missing. */
+    /** Reads the secret, generating it first if the file is missing. */
     static byte[] keptIn(Path file) {
         if (!Files.exists(file)) {
             byte[] fresh = new byte[BYTES];
@@ -58,7 +53,7 @@ public final class SiteSecret {
         try {
             String text = Files.readString(file).strip();
             if (!text.matches("\\p{XDigit}{" + 2 * BYTES + "}")) {
-                throw unusable(file, "it does not hold " + 2 * BYTES + " hexadecimal digits", null);
+                throw unusable(file, "it does not contain " + 2 * BYTES + " hexadecimal digits", null);
             }
             return HexFormat.of().parseHex(text);
         } catch (IOException e) {
@@ -74,10 +69,10 @@ public final class SiteSecret {
                         }
                         : new FileAttribute<?>[0];
         try {
-            AtomicFile.write(file, beside -> {
-                Files.deleteIfExists(beside);
+            AtomicFile.write(file, temporary -> {
+                Files.deleteIfExists(temporary);
                 Files.writeString(
-                        Files.createFile(beside, ownerOnly), HexFormat.of().formatHex(secret));
+                        Files.createFile(temporary, ownerOnly), HexFormat.of().formatHex(secret));
             });
         } catch (IOException e) {
             throw unusable(file, FileErrors.reason(e), e);
@@ -87,7 +82,8 @@ public final class SiteSecret {
     private static WorkerException unusable(Path file, String why, Exception cause) {
         return new WorkerException(
                 ErrorCode.SECRET_UNUSABLE,
-                "The secret " + file + " cannot be used: " + why + ". Check its folder's rights, or restore it from a"
+                "The secret " + file + " cannot be used: " + why + ". Check the folder's permissions, or restore"
+                        + " it from a"
                         + " backup; with a new secret the site can take part in new runs only.",
                 cause);
     }

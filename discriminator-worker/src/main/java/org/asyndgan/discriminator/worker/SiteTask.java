@@ -6,7 +6,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.worker.RunTask;
 
-/** A site's loop while the site is joined. Any other state ends the task; to take part again, the site opens a new one. */
+/** Runs a site's loop while the site is joined. Any other state ends the task; rejoining opens a new one. */
 record SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRuns runs) implements RunTask {
 
     @Override

@@ -22,12 +22,12 @@ import org.asyndgan.worker.telemetry.EventType;
 import org.asyndgan.worker.telemetry.Telemetry;
 
 /**
- * Reports what a site does. Log and page stay at the site and hold everything. Events leave it and metrics may, so they hold
- * what real images decide only with {@code send-real-scores}.
+ * Reports a site's activity. The log and the page are local and show everything. Events and metrics may leave the site,
+ * so they include values computed from real images only with {@code send-real-scores}.
  */
 final class SiteTelemetry implements SiteObserver {
 
-    private static final String BATCHES = "batches of the generator";
+    private static final String BATCHES = "batches from the generator";
 
     private static final EventType STARTED =
             withBudget(EventType.info("started").published().health("joined at position {position}", BATCHES));
@@ -53,7 +53,7 @@ final class SiteTelemetry implements SiteObserver {
             .counter("asyndgan.site.snapshot.failures", "site")
             .problem("snapshots", "{reason}");
     private static final EventType RETIRED =
-            EventType.warn("retired").published().health("gave the run up: {code}", "another run");
+            EventType.warn("retired").published().health("abandoned the run: {code}", "another run");
     private static final EventType FINISHED =
             EventType.info("finished").published().health("finished after step {step}", "another run");
     private static final EventType STOPPED = EventType.info("stopped").published();
@@ -70,7 +70,7 @@ final class SiteTelemetry implements SiteObserver {
     /** Answers that an earlier process sent after its last snapshot, and so did not count. */
     private long replayed;
 
-    /** @param onSent takes the numbers of answers and of events so far, at each snapshot and at the end */
+    /** Creates the telemetry. {@code onSent} receives the answer and event counts at each snapshot and at the end. */
     SiteTelemetry(
             SiteProperties properties,
             Telemetry telemetry,
@@ -143,7 +143,7 @@ final class SiteTelemetry implements SiteObserver {
                 .emit();
     }
 
-    /** @param image the words for the real image */
+    /** Describes an alarm; {@code image} is how the text refers to the real image. */
     static String explain(CopyCheck.Alarm alarm, String image) {
         String what =
                 switch (alarm.kind()) {
@@ -152,8 +152,9 @@ final class SiteTelemetry implements SiteObserver {
                 };
         return String.format(
                 Locale.ROOT,
-                "%s%s: the correlation beyond the mask is %.2f, and the threshold %.2f. The generator may have memorised it,"
-                        + " or someone may be reconstructing it. Ask the centre before the site goes on. ("
+                "%s%s: the correlation not explained by the mask is %.2f (threshold %.2f). The generator may have"
+                        + " memorised it,"
+                        + " or someone may be reconstructing it. Contact the centre before you resume the site. ("
                         + ErrorCode.COPY_ALARM + ")",
                 what,
                 image,

@@ -11,23 +11,23 @@ const events = {
   UNREADABLE: 'unreadable line',
 };
 
-function folded(title, ...children) {
+function collapsible(title, ...children) {
   const details = element('details');
   details.append(element('summary', title), ...children);
   return details;
 }
 
 function button(text, action) {
-  const made = element('button', text);
-  made.type = 'button';
-  made.addEventListener('click', action);
-  return made;
+  const created = element('button', text);
+  created.type = 'button';
+  created.addEventListener('click', action);
+  return created;
 }
 
 function list(lines) {
-  const made = element('ul');
-  made.append(...lines.map((line) => element('li', line)));
-  return made;
+  const created = element('ul');
+  created.append(...lines.map((line) => element('li', line)));
+  return created;
 }
 
 function card(review, refusal, decide) {
@@ -37,31 +37,31 @@ function card(review, refusal, decide) {
   const comparison = review.comparedWith
     ? `Differences from the last approved run, ${review.comparedWith}:${review.differences.length ? '' : ' none.'}`
     : 'The site has approved no other run.';
-  const made = folded(
+  const created = collapsible(
     `${review.run} – ${review.state}`,
     list(review.summary.split('\n')),
     ...(refusal && refusal !== review.summary ? [element('p', refusal, 'alert')] : []),
     element('p', comparison),
     list(review.differences),
-    folded(`Run file, SHA-256 ${review.sha256}`, element('pre', review.runFile)),
+    collapsible(`Run file, SHA-256 ${review.sha256}`, element('pre', review.runFile)),
     element('p', review.decision ? `Last decision: ${review.decision}.` : 'Nobody has decided yet.', 'note'),
     buttons);
-  made.className = 'run';
-  made.open = review.state === 'awaiting approval';
-  return made;
+  created.className = 'run';
+  created.open = review.state === 'awaiting approval';
+  return created;
 }
 
 function row(entry) {
   const details = Object.entries(entry.details ?? {}).map(([name, value]) => `${name}: ${value}`);
   const lines = [...(entry.text?.split('\n') ?? []), ...details, ...(entry.type === 'SENT' || entry.type === 'STATE' || !entry.sha256 ? [] : [`SHA-256: ${entry.sha256}`])];
   const what = element('td', undefined, 'text wraps');
-  what.append(lines.length > 3 ? folded(`${lines.length} details`, list(lines)) : lines.join(', '));
-  const made = element('tr');
-  made.append(...[entry.at?.slice(0, 19).replace('T', ' '), events[entry.type], entry.run, entry.by].map((text) => element('td', text ?? '', 'text')), what);
-  return made;
+  what.append(lines.length > 3 ? collapsible(`${lines.length} details`, list(lines)) : lines.join(', '));
+  const created = element('tr');
+  created.append(...[entry.at?.slice(0, 19).replace('T', ' '), events[entry.type], entry.run, entry.by].map((text) => element('td', text ?? '', 'text')), what);
+  return created;
 }
 
-/** Renders only what has changed, so that what a reader has unfolded stays open. */
+/** Renders only what has changed, so that expanded sections stay open. */
 export function showAudit(audit, decide) {
   find('no-run').hidden = audit.runs.length > 0;
   for (const review of audit.runs.toReversed()) {

@@ -5,7 +5,7 @@ import { bytes, duration, element, number, save } from './format.js';
 import { cell, overlay, picture, sized } from './pictures.js';
 
 const find = (id) => document.getElementById(id);
-const chart = new Chart(find('chart'), { height: 260, label: 'Numbers of the discriminator over the generator\'s steps' });
+const chart = new Chart(find('chart'), { height: 260, label: 'Discriminator metrics by generator step' });
 const every = 2000;
 
 let site;
@@ -20,12 +20,12 @@ let isLost = false;
 let hasLeft = false;
 
 const kinds = {
-  discriminatorLoss: 'loss of the discriminator',
-  adversarialLoss: 'loss of the generator at this site',
+  discriminatorLoss: 'discriminator loss',
+  adversarialLoss: 'generator loss at this site',
   realScore: 'score of your images (1 is real)',
   fakeScore: 'score of synthetic images (1 is real)',
   gradientNorm: 'norm of the gradients sent',
-  computeMillis: 'time of one answer, ms',
+  computeMillis: 'compute time per answer (ms)',
 };
 
 async function request(path, options) {
@@ -89,10 +89,10 @@ function show() {
 function showState() {
   const badge = find('badge');
   const tone = { 'taking part': 'good', finished: 'good' }[site?.state] ?? 'warn';
-  const text = isLost ? (hasLeft ? 'left, the worker has ended' : 'no answer from the worker') : site.state;
+  const text = isLost ? (hasLeft ? 'left; the worker has exited' : 'no response from the worker') : site.state;
   if (badge.textContent !== text) badge.textContent = text;
   badge.className = `badge ${isLost ? 'bad' : tone}`;
-  find('age').textContent = !site?.judged ? '' : `last batch judged ${duration(Math.max(0, Date.now() - clockSkew - site.judged.at))} ago`;
+  find('age').textContent = !site?.judged ? '' : `last batch scored ${duration(Math.max(0, Date.now() - clockSkew - site.judged.at))} ago`;
   for (const id of ['pause', 'take-part', 'leave']) find(id).disabled = isLost;
 }
 
@@ -100,37 +100,37 @@ function showPart() {
   const isPaused = Boolean(worker.pause);
   find('pause').hidden = isPaused;
   find('take-part').hidden = !isPaused;
-  find('part-note').textContent = `Waits for ${worker.waitingFor}.`;
+  find('part-note').textContent = `Waiting for ${worker.waitingFor}.`;
 }
 
 const questions = {
-  pause: ['Pause this site?', 'The site leaves the run for a while: its state is saved, nothing is read or sent, no other run is joined. The run goes on'
-    + ' without it and its journal says so. The pause lasts until you end it here, also after a restart.', 'Pause'],
-  leave: ['Leave the run?', 'The site saves its state, says that it leaves, and its worker ends, this page with it. The run goes on'
-    + ' without it. What was sent stays sent. A worker that is started again stays paused until you end the pause here.', 'Leave'],
+  pause: ['Pause this site?', 'The site saves its state, stops reading and sending, and joins no other run. The run continues'
+    + ' without it and records the pause in its journal. The site stays paused until you resume it, even after a restart.', 'Pause'],
+  leave: ['Leave the run?', 'The site saves its state, notifies the centre, and shuts down its worker and this page. The run continues'
+    + ' without it. Data already sent cannot be recalled. After a restart, the site stays paused until you resume it.', 'Leave'],
 };
 
-/** Returns whether the worker has taken the decision. */
+/** Returns whether the worker accepted the decision. */
 async function post(path, parameters, done) {
   const query = new URLSearchParams({ ...parameters, by: find('by').value });
-  let isTaken = true;
+  let isAccepted = true;
   try {
     await request(`${path}?${query}`, { method: 'POST', headers: { 'X-AsynDGAN-Token': worker.token } });
     find('answer').textContent = done;
   } catch (failure) {
-    isTaken = failure.cause === 507;
+    isAccepted = failure.cause === 507;
     find('answer').textContent = {
       409: failure.message,
-      507: 'The choice holds, but it could not be saved, so a restart would forget it. See the log, then choose again.',
-    }[failure.cause] ?? 'The worker did not take the choice. Load the page again.';
+      507: 'The change is in effect but could not be saved, so it would be lost on restart. Check the log and try again.',
+    }[failure.cause] ?? 'The worker did not accept the change. Reload the page.';
   }
   refresh();
-  return isTaken;
+  return isAccepted;
 }
 
 async function choose(name) {
-  const isTaken = await post(`/api/participation/${name}`, {}, { pause: 'Pausing.', leave: 'Leaving.', 'take-part': 'Coming back.' }[name]);
-  hasLeft ||= isTaken && name === 'leave';
+  const isAccepted = await post(`/api/participation/${name}`, {}, { pause: 'Pausing.', leave: 'Leaving.', 'take-part': 'Resuming.' }[name]);
+  hasLeft ||= isAccepted && name === 'leave';
 }
 
 function confirm([title, text, yes], action) {
@@ -152,8 +152,8 @@ function decide(decision, review) {
     return;
   }
   const question = decision === 'approve'
-    ? [`Approve run ${review.run}?`, 'The site publishes its masks and begins to answer. What is sent cannot be taken back.', 'Approve']
-    : [`Decline run ${review.run}?`, 'The run goes on without this site. You can still approve it later.', 'Decline'];
+    ? [`Approve run ${review.run}?`, 'The site publishes its masks and starts sending gradients. Data that has been sent cannot be recalled.', 'Approve']
+    : [`Decline run ${review.run}?`, 'The run continues without this site. You can still approve it later.', 'Decline'];
   confirm(question, () => post(`/api/runs/${review.run}/${decision}`, { sha256: review.sha256 }, `Run ${review.run} is ${decision}d.`));
 }
 
@@ -177,7 +177,7 @@ function figure(batch, row) {
     views.append(part);
   }
   const made = element('figure', undefined, 'probe');
-  made.append(views, element('figcaption', `Drawn at step ${number(batch.step)} of the generator`));
+  made.append(views, element('figcaption', `Generated at step ${number(batch.step)}`));
   return made;
 }
 
@@ -233,8 +233,8 @@ function latest(name) {
 function showDiscriminator() {
   terms('discriminator', [
     ['steps', number(site.judged?.number ?? null)],
-    ['takes your images to be real', number(latest('realScore'))],
-    ['takes synthetic images to be real', number(latest('fakeScore'))],
+    ['score of your images (1 is real)', number(latest('realScore'))],
+    ['score of synthetic images (1 is real)', number(latest('fakeScore'))],
     ['parameters', number(site.facts?.parameters ?? null)],
     ['state on disk', site.snapshotAt === null ? 'not saved since the start' : `saved ${duration(site.now - site.snapshotAt)} ago`],
   ]);
@@ -245,15 +245,15 @@ function showWire() {
   if (!facts) return;
   const scores = facts.sendsRealScores ? 'sent' : 'not sent';
   const rows = [
-    ['Received: synthetic images', `${number(site.images)} in ${number(site.batches)} batches`, 'drawn by the generator from your masks'],
+    ['Received: synthetic images', `${number(site.images)} in ${number(site.batches)} batches`, 'generated from your masks'],
     ['Received and refused', number(site.refused), 'batches that were unreadable or broke the rules of the run'],
-    ['Outgoing: gradients', number(site.batches), 'how each synthetic image should change, one for each batch'],
-    ['Outgoing: masks', number(facts.masks), 'under ids that mean nothing outside'],
-    ['Outgoing: losses on real images', scores, 'with their scores and computing times; set by --send-real-scores'],
+    ['Outgoing: gradients', number(site.batches), 'how each synthetic image should change, one per batch'],
+    ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids'],
+    ['Outgoing: losses on real images', scores, 'with their scores and compute times; set by --send-real-scores'],
     ['Outgoing in total', bytes(worker.bytesSent), 'since the worker started, with protocol overhead'],
     ['Received in total', bytes(worker.bytesReceived), 'since the worker started, with protocol overhead'],
-    ['Stays: real images', number(facts.trainingImages), 'with file names and patient ids'],
-    ['Stays: discriminator', `${number(facts.parameters)} numbers`, 'what it learnt from your images'],
+    ['Kept on site: real images', number(facts.trainingImages), 'with file names and patient ids'],
+    ['Kept on site: discriminator', `${number(facts.parameters)} parameters`, 'trained on your images'],
   ];
   const body = find('wire').tBodies[0];
   body.replaceChildren(...rows.map(([what, much, meaning]) => {
@@ -270,7 +270,7 @@ function showBudget() {
   const budget = site.budget;
   find('budget-meter').hidden = !budget;
   find('budget').textContent = budget
-    ? `Epsilon ${number(budget.spent)} of ${number(budget.epsilon)} spent at delta ${budget.delta}, for each ${budget.unit}. The site leaves the run when it is spent.`
+    ? `Epsilon ${number(budget.spent)} of ${number(budget.epsilon)} spent at delta ${budget.delta}, per ${budget.unit}. The site leaves the run when it is spent.`
     : 'This site trains without a privacy budget: it adds no noise and has no differential privacy.';
   if (budget) {
     find('budget-meter').max = budget.epsilon;

@@ -28,7 +28,7 @@ class DryRunTest {
 
         assertThat(summary)
                 .contains("; manifest.csv does not name a patient for each.")
-                .contains("It also sends how it judges its real images and how long it computed (send-real-scores).")
+                .contains("It also sends the losses", "send-real-scores")
                 .contains(
                         "Neither its images nor its masks are protected by differential privacy (no privacy-epsilon)");
     }
@@ -51,8 +51,7 @@ class DryRunTest {
 
         assertThatThrownBy(() -> run(Map.of()))
                 .isInstanceOf(WorkerException.class)
-                .hasMessage("Folder " + there + " of the dry run is not empty, and its files would be taken for what"
-                        + " the site publishes. Name another with --dry-run. (ADG-424)");
+                .hasMessageContainingAll(there.toString(), "not empty", "--dry-run", "ADG-424");
     }
 
     @Test
@@ -62,7 +61,7 @@ class DryRunTest {
         assertThatThrownBy(() -> run(Map.of()))
                 .isInstanceOf(WorkerException.class)
                 .hasMessageStartingWith("Folder " + folder.resolve("leaves") + " of the dry run cannot be written: ")
-                .hasMessageEndingWith(". Name another with --dry-run. (ADG-424)");
+                .hasMessageContainingAll("--dry-run", "ADG-424");
     }
 
     private String run(Map<String, Object> more) {

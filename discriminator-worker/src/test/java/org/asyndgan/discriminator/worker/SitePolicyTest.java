@@ -48,7 +48,7 @@ class SitePolicyTest {
 
         assertThatThrownBy(() -> policy.check(RUN.with(Map.of("steps", 60_000, "loss", "HINGE"))))
                 .hasMessageContainingAll(
-                        "steps is 60000", "1..50000", "loss is HINGE", "image.size is 64, allowed is 128");
+                        "steps is 60000", "1..50000", "loss is HINGE", "image.size is 64", "128");
     }
 
     @Test

@@ -32,7 +32,7 @@ class SitePropertiesTest {
         "privacy-epsilon=0.5 privacy-ledger=l privacy-delta=0, asyndgan.site.privacy-delta is 0.0",
         "privacy-epsilon=0.5 privacy-ledger=l privacy-batch=0, asyndgan.site.privacy-batch is 0",
         "privacy-epsilon=3 privacy-ledger=l send-real-scores=true, does not cover scores of real images",
-        "privacy-epsilon=3 privacy-ledger=state/l, lies within the state folder",
+        "privacy-epsilon=3 privacy-ledger=state/l, inside the state folder",
         "privacy-epsilon=3 privacy-ledger=l privacy-unit=patient, needs the patient of every training image",
         "privacy-epsilon=3 privacy-ledger=l initial-weights=d.safetensors, There is no setting asyndgan.site.initial-weights"
     })

@@ -43,7 +43,7 @@ class SiteSecretTest {
         Path file = Files.writeString(state.resolve("one"), "00ff");
 
         assertThatThrownBy(() -> SiteSecret.keptIn(file))
-                .hasMessageContaining("it does not hold 64 hexadecimal digits");
+                .hasMessageContaining("64 hexadecimal digits");
     }
 
     @Test

@@ -278,7 +278,7 @@ class SiteWorkerIT {
                 .isEqualTo(
                         Files.readString(folder.resolve("leaves/summary.txt")).strip())
                 .contains("site mercy would publish 8 masks of 8 images of 4 patients."
-                        + " Each mask is 64 x 64 pixels of 2 classes")
+                        + " Each mask is 64 x 64 pixels with 2 classes")
                 .contains(
                         "protected by differential privacy: epsilon 3 at delta 1.0E-5 by patient (zero-out), 0.00 spent,"
                                 + " for 4 patients. The masks are not.");

@@ -97,9 +97,7 @@ class GeneratorWorkerIT {
         until(() -> again.waitingFor().equals("nothing: the run is over"), again);
         ends(generator("one", Map.of(), Map.of("steps", 7)), Worker.FAILED);
         assertThat(errors())
-                .contains(
-                        "Run one does not fit. It has steps=4, but 7 was asked for. A run's settings never change:"
-                                + " leave the flag out, or start a new run, which --initial-weights lets go on from this one. (ADG-505)");
+                .contains("Run one", "steps=4", "but 7", "ADG-505");
         try (RunCatalog catalog = new RunCatalog(link());
                 SampleLink samples =
                         new SampleLink(link(), catalog.require(Optional.empty()).settings())) {

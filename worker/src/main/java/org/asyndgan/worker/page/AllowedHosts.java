@@ -13,9 +13,9 @@ import java.util.Set;
 import org.asyndgan.worker.setting.HttpProperties;
 
 /**
- * Answers only requests for an IP address, localhost or a name in the settings.
+ * Accepts only requests whose {@code Host} is an IP address, localhost or a configured name.
  *
- * <p>This prevents DNS rebinding, in which a foreign page points its own host name at this machine.
+ * <p>This prevents DNS rebinding, in which a malicious page points its own host name at this machine.
  */
 @ServerFilter(Filter.MATCH_ALL_PATTERN)
 final class AllowedHosts {
@@ -35,11 +35,11 @@ final class AllowedHosts {
                 : HttpResponse.<String>status(HttpStatus.FORBIDDEN)
                         .contentType(MediaType.TEXT_PLAIN_TYPE)
                         .body(
-                                "This worker does not answer to the name in the address. Ask for localhost or an IP address, or"
-                                        + " add the name to asyndgan.http.allowed-hosts.\n");
+                                "This host name is not allowed. Use localhost or an IP address, or add the name to"
+                                        + " asyndgan.http.allowed-hosts.\n");
     }
 
-    /** In lower case, without the port. */
+    /** Returns the host in lower case, without the port. */
     private static String host(HttpRequest<?> request) {
         String host = request.getHeaders().get("Host", String.class).orElse("");
         return host.replaceFirst(":\\d*$", "").toLowerCase(Locale.ROOT);

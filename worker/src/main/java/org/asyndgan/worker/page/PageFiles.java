@@ -7,13 +7,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/** The files of a page, by name: its own and those that all pages share. Nothing else is served. Immutable. */
+/** Serves a page's static files by name: its own and the shared ones, and nothing else. Immutable. */
 public final class PageFiles {
 
     private static final String UPLOT = "vendor/uplot-1.6.32/";
     private static final String SHARED_FOLDER = "/org/asyndgan/worker/page/";
 
-    /** Styles and scripts of all pages, the report's too. */
+    /** Styles and scripts shared by all pages and the report. */
     static final Set<String> SHARED = Set.of(
             "look.css",
             "page.css",
@@ -28,33 +28,29 @@ public final class PageFiles {
     private final String folder;
     private final Set<String> own;
 
-    /**
-     * @param owner a class beside whose module's resources the page's own files lie
-     * @param folder of these files, absolute, with a slash at its end
-     * @param own their names
-     */
+    /** Serves the named resources of {@code owner} from an absolute folder path that ends with a slash. */
     public PageFiles(Class<?> owner, String folder, Set<String> own) {
         this.owner = owner;
         this.folder = folder;
         this.own = Set.copyOf(own);
     }
 
-    /** The file, or 404. */
+    /** Returns the file, or 404. */
     public HttpResponse<byte[]> of(String name) {
         if (own.contains(name)) {
-            return answer(name, read(owner, folder + name));
+            return response(name, read(owner, folder + name));
         }
         return SHARED.contains(name)
-                ? answer(name, read(PageFiles.class, SHARED_FOLDER + name))
+                ? response(name, read(PageFiles.class, SHARED_FOLDER + name))
                 : HttpResponse.notFound();
     }
 
-    /** The text of a shared file, for a page that must be one file. */
+    /** Returns the text of a shared file, for inlining into a self-contained page. */
     public static String shared(String name) {
         return new String(read(PageFiles.class, SHARED_FOLDER + name), StandardCharsets.UTF_8);
     }
 
-    private static HttpResponse<byte[]> answer(String name, byte[] content) {
+    private static HttpResponse<byte[]> response(String name, byte[] content) {
         return HttpResponse.ok(content)
                 .contentType(type(name) + ";charset=utf-8")
                 .header("Cache-Control", "no-cache");
@@ -64,7 +60,7 @@ public final class PageFiles {
         try (InputStream file = owner.getResourceAsStream(name)) {
             return file.readAllBytes();
         } catch (IOException e) {
-            throw new UncheckedIOException("The page's file " + name + " cannot be read", e);
+            throw new UncheckedIOException("Cannot read page resource " + name, e);
         }
     }
 
@@ -74,7 +70,7 @@ public final class PageFiles {
             case "css" -> "text/css";
             case "js" -> "text/javascript";
             case "svg" -> "image/svg+xml";
-            default -> throw new IllegalStateException("A page has no files such as " + name);
+            default -> throw new IllegalStateException("Unsupported file type: " + name);
         };
     }
 }

@@ -7,11 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Numbers by name over the steps of a run, in a bounded number of buckets of equal width.
+ * Named series of values over the steps of a run, downsampled to a bounded number of equally wide buckets.
  *
- * <p>Each bucket keeps the smallest, the largest and the last value, so that thinning hides no outlier. Once a step lies
- * beyond the last bucket, all buckets become twice as wide. Values that are not finite, or too large for
- * 32 bits, are kept apart, by step. Not
+ * <p>Each bucket keeps its minimum, maximum and last value, so downsampling hides no outlier. When a step falls beyond
+ * the last bucket, the bucket width doubles. For values that are not finite as floats, only the step is recorded. Not
  * thread-safe.
  */
 public final class Series {
@@ -19,7 +18,7 @@ public final class Series {
     private static final int MAX_NOT_FINITE = 100;
 
     private final int buckets;
-    private final int mostNames;
+    private final int maxNames;
     private final TreeMap<String, Columns> byName = new TreeMap<>();
     private final TreeMap<String, List<Long>> notFinite = new TreeMap<>();
     private long width = 1;
@@ -27,24 +26,16 @@ public final class Series {
     private int used;
     private long ignored;
 
-    /**
-     * @param buckets the most points of one series, even
-     * @param mostNames the most series; values of further names are ignored and counted
-     */
-    public Series(int buckets, int mostNames) {
+    /** Creates up to {@code maxNames} series of up to {@code buckets} points each; {@code buckets} must be even. */
+    public Series(int buckets, int maxNames) {
         this.buckets = buckets;
-        this.mostNames = mostNames;
+        this.maxNames = maxNames;
         this.times = new long[buckets];
     }
 
-    /**
-     * Adds a value.
-     *
-     * @param step at least 0
-     * @param at milliseconds since 1970
-     */
+    /** Adds a value for a non-negative step, at a time in epoch milliseconds. */
     public void put(String name, long step, long at, double value) {
-        if (!byName.containsKey(name) && byName.size() >= mostNames) {
+        if (!byName.containsKey(name) && byName.size() >= maxNames) {
             ignored++;
             return;
         }
@@ -77,16 +68,12 @@ public final class Series {
         used = (used + 1) / 2;
     }
 
-    /** Values that were ignored because there are too many names. */
+    /** Returns the number of values dropped because there were too many series. */
     public long ignored() {
         return ignored;
     }
 
-    /**
-     * A copy for the page.
-     *
-     * @param names wanted; unknown ones are left out. Empty for all
-     */
+    /** Returns a copy of the named series, or of all if the list is empty. Unknown names are skipped. */
     public Table table(List<String> names) {
         List<Long> steps = new ArrayList<>(used);
         List<Long> at = new ArrayList<>(used);
@@ -105,9 +92,9 @@ public final class Series {
     }
 
     /**
-     * All series of one kind as one: smallest, largest and mean over the sites.
+     * Aggregates the per-site series of one kind into their minimum, maximum and mean.
      *
-     * @param kind what stands before the dot of the names, such as {@code adversarialLoss}
+     * @param kind the part of the names before the dot, such as {@code adversarialLoss}
      */
     public Table across(String kind) {
         List<Columns> of = new ArrayList<>();
@@ -139,24 +126,24 @@ public final class Series {
                 grid.width(), grid.steps(), grid.times(), Map.of(kind + " of all sites", all.copy(used, steps)));
     }
 
-    /** In their order. */
+    /** Returns the names in sorted order. */
     public List<String> names() {
         return List.copyOf(byName.keySet());
     }
 
     /**
-     * Buckets of several series on one grid.
+     * Several series on a common grid of buckets.
      *
-     * @param width steps a bucket
+     * @param width steps per bucket
      * @param steps first step of each bucket
-     * @param times of the latest value in each bucket, milliseconds since 1970; 0 where there is none
+     * @param times time of the latest value in each bucket, in epoch milliseconds; 0 for an empty bucket
      */
     public record Table(long width, List<Long> steps, List<Long> times, Map<String, Column> series) {}
 
     /**
      * One series; null where a bucket has no finite value.
      *
-     * @param notFinite steps at which the value was NaN or infinite, the first ones
+     * @param notFinite the first steps at which the value was NaN or infinite
      */
     public record Column(List<Float> min, List<Float> max, List<Float> last, List<Long> notFinite) {}
 

@@ -6,10 +6,10 @@ import io.micronaut.core.bind.annotation.Bindable;
 import org.asyndgan.nn.backend.Engine;
 
 /**
- * The compute backend of a worker. A replay needs the same one.
+ * The compute backend of a worker. A replay must use the same backend.
  *
- * @param backend {@code nd4j}, or {@code torch} where its module is on the class path
- * @param device {@code cpu} or {@code cuda}; of torch alone
+ * @param backend {@code nd4j}, or {@code torch} if its module is on the class path
+ * @param device {@code cpu} or {@code cuda}; applies only to torch
  */
 @Introspected
 @ConfigurationProperties(EngineProperties.PREFIX)

@@ -5,12 +5,11 @@ import io.micronaut.context.event.BeanCreatedEventListener;
 import io.micronaut.http.server.HttpServerConfiguration;
 import jakarta.inject.Singleton;
 
-/** Puts the HTTP server where our own settings want it. */
+/** Applies {@link HttpProperties} to Micronaut's HTTP server. */
 @Singleton
 final class HttpBinding implements BeanCreatedEventListener<HttpServerConfiguration> {
 
-    /** How Micronaut is told to take a free port. */
-    private static final int FREE = -1;
+    private static final int RANDOM_PORT = -1;
 
     private final HttpProperties properties;
 
@@ -22,7 +21,7 @@ final class HttpBinding implements BeanCreatedEventListener<HttpServerConfigurat
     public HttpServerConfiguration onCreated(BeanCreatedEvent<HttpServerConfiguration> event) {
         HttpServerConfiguration server = event.getBean();
         server.setHost(properties.host());
-        server.setPort(properties.port() == 0 ? FREE : properties.port());
+        server.setPort(properties.port() == 0 ? RANDOM_PORT : properties.port());
         return server;
     }
 }

@@ -10,18 +10,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Where {@code /health}, {@code /prometheus} and a worker's page are served.
+ * Settings of the HTTP server for {@code /health}, {@code /prometheus} and the worker's page.
  *
- * @param host to bind to
- * @param allowedHosts names that requests may ask for beside localhost and IP addresses, such as {@code
- *     generator} where Prometheus scrapes {@code generator:8080}
- * @param linger how long a worker that has done its work goes on serving, for its last numbers to be fetched
+ * @param host the address to bind to
+ * @param allowedHosts host names accepted in addition to localhost and IP addresses, such as {@code generator} if
+ *     Prometheus scrapes {@code generator:8080}
+ * @param linger how long a finished worker keeps serving, so that its final metrics can be scraped
  */
 @Introspected
 @ConfigurationProperties(HttpProperties.PREFIX)
 public record HttpProperties(
         @Bindable(defaultValue = "127.0.0.1") String host,
-        @Flag(name = "http-port", value = "Port of /health, /prometheus and the page; 0 takes a free one.")
+        @Flag(name = "http-port", value = "Port for /health, /prometheus and the page; 0 picks a free port.")
                 @Bindable(defaultValue = "0")
                 @Min(0)
                 @Max(65535)

@@ -55,13 +55,13 @@ final class KnownSettings {
         Stream.of(additional).forEach(name -> types.put(name, String.class));
     }
 
-    /** Checks names that can only be meant as settings: those of flags, a kit or {@code --config}. */
+    /** Checks a source that contains only settings: flags, a kit or {@code --config}. */
     static void require(Map<String, ?> given) {
         new TreeMap<>(given).forEach(KEYS::require);
     }
 
     /**
-     * Checks a source that may also hold names of other programs.
+     * Checks a source that may also contain the settings of other programs.
      *
      * @throws SettingsException ADG-504 if a name is unknown, ADG-461 if a value is empty
      */
@@ -79,7 +79,7 @@ final class KnownSettings {
     }
 
     private void require(String name, Object value) {
-        // Entries of a map go to Kafka's clients, for which an empty value has a meaning.
+        // Map entries are passed to the Kafka clients, where an empty value is meaningful.
         if (mapPrefixes.stream().anyMatch(name::startsWith)) {
             return;
         }
@@ -93,7 +93,7 @@ final class KnownSettings {
         }
     }
 
-    /** True if the root is ours or nearly so, or if only the root is missing from a name too long to be a coincidence. */
+    /** Whether the name has our prefix, possibly misspelt, or is a long setting name that only lacks the prefix. */
     private static boolean isMeantAsSetting(String name) {
         String variable = asVariable(name);
         boolean lacksRoot =
@@ -112,7 +112,7 @@ final class KnownSettings {
         return Stream.concat(types.keySet().stream(), mapPrefixes.stream().map(prefix -> prefix + "*"))
                 .min(Comparator.comparingInt(known -> {
                     String candidate = withoutRoot(known);
-                    // A map's name is compared without the entry's key, and only wins if it is nearly right.
+                    // Compare a map's prefix without the entry key; the penalty lets only close matches win.
                     int length = candidate.length() - 1;
                     return known.endsWith("*") && given.length() > length
                             ? 3 * distance(given.substring(0, length), candidate.substring(0, length))

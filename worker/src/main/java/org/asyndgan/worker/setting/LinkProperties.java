@@ -13,17 +13,17 @@ import org.asyndgan.transport.RegistrySettings;
 import org.asyndgan.transport.log.LinkSettings;
 
 /**
- * How a party reaches its federation. A kit sets all that is needed.
+ * Connection settings of a party. A kit provides all the required ones.
  *
- * @param kafka further settings of every Kafka client, such as {@code security.protocol}
- * @param registryClient further settings of the registry's client, such as {@code basic.auth.user.info}
- * @param dangerouslyAllowPlainText lets masks, images and gradients travel unencrypted, for networks that
- *     nobody else reaches; this machine's own network needs no permission
+ * @param kafka additional properties for all Kafka clients, such as {@code security.protocol}
+ * @param registryClient additional properties for the registry client, such as {@code basic.auth.user.info}
+ * @param dangerouslyAllowPlainText allows sending masks, images and gradients unencrypted, for isolated networks;
+ *     loopback connections are always allowed
  */
 @Introspected
 @ConfigurationProperties(LinkProperties.PREFIX)
 public record LinkProperties(
-        @Flag(label = "NAME", value = "The federation, whose name begins the names of all its topics.")
+        @Flag(label = "NAME", value = "Name of the federation, used as the prefix of all its topics.")
                 @Bindable(defaultValue = LinkSettings.DEFAULT_FEDERATION)
                 String federation,
         @Flag(label = "HOST:PORT,...", value = "Kafka brokers.") @Nullable String brokers,
@@ -39,7 +39,7 @@ public record LinkProperties(
         registryClient = dotted(registryClient);
     }
 
-    /** An environment variable cannot hold a dot, and no setting of these clients holds anything else. */
+    /** Restores dots, which environment variables cannot contain. Client property names use no other separator. */
     private static Map<String, String> dotted(@Nullable Map<String, String> given) {
         Map<String, String> dotted = new TreeMap<>();
         if (given != null) {

@@ -9,18 +9,18 @@ import java.util.Set;
 final class PlainText {
 
     private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "::1", "[::1]");
-    private static final String REMEDY = " Use the start-up kit that ./asyndgan provision made, or, in a network that"
-            + " nobody else reaches, set asyndgan.link.dangerously-allow-plain-text=true.";
+    private static final String REMEDY = " Use a kit created by ./asyndgan provision or, on an isolated network, set"
+            + " asyndgan.link.dangerously-allow-plain-text=true.";
 
     private PlainText() {}
 
     /**
-     * Checks that brokers and registry are on this machine or spoken to over TLS.
+     * Checks that the brokers and the registry are on this machine or use TLS.
      *
-     * @param brokers host:port, several separated by commas
-     * @param kafka settings of Kafka's clients
-     * @param registry URLs, several separated by commas
-     * @throws SettingsException ADG-660 if one is not
+     * @param brokers comma-separated host:port pairs
+     * @param kafka Kafka client properties
+     * @param registry comma-separated URLs
+     * @throws SettingsException ADG-660 otherwise
      */
     static void refuse(String brokers, Map<String, String> kafka, String registry) {
         String protocol = kafka.getOrDefault("security.protocol", "PLAINTEXT");
@@ -29,7 +29,7 @@ final class PlainText {
                 if (!isThisMachine(hostOf(broker.strip()))) {
                     throw SettingsException.unprotected(
                             "The broker " + broker.strip() + " is on another machine, and with security.protocol="
-                                    + protocol + " everybody on the way could read and change masks, images and"
+                                    + protocol + " anyone on the network path could read and modify masks, images and"
                                     + " gradients." + REMEDY);
                 }
             }
@@ -38,13 +38,13 @@ final class PlainText {
             if (!url.strip().startsWith("https:") && !isThisMachine(hostOfUrl(url.strip()))) {
                 throw SettingsException.unprotected(
                         "The schema registry " + SettingsLine.withoutUser(url.strip()) + " is on another machine, and"
-                                + " without https everybody on the way could change what it answers."
+                                + " without https anyone on the network path could modify its responses."
                                 + REMEDY);
             }
         }
     }
 
-    /** Kafka's clients take a protocol in small letters too, and blanks around it. */
+    /** Kafka clients also accept the protocol in lower case and with surrounding whitespace. */
     private static boolean isEncrypted(String protocol) {
         return protocol.strip().toUpperCase(Locale.ROOT).endsWith("SSL");
     }
@@ -59,7 +59,7 @@ final class PlainText {
         return host.replaceFirst("^\\w+://", "");
     }
 
-    /** Empty for what is no URL; the registry's client says what is wrong with it. */
+    /** Returns an empty string for an invalid URL, which the registry client reports later. */
     private static String hostOfUrl(String url) {
         try {
             String host = URI.create(url).getHost();

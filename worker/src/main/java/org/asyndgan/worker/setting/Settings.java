@@ -104,7 +104,7 @@ public final class Settings {
         return e instanceof BeanContextException && e.getCause() instanceof RuntimeException cause ? unwrap(cause) : e;
     }
 
-    private static String wanted(Class<?> type) {
+    private static String expected(Class<?> type) {
         if (type.isEnum()) {
             return Arrays.stream(type.getEnumConstants())
                     .map(constant -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT))
@@ -119,7 +119,7 @@ public final class Settings {
         if (List.class.isAssignableFrom(type)) {
             return "a list such as 0,255";
         }
-        return type == double.class || type == Double.class ? "a number" : "a whole number";
+        return type == double.class || type == Double.class ? "a number" : "an integer";
     }
 
     /** Micronaut converts an empty placeholder to no value, any unknown word to false, and a list to its first element. */
@@ -133,7 +133,7 @@ public final class Settings {
         }
         if ((type == boolean.class || type == Boolean.class)
                 && !value.toString().matches("(?i)true|false")) {
-            throw SettingsException.unreadable(nameOf(setting), value, wanted(type));
+            throw SettingsException.unreadable(nameOf(setting), value, expected(type));
         }
     }
 
@@ -151,7 +151,7 @@ public final class Settings {
             ArgumentConversionContext<?> conversion = ConversionContext.of(Argument.of(setting.getGenericType()));
             Object value = environment.getProperty(name, conversion).orElse(null);
             if (conversion.hasErrors() || (value instanceof Double number && !Double.isFinite(number))) {
-                throw SettingsException.unreadable(name, given, wanted(setting.getType()));
+                throw SettingsException.unreadable(name, given, expected(setting.getType()));
             }
         }
     }

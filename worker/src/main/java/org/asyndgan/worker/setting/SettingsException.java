@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
-/** A setting is missing, unreadable or contradicts another; the message names it. */
+/** A setting is missing, invalid or conflicts with another. The message names the setting. */
 public final class SettingsException extends CodedException {
 
     @Serial
@@ -15,7 +15,7 @@ public final class SettingsException extends CodedException {
         super(code, message, cause);
     }
 
-    /** @param purpose what to set it to, such as {@code a name for the run} */
+    /** Reports a missing setting; {@code purpose} describes the value, such as {@code a name for the run}. */
     public static SettingsException missing(String setting, String purpose) {
         return new SettingsException(
                 ErrorCode.SETTING_MISSING, "Setting " + setting + " is missing; set it to " + purpose + ".", null);
@@ -26,19 +26,19 @@ public final class SettingsException extends CodedException {
         return new SettingsException(ErrorCode.SETTING_UNREADABLE, message, null);
     }
 
-    /** @param sentences what contradicts what and how to resolve it, naming the settings in full */
-    public static SettingsException refused(String sentences) {
-        return new SettingsException(ErrorCode.SETTING_INVALID, sentences + ".", null);
+    /** Reports invalid or conflicting settings; the message names them and says how to fix them. */
+    public static SettingsException refused(String message) {
+        return new SettingsException(ErrorCode.SETTING_INVALID, message + ".", null);
     }
 
-    /** What the core says of the values under one prefix, where settings go by their last names. */
-    static SettingsException refused(String prefix, IllegalArgumentException why) {
-        return new SettingsException(ErrorCode.SETTING_INVALID, "Under " + prefix + ": " + why.getMessage() + ".", why);
+    /** Wraps a validation error from the core, which names settings without their prefix. */
+    static SettingsException refused(String prefix, IllegalArgumentException cause) {
+        return new SettingsException(
+                ErrorCode.SETTING_INVALID, "Invalid value in " + prefix + ": " + cause.getMessage() + ".", cause);
     }
 
-    /** @param sentences what would travel unencrypted and what to do */
-    static SettingsException unprotected(String sentences) {
-        return new SettingsException(ErrorCode.PLAIN_TEXT_REFUSED, sentences, null);
+    static SettingsException unprotected(String message) {
+        return new SettingsException(ErrorCode.PLAIN_TEXT_REFUSED, message, null);
     }
 
     static SettingsException unknown(String setting, String nearest) {
@@ -55,11 +55,11 @@ public final class SettingsException extends CodedException {
                 null);
     }
 
-    static SettingsException unusableFile(Path file, String why) {
+    static SettingsException unusableFile(Path file, String cause) {
         return new SettingsException(
                 ErrorCode.CONFIG_FILE_INVALID,
-                "The settings file " + file + " cannot be used: " + why
-                        + ". Correct it, or name another with --config.",
+                "The settings file " + file + " cannot be used: " + cause
+                        + ". Correct it, or specify another with --config.",
                 null);
     }
 }

@@ -22,9 +22,10 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Reads the file of {@code --config}. Micronaut's own loaders let a repeated key or group replace the earlier one.
+ * Reads the {@code --config} file. Micronaut's loaders would silently let a repeated key or group replace the earlier
+ * one.
  *
- * <p>Errors never quote the file, which may hold passwords.
+ * <p>Errors never quote the file, which may contain passwords.
  */
 public final class SettingsFile {
 
@@ -61,7 +62,7 @@ public final class SettingsFile {
             throw unusable("it is not valid YAML");
         }
         if (settings.isEmpty()) {
-            throw unusable("it holds no setting");
+            throw unusable("it contains no settings");
         }
         return settings;
     }

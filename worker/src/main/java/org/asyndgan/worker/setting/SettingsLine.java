@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.asyndgan.base.RedactedUrl;
 
-/** Writes bound settings in one line, every value that may be a secret replaced by stars. */
+/** Formats settings for logging, with potential secrets redacted. */
 public final class SettingsLine {
 
     private static final Pattern SECRET =
@@ -22,14 +22,14 @@ public final class SettingsLine {
 
     private SettingsLine() {}
 
-    /** {@code prefix.setting=value} of every component, space between; what is not set is left out. */
+    /** Returns space-separated {@code prefix.setting=value} entries, omitting unset settings. */
     public static String of(Record... properties) {
         StringJoiner line = new StringJoiner(" ");
         entries(properties).forEach((key, value) -> line.add(key + "=" + value));
         return line.toString();
     }
 
-    /** The same by name, in the order of components. */
+    /** Returns the same entries as a map, in declaration order. */
     public static Map<String, String> entries(Record... properties) {
         Map<String, String> entries = new LinkedHashMap<>();
         for (Record record : properties) {
@@ -61,7 +61,7 @@ public final class SettingsLine {
         return withoutUser(value.toString());
     }
 
-    /** A URL, or several separated by commas, without user and password; a password with a slash or an at sign too. */
+    /** Redacts the credentials in comma-separated URLs, even if a password contains a slash or an at sign. */
     static String withoutUser(String url) {
         return RedactedUrl.withoutUser(url, STARS + "@");
     }

@@ -8,21 +8,22 @@ import jakarta.validation.constraints.Min;
 import java.nio.file.Path;
 import org.asyndgan.core.protocol.RunSettings;
 
-/** The settings that every worker has. */
+/** Settings common to all workers. */
 @Introspected
 @ConfigurationProperties(WorkerProperties.PREFIX)
 public record WorkerProperties(
-        @Flag(label = "NAME", value = "The run. The generator needs it; the others take the latest without it.")
+        @Flag(label = "NAME", value = "Name of the run. Required for the generator; other workers default to the"
+                + " latest run.")
                 @Nullable
                 String run,
-        @Flag(label = "DIR", value = "Folder for snapshots and results, with one folder a run.")
+        @Flag(label = "DIR", value = "Folder for snapshots and results, with one subfolder per run.")
                 @Bindable(defaultValue = WorkerProperties.DEFAULT_STATE)
                 String state,
-        @Flag("Threads that compute; 0 for OMP_NUM_THREADS or all processors. A replay needs the same number.")
+        @Flag("Number of compute threads; 0 uses OMP_NUM_THREADS or all processors. A replay needs the same number.")
                 @Bindable(defaultValue = "0")
                 @Min(0)
                 int threads,
-        @Flag("Stops when the process that started it is gone.") @Bindable(defaultValue = "false")
+        @Flag("Exits when the parent process exits.") @Bindable(defaultValue = "false")
                 boolean exitWithParent) {
 
     public static final String DEFAULT_STATE = "state";
@@ -30,7 +31,7 @@ public record WorkerProperties(
     static final String PREFIX = "asyndgan";
 
     /**
-     * Where one worker keeps its state of one run. The folder may not exist yet.
+     * Returns the folder for one worker's state in one run. It may not exist yet.
      *
      * @param worker {@code generator}, {@code segmenter} or {@code site-NAME}
      */

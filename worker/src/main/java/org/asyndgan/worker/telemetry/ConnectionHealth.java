@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 
-/** Asks brokers and registry every five seconds whether they answer. {@code /health} shows the last answers and asks nobody. */
+/** Probes the brokers and the registry every five seconds. {@code /health} reports the cached results. */
 @Singleton
 public final class ConnectionHealth implements HealthIndicator {
 
@@ -37,7 +37,7 @@ public final class ConnectionHealth implements HealthIndicator {
         this.meters = meters;
     }
 
-    /** Starts the polling, and a daily check of the certificate that the worker starts with. Call it once. */
+    /** Starts polling, and a daily expiry check of the client certificate. Call it once. */
     public void watch(LinkSettings link) {
         ClientCertificate.of(link.broker()).ifPresent(this::watchExpiry);
         var unused = poller.scheduleWithFixedDelay(() -> poll(link), 1, 5, TimeUnit.SECONDS);
@@ -61,7 +61,7 @@ public final class ConnectionHealth implements HealthIndicator {
         registry.ask(() -> connectivity(link).requireRegistry());
     }
 
-    /** Made on demand, because it fails as long as the brokers' names do not resolve. */
+    /** Created lazily, because the constructor fails while the broker names do not resolve. */
     private synchronized Connectivity connectivity(LinkSettings link) {
         if (connectivity == null) {
             connectivity = new Connectivity(link);
@@ -77,10 +77,10 @@ public final class ConnectionHealth implements HealthIndicator {
         }
     }
 
-    /** The health of one endpoint, with one log line when it goes and one when it is back. */
+    /** The health of one endpoint. Logs one line when it becomes unreachable and one when it recovers. */
     static final class Probe {
 
-        /** A single answer may be late on a busy machine. */
+        /** A single probe may time out on a busy machine. */
         private static final int FAILURES_TO_LOG = 2;
 
         private final String name;
@@ -92,13 +92,13 @@ public final class ConnectionHealth implements HealthIndicator {
             this.result = HealthResult.builder(name, HealthStatus.UNKNOWN).build();
         }
 
-        /** Never throws, since that would end the polling. */
-        void ask(Runnable question) {
+        /** Never throws, since that would cancel the polling. */
+        void ask(Runnable check) {
             try {
-                question.run();
+                check.run();
                 result = HealthResult.builder(name, HealthStatus.UP).build();
                 if (failures >= FAILURES_TO_LOG) {
-                    LOG.atInfo().addKeyValue("end", name).log("Back");
+                    LOG.atInfo().addKeyValue("endpoint", name).log("Reconnected");
                 }
                 failures = 0;
             } catch (RuntimeException e) {
@@ -108,9 +108,9 @@ public final class ConnectionHealth implements HealthIndicator {
                         .build();
                 if (++failures == FAILURES_TO_LOG) {
                     LOG.atWarn()
-                            .addKeyValue("end", name)
+                            .addKeyValue("endpoint", name)
                             .addKeyValue("problem", problem)
-                            .log("Away");
+                            .log("Unreachable");
                 }
             }
         }

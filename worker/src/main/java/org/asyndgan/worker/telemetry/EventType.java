@@ -6,11 +6,11 @@ import java.util.List;
 import org.slf4j.event.Level;
 
 /**
- * One row of a worker's table of events: what an event of this type does to log, meters, health and Kafka.
+ * Defines how one type of event affects the log, the meters, health and Kafka.
  *
- * <p>A row is built once, as a constant. A meter takes its value from a field of the event, and is left alone if the event
- * lacks it. A label is the name of a field, or a constant such as {@code of=real}. In texts, <code>{field}</code> stands for
- * that field's value.
+ * <p>Each type is built once, as a constant. A meter takes its value from an event field and is not updated if the
+ * field is absent. A label is a field name or a constant such as {@code of=real}. In text templates,
+ * <code>{field}</code> is replaced by the field's value.
  */
 public final class EventType {
 
@@ -50,7 +50,7 @@ public final class EventType {
         return this;
     }
 
-    /** Logs and publishes only the first event and every n-th. Meters and health see all. */
+    /** Logs and publishes only the first event and every n-th. Meters and health still see every event. */
     public EventType every(int n) {
         publishEvery = n;
         return logEvery(n);
@@ -61,27 +61,27 @@ public final class EventType {
         return with((event, meters, health) -> meters.count(meter, event.tags(labels)));
     }
 
-    /** Shows the seconds since the latest event. */
+    /** Reports the seconds since the latest event. */
     public EventType age(String meter, String... labels) {
         return with((event, meters, health) -> meters.resetAge(meter, event.tags(labels)));
     }
 
-    /** Shows the latest value. */
+    /** Reports the latest value. */
     public EventType gauge(String meter, String field, String... labels) {
         return measuring(Meters::set, meter, field, labels);
     }
 
-    /** Shows count, sum and maximum. */
+    /** Reports count, sum and maximum. */
     public EventType summary(String meter, String field, String... labels) {
         return measuring(Meters::summarize, meter, field, labels);
     }
 
-    /** A summary of a number of steps, with buckets from 0 to 64. */
+    /** Records a step count in a histogram with buckets from 0 to 64. */
     public EventType stepHistogram(String meter, String field, String... labels) {
         return measuring(Meters::summarizeSteps, meter, field, labels);
     }
 
-    /** A summary in seconds of a field in milliseconds. */
+    /** Records a field given in milliseconds with a timer, which reports seconds. */
     public EventType timer(String meter, String field, String... labels) {
         return measuring(Meters::time, meter, field, labels);
     }

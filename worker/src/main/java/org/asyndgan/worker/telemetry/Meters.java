@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 
-/** The meters that events feed. Each is registered once a process, whatever the number of runs and reconnections. */
+/** The meters updated by events. Each is registered once per process, across runs and reconnections. */
 @Singleton
 public final class Meters {
 

@@ -2,7 +2,7 @@ package org.asyndgan.worker.telemetry;
 
 import java.util.ArrayDeque;
 
-/** How often something happens, over the last hundred times, by the monotonic clock. Not thread-safe. */
+/** Measures an event rate over the last 100 ticks, using the monotonic clock. Not thread-safe. */
 public final class Pace {
 
     private static final int WINDOW = 100;
@@ -16,7 +16,7 @@ public final class Pace {
         }
     }
 
-    /** Ticks a second; 0 before the second tick. */
+    /** Returns ticks per second; 0 before the second tick. */
     public double perSecond() {
         return nanos.size() < 2 ? 0 : (nanos.size() - 1) * 1e9 / Math.max(1, nanos.getLast() - nanos.getFirst());
     }

@@ -15,7 +15,7 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.asyndgan.worker.setting.WorkerProperties;
 
-/** The meters that every worker has: traffic and lag from the MBeans of Kafka's clients, memory and disk. */
+/** Meters common to all workers: traffic and consumer lag from the Kafka client MBeans, memory and disk. */
 @Singleton
 final class ProcessMeters implements MeterBinder {
 

@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/** Resident memory of processes, heap and native, where the operating system tells it (Linux). */
+/** Reads the resident set size of a process. Supported on Linux only. */
 public final class ResidentMemory {
 
     private ResidentMemory() {}
 
-    /** In KiB; empty if the process is gone or the system does not tell. */
+    /** Returns the size in KiB; empty if the process has exited or the platform is not supported. */
     public static OptionalLong kib(long pid) {
         try {
             return Files.readAllLines(Path.of("/proc", String.valueOf(pid), "status")).stream()

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Turns a worker's events into log lines, meters, health texts and records, as their types say. Not thread-safe. */
+/** Routes events to the log, meters, health and Kafka, as defined by their {@link EventType}. Not thread-safe. */
 @Singleton
 public final class Telemetry {
 
@@ -56,7 +56,7 @@ public final class Telemetry {
         return health;
     }
 
-    /** Begins an event, which takes effect with {@link Event#emit}. */
+    /** Creates an event, which takes effect with {@link Event#emit}. */
     public Event event(EventType type) {
         return hasStep ? new Event(type).step(step) : new Event(type);
     }
@@ -85,7 +85,7 @@ public final class Telemetry {
             return local(STEP, now);
         }
 
-        /** Adds a number, or the text of anything else. */
+        /** Adds a number, or the string form of any other value. */
         public Event with(String field, Object value) {
             if (value instanceof Number number) {
                 numbers.put(field, number.doubleValue());
@@ -100,7 +100,7 @@ public final class Telemetry {
             return value.isPresent() ? with(field, value.getAsDouble()) : this;
         }
 
-        /** Adds a field for log, health texts and labels. It is never published and never a meter's value. */
+        /** Adds a field for the log, health texts and labels only. It is never published or used as a meter value. */
         public Event local(String field, Object value) {
             fields.put(field, value);
             return this;
@@ -141,7 +141,7 @@ public final class Telemetry {
             return PLACEHOLDER.matcher(template).replaceAll(field -> Matcher.quoteReplacement(text(field.group(1))));
         }
 
-        /** Control characters go, because a text may come from another party and must not forge a log line. */
+        /** Removes control characters, so that text from another party cannot forge a log line. */
         private String text(String field) {
             Object value = fields.getOrDefault(field, field.equals(STEP) ? "0" : "");
             return value instanceof Double number

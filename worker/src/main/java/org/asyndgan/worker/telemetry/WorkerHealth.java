@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
 
-/** What a worker did last and what it waits for: {@code progress} in {@code /health}. Waiting is healthy. Thread-safe. */
+/** Reports the last action and what the worker is waiting for, as {@code progress} in {@code /health}. Thread-safe. */
 @Singleton
 public final class WorkerHealth implements HealthIndicator {
 
@@ -20,10 +20,10 @@ public final class WorkerHealth implements HealthIndicator {
     private String waitingFor = "its connections";
 
     /**
-     * Notes progress.
+     * Records progress. A waiting worker counts as healthy.
      *
      * @param what such as {@code step 120 of 2000}
-     * @param next what the worker needs to go on, such as {@code gradients of mercy}
+     * @param next what the worker is waiting for, such as {@code gradients of mercy}
      */
     public synchronized void did(String what, String next) {
         last = what;
@@ -31,12 +31,12 @@ public final class WorkerHealth implements HealthIndicator {
         waitingFor = next;
     }
 
-    /** Changes what the worker waits for, without progress. */
+    /** Changes what the worker waits for, without recording progress. */
     public synchronized void waitFor(String next) {
         waitingFor = next;
     }
 
-    /** Notes a problem that does not stop the work. It replaces the one about the same thing; an empty text clears it. */
+    /** Records a non-fatal problem, replacing any earlier one with the same subject. An empty text clears it. */
     public synchronized void problem(String about, String what) {
         problems.put(about, what);
         problems.remove(about, "");

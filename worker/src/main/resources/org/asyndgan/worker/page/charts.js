@@ -1,8 +1,8 @@
-// Charts over the run's steps. Thin lines are what was measured, with its band of smallest and largest value in each
-// bucket; a thick line lies over them if smoothing is on.
+// Charts over the run's steps. Thin lines show the measured values, with a band from the minimum to the maximum of each
+// bucket; a thick line is added if smoothing is on.
 import { smooth } from './format.js';
 
-/** Okabe and Ito's colours, those that stand out on black and on white. */
+/** The Okabe-Ito colours that are legible on both black and white. */
 const colours = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9', '#8c8c8c'];
 
 /** Gaps narrower than this many pixels are bridged, because not every step has a value for every site. */
@@ -23,7 +23,7 @@ export class Chart {
     if (this.plot && this.place.clientWidth > 0) this.plot.setSize({ width: this.place.clientWidth, height: this.height });
   }
 
-  /** @param table columns as the server gives them; @param names shown, in this order */
+  /** Plots the named series of a table from the server, in the given order. */
   show(table, names, { axis = 'step', log = false, smoothing = 0, marker } = {}) {
     const shown = names.filter((name) => table.series[name]);
     const isTime = axis === 'time';
@@ -70,7 +70,7 @@ export class Chart {
       axes: [{ ...axisStyle }, { ...axisStyle, size: 62 }],
       series,
       bands,
-      // Steps of the generator and of the trainer are not the same steps; time is the same.
+      // The generator and the trainer count steps separately, but share the time axis.
       cursor: { ...(isTime ? { sync: { key: this.sync.key } } : {}), focus: { prox: 24 } },
       focus: { alpha: 0.25 },
       legend: { live: true },
@@ -80,7 +80,7 @@ export class Chart {
     this.place.setAttribute('aria-label', `${this.label}: ${shown.join(', ') || 'nothing yet'}`);
   }
 
-  /** Hides the bands' edges from the legend. A click on an entry shows its series alone. */
+  /** Hides the bands' edges from the legend. Clicking an entry shows only that series. */
   tidy(plot) {
     plot.root.querySelectorAll('.u-legend .u-series').forEach((row, i) => {
       if (i > 0 && / (min|max|smoothed)$/.test(plot.series[i].label)) row.style.display = 'none';
@@ -98,7 +98,7 @@ export class Chart {
     this.plot?.redraw(false);
   }
 
-  /** Where a value was NaN or infinite: a cross at the lower edge, in the colour of its line. */
+  /** Marks NaN and infinite values with a cross at the bottom edge, in the colour of their series. */
   drawNotFinite(plot) {
     const { left, top, width, height } = plot.bbox;
     const arm = 4 * devicePixelRatio;
@@ -146,7 +146,7 @@ export class Chart {
   }
 }
 
-/** When a step was made, milliseconds since 1970, as far as its bucket tells; undefined before the first that has a time. */
+/** The approximate time of a step in epoch milliseconds; undefined before the first bucket with a time. */
 export function timeOf(table, step) {
   for (let i = Math.min(Math.floor(step / table.width), table.times.length - 1); i >= 0; i--) {
     if (table.times[i] > 0) return table.times[i];

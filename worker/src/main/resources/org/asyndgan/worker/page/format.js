@@ -1,4 +1,4 @@
-// How numbers, ages and words are written. What is not known is a dash, never 0.
+// Formats numbers, durations and text. An unknown value is shown as a dash, never as 0.
 const dash = '–';
 
 export function number(value, digits = 3) {
@@ -37,7 +37,7 @@ export function element(name, text, className) {
   return made;
 }
 
-/** Exponential smoothing without the bias of its beginning; null stays null. */
+/** Exponential smoothing with bias correction; null stays null. */
 export function smooth(values, factor) {
   if (!(factor > 0)) return values;
   let mean = 0;

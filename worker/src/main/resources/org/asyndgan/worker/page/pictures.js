@@ -1,12 +1,12 @@
-// Masks and images side by side: cells of one size, pixels as they are.
+// Masks and images side by side: equally sized cells, without interpolation.
 import { element } from './format.js';
 
 /**
- * Width and height at which a picture is shown, in pixels of the page.
+ * Returns the display width and height of a picture, in CSS pixels.
  *
- * @param zoom a factor, or "fit": so large that a row of them has room, in steps of half a pixel where they are enlarged
- * @param shape of the picture; @param place that it is shown in
- * @param count of pictures in a row, which is at most so many pixels wide as said last
+ * @param zoom a factor, or "fit": the largest size at which a row fits; enlargements are multiples of 0.5
+ * @param shape the size of the picture; @param place its container
+ * @param count pictures per row; the last parameter is the maximum row width
  */
 export function sized(zoom, { width, height }, place, count, most = 580) {
   const room = Math.min(place.clientWidth, most) - 4 * count;
@@ -15,7 +15,7 @@ export function sized(zoom, { width, height }, place, count, most = 580) {
   return [Math.round(width * factor), Math.round(height * factor)];
 }
 
-/** A place for pictures that lie over each other. */
+/** A container for stacked pictures. */
 export function cell([width, height], children) {
   const made = element('div', undefined, 'cell');
   made.style.width = `${width}px`;
@@ -34,7 +34,7 @@ export function picture(src, alt, brightness = 100) {
   return image;
 }
 
-/** A mask to be laid over a picture; what it is stands at the picture. */
+/** A mask overlay. The picture below it carries the alternative text. */
 export function overlay(src, opacity) {
   const over = picture(src, '');
   over.className = 'over';

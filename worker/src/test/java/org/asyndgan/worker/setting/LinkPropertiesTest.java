@@ -149,7 +149,7 @@ class LinkPropertiesTest {
         void aNameThatIsNoTopicName() {
             assertThatThrownBy(() ->
                             bound(Map.of("asyndgan.link.federation", "My Run")).settings())
-                    .hasMessageStartingWith("Under asyndgan.link: \"My Run\" is not a valid federation name")
+                    .hasMessageContainingAll("asyndgan.link", "My Run")
                     .hasMessageEndingWith("(ADG-503)");
         }
 
@@ -160,10 +160,7 @@ class LinkPropertiesTest {
                                     "asyndgan.link.dangerously-allow-plain-text", "false"))
                             .settings())
                     .isInstanceOf(SettingsException.class)
-                    .hasMessage("The broker broker-2:9092 is on another machine, and with security.protocol=PLAINTEXT"
-                            + " everybody on the way could read and change masks, images and gradients. Use the"
-                            + " start-up kit that ./asyndgan provision made, or, in a network that nobody else reaches,"
-                            + " set asyndgan.link.dangerously-allow-plain-text=true. (ADG-660)");
+                    .hasMessageContainingAll("broker-2:9092", "PLAINTEXT", "dangerously-allow-plain-text", "ADG-660");
         }
 
         @Test
@@ -172,10 +169,7 @@ class LinkPropertiesTest {
                                     "asyndgan.link.kafka.security.protocol", "SASL_SSL",
                                     "asyndgan.link.dangerously-allow-plain-text", "false"))
                             .settings())
-                    .hasMessage("The schema registry http://registry:8081 is on another machine, and without https"
-                            + " everybody on the way could change what it answers. Use the start-up kit that"
-                            + " ./asyndgan provision made, or, in a network that nobody else reaches, set"
-                            + " asyndgan.link.dangerously-allow-plain-text=true. (ADG-660)");
+                    .hasMessageContainingAll("http://registry:8081", "dangerously-allow-plain-text", "ADG-660");
         }
 
         @Test

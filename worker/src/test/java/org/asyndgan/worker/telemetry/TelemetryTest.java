@@ -126,7 +126,7 @@ class TelemetryTest {
         probe.ask(() -> {});
 
         assertThat(probe.result.getStatus()).isEqualTo(HealthStatus.UP);
-        assertThat(log.list).extracting(ILoggingEvent::getMessage).containsExactly("Away", "Back");
+        assertThat(log.list).extracting(ILoggingEvent::getMessage).containsExactly("Unreachable", "Reconnected");
     }
 
     private List<String> lines() {
