@@ -23,30 +23,23 @@ import org.asyndgan.worker.page.Series;
 @Requires(env = "live")
 @Controller
 @ExecuteOn(TaskExecutors.BLOCKING)
-final class RunController {
+record RunController(ShownRun shown, InstantSource clock) {
 
     private static final int MAX_NAMES = 2000;
 
-    private final PageFiles files = new PageFiles(
+    private static final PageFiles FILES = new PageFiles(
             RunController.class,
             "/org/asyndgan/live/page/",
             Set.of("index.html", "live.js", "sites.js", "strip.js", "view.js"));
-    private final ShownRun shown;
-    private final InstantSource clock;
-
-    RunController(ShownRun shown, InstantSource clock) {
-        this.shown = shown;
-        this.clock = clock;
-    }
 
     @Get
     HttpResponse<byte[]> page() {
-        return files.of("index.html");
+        return FILES.of("index.html");
     }
 
     @Get("/page/{+name}")
     HttpResponse<byte[]> file(@PathVariable String name) {
-        return files.of(name);
+        return FILES.of(name);
     }
 
     @Get("/api/run")

@@ -16,7 +16,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs a worker process: HTTP server, signals and exit code. All settings are checked before anything connects. */
-@Singleton
 public final class Worker {
 
     /** Exit code: the work is done, or a stop was requested. */
@@ -30,30 +29,7 @@ public final class Worker {
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-    private final WorkerProperties properties;
-    private final HttpProperties http;
-    private final EngineProperties engine;
-    private final WorkerLoop loop;
-    private final EffectiveSettings settings;
-    private final EmbeddedServer server;
-    private final StopSignal stop;
-
-    Worker(
-            WorkerProperties properties,
-            HttpProperties http,
-            EngineProperties engine,
-            WorkerLoop loop,
-            EffectiveSettings settings,
-            EmbeddedServer server,
-            StopSignal stop) {
-        this.properties = properties;
-        this.http = http;
-        this.engine = engine;
-        this.loop = loop;
-        this.settings = settings;
-        this.server = server;
-        this.stop = stop;
-    }
+    private Worker() {}
 
     /**
      * Runs a worker on the calling thread until it is done, fails, or receives SIGTERM. On SIGTERM it completes the
@@ -79,7 +55,7 @@ public final class Worker {
     public static int runUntil(StopSignal stop, String kind, WorkerArguments arguments, Object... beans) {
         try {
             Object[] all = Stream.concat(Stream.of(stop), Stream.of(beans)).toArray();
-            return Settings.withBean(kind, arguments, Worker.class, worker -> worker.work(kind), all);
+            return Settings.withBean(kind, arguments, Lifecycle.class, worker -> worker.work(kind), all);
         } catch (Throwable e) { // Includes errors such as a missing native library.
             Failure failure = Failure.of(kind, e);
             (failure.isExplained() ? LOG.atDebug() : LOG.atError()).setCause(e).log("The worker failed");
@@ -92,19 +68,6 @@ public final class Worker {
         }
     }
 
-    private int work(String kind) {
-        if (properties.exitWithParent()) {
-            stopWithParent();
-        }
-        engine.activate(properties.threads());
-        LOG.info("Starting {} {}", kind, settings.line());
-        serve();
-        loop.run(kind);
-        stop.await(http.linger());
-        LOG.info("Stopped {} {}", kind, stop.isRequested() ? "because " + stop.reason() : "done=true");
-        return DONE;
-    }
-
     /** Halts with the worker's exit code; the JVM would exit with 143 after SIGTERM. */
     private static void terminate(StopSignal stop, CompletableFuture<Integer> code) {
         if (!code.isDone()) {
@@ -113,25 +76,49 @@ public final class Worker {
         }
     }
 
-    private void stopWithParent() {
-        var unused = ProcessHandle.current()
-                .parent()
-                .map(ProcessHandle::onExit)
-                .orElse(CompletableFuture.completedFuture(null))
-                .thenRun(() -> stop.request("its parent process exited"));
-    }
+    @Singleton
+    record Lifecycle(
+            WorkerProperties properties,
+            HttpProperties http,
+            EngineProperties engine,
+            WorkerLoop loop,
+            EffectiveSettings settings,
+            EmbeddedServer server,
+            StopSignal stop) {
 
-    private void serve() {
-        try {
-            server.start();
-            LOG.info("Serving /health and /prometheus url={}", server.getURI());
-        } catch (RuntimeException e) {
-            throw new WorkerException(
-                    ErrorCode.HTTP_BIND_FAILED,
-                    "The HTTP server cannot listen on " + http.host() + ":" + http.port()
-                            + ". Set asyndgan.http.port to a free port (0 picks one), and asyndgan.http.host"
-                            + " to an address of this machine.",
-                    e);
+        int work(String kind) {
+            if (properties.exitWithParent()) {
+                stopWithParent();
+            }
+            engine.activate(properties.threads());
+            LOG.info("Starting {} {}", kind, settings.line());
+            serve();
+            loop.run(kind);
+            stop.await(http.linger());
+            LOG.info("Stopped {} {}", kind, stop.isRequested() ? "because " + stop.reason() : "done=true");
+            return DONE;
+        }
+
+        private void stopWithParent() {
+            var unused = ProcessHandle.current()
+                    .parent()
+                    .map(ProcessHandle::onExit)
+                    .orElse(CompletableFuture.completedFuture(null))
+                    .thenRun(() -> stop.request("its parent process exited"));
+        }
+
+        private void serve() {
+            try {
+                server.start();
+                LOG.info("Serving /health and /prometheus url={}", server.getURI());
+            } catch (RuntimeException e) {
+                throw new WorkerException(
+                        ErrorCode.HTTP_BIND_FAILED,
+                        "The HTTP server cannot listen on " + http.host() + ":" + http.port()
+                                + ". Set asyndgan.http.port to a free port (0 picks one), and asyndgan.http.host"
+                                + " to an address of this machine.",
+                        e);
+            }
         }
     }
 }

@@ -19,19 +19,11 @@ import java.util.Set;
  */
 @Requires(env = "site")
 @ServerFilter(ServerFilter.MATCH_ALL_PATTERN)
-final class LoopbackOnlyFilter {
+record LoopbackOnlyFilter(SitePageProperties properties, PageToken token) {
 
     static final String TOKEN = "X-AsynDGAN-Token";
 
     private static final Set<String> OPEN = Set.of("/health", "/health/liveness", "/health/readiness", "/prometheus");
-
-    private final SitePageProperties properties;
-    private final PageToken token;
-
-    LoopbackOnlyFilter(SitePageProperties properties, PageToken token) {
-        this.properties = properties;
-        this.token = token;
-    }
 
     @RequestFilter
     @Nullable

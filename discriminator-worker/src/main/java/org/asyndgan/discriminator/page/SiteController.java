@@ -38,34 +38,22 @@ import org.asyndgan.worker.telemetry.WorkerHealth;
 @Requires(env = "site")
 @Controller("/")
 @ExecuteOn(TaskExecutors.BLOCKING)
-final class SiteController {
+record SiteController(
+        SiteView view, SiteDecisions decisions, PageToken token, WorkerHealth health, MeterRegistry meters) {
 
     private static final String PAGE = "index.html";
 
-    private final PageFiles files = new PageFiles(
+    private static final PageFiles FILES = new PageFiles(
             SiteController.class, "/org/asyndgan/discriminator/page/", Set.of(PAGE, "site.js", "audit.js"));
-    private final SiteView view;
-    private final SiteDecisions decisions;
-    private final PageToken token;
-    private final WorkerHealth health;
-    private final MeterRegistry meters;
-
-    SiteController(SiteView view, SiteDecisions decisions, PageToken token, WorkerHealth health, MeterRegistry meters) {
-        this.decisions = decisions;
-        this.view = view;
-        this.token = token;
-        this.health = health;
-        this.meters = meters;
-    }
 
     @Get
     HttpResponse<byte[]> page() {
-        return files.of(PAGE);
+        return FILES.of(PAGE);
     }
 
     @Get("/page/{+name}")
     HttpResponse<byte[]> file(@PathVariable String name) {
-        return files.of(name);
+        return FILES.of(name);
     }
 
     /** Returns everything except series and images. */

@@ -9,7 +9,6 @@ import io.micronaut.http.annotation.Filter;
 import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
 import java.util.Locale;
-import java.util.Set;
 import org.asyndgan.worker.setting.HttpProperties;
 
 /**
@@ -18,19 +17,13 @@ import org.asyndgan.worker.setting.HttpProperties;
  * <p>This prevents DNS rebinding, in which a malicious page points its own host name at this machine.
  */
 @ServerFilter(Filter.MATCH_ALL_PATTERN)
-final class AllowedHosts {
-
-    private final Set<String> names;
-
-    AllowedHosts(HttpProperties http) {
-        this.names = Set.copyOf(http.allowedHosts());
-    }
+record AllowedHosts(HttpProperties http) {
 
     @RequestFilter
     @Nullable
     HttpResponse<String> filter(HttpRequest<?> request) {
         String host = host(request);
-        return isAddress(host) || host.equals("localhost") || names.contains(host)
+        return isAddress(host) || host.equals("localhost") || http.allowedHosts().contains(host)
                 ? null
                 : HttpResponse.<String>status(HttpStatus.FORBIDDEN)
                         .contentType(MediaType.TEXT_PLAIN_TYPE)

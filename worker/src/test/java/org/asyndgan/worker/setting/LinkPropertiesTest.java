@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LinkPropertiesTest {
 
-    private static final Map<String, Object> MIN_COUNT = Map.of(
+    private static final Map<String, Object> REQUIRED = Map.of(
             "asyndgan.link.brokers", "broker-1:9092,broker-2:9092",
             "asyndgan.link.registry", "http://registry:8081",
             "asyndgan.link.dangerously-allow-plain-text", "true");
@@ -61,7 +61,7 @@ class LinkPropertiesTest {
                 .deduceEnvironment(false)
                 .propertySources(environment(environment))
                 .start()) {
-            link = new Settings(context).bind(LinkProperties.class).settings();
+            link = context.getBean(LinkSettings.class);
         }
 
         assertThat(link.federation()).isEqualTo("nuclei");
@@ -203,13 +203,8 @@ class LinkPropertiesTest {
     }
 
     private static LinkProperties bound(Map<String, Object> properties) {
-        Map<String, Object> all = new HashMap<>(MIN_COUNT);
+        Map<String, Object> all = new HashMap<>(REQUIRED);
         all.putAll(properties);
-        try (ApplicationContext context = ApplicationContext.builder()
-                .deduceEnvironment(false)
-                .propertySources(PropertySource.of("given", all, 1000))
-                .start()) {
-            return new Settings(context).bind(LinkProperties.class);
-        }
+        return Settings.bind(all, LinkProperties.class);
     }
 }
