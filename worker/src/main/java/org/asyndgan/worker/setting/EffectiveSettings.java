@@ -1,6 +1,5 @@
 package org.asyndgan.worker.setting;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
 import io.micronaut.context.event.BeanCreatedEvent;
 import io.micronaut.context.event.BeanCreatedEventListener;
 import jakarta.inject.Singleton;
@@ -23,7 +22,7 @@ public final class EffectiveSettings implements BeanCreatedEventListener<Record>
     @Override
     public Record onCreated(BeanCreatedEvent<Record> event) {
         Record bean = event.getBean();
-        if (bean.getClass().isAnnotationPresent(ConfigurationProperties.class)) {
+        if (KnownSettings.COMPONENTS.stream().anyMatch(setting -> setting.getDeclaringRecord() == bean.getClass())) {
             List<String> violations = validator.validate(bean).stream()
                     .map(EffectiveSettings::describe)
                     .sorted()

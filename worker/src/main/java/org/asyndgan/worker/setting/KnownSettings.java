@@ -148,9 +148,8 @@ final class KnownSettings {
     /** Reads Micronaut's index of beans, which also lists those that are disabled for this kind of worker. */
     private static List<RecordComponent> discover() {
         ClassLoader loader = KnownSettings.class.getClassLoader();
-        return SoftServiceLoader.load(BeanDefinitionReference.class, loader, name -> name.startsWith("org.asyndgan."))
-                .collectAll()
-                .stream()
+        return SoftServiceLoader.load(BeanDefinitionReference.class, loader).collectAll().stream()
+                .filter(bean -> bean.getClass().getName().startsWith("org.asyndgan."))
                 .<Class<?>>map(bean -> bean.getBeanType())
                 .filter(type -> type.isRecord() && type.isAnnotationPresent(ConfigurationProperties.class))
                 .flatMap(type -> Stream.of(type.getRecordComponents()))
