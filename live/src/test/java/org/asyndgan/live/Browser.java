@@ -132,7 +132,7 @@ final class Browser {
             input.flush();
         }
 
-        /** @return all that the script said */
+        /** Returns the script's complete output. */
         String finish() throws Exception {
             for (String next = output.readLine(); next != null; next = output.readLine()) {
                 said.append(next).append('\n');

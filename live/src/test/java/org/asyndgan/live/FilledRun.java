@@ -144,7 +144,7 @@ final class FilledRun {
         return dx * dx + dy * dy < square;
     }
 
-    /** @param share of the picture that is no noise */
+    /** Renders an image in which {@code share} is the fraction of signal, and the rest is noise. */
     private static byte[] pixels(byte[] labels, long seed, double share) {
         byte[] pixels = new byte[labels.length];
         SplittableRandom random = new SplittableRandom(seed);

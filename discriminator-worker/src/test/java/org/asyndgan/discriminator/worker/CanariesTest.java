@@ -141,6 +141,8 @@ class CanariesTest {
     }
 
     /**
+     * Audits one configuration.
+     *
      * @param noise σ measured at the canaries that are out, whose gradient is noise / 2B
      * @param claimed ε that the accountant says
      * @param shown ε that the canaries refute

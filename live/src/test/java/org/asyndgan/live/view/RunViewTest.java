@@ -339,7 +339,7 @@ class RunViewTest {
                 0);
     }
 
-    /** @param offset of the refused answer; -1 where none came */
+    /** Records a dropped batch; {@code offset} is that of the refused answer, or -1 if none arrived. */
     private static FoldRecord refused(long offset) {
         return new FoldRecord(
                 new GeneratorVersion(1, 1),
