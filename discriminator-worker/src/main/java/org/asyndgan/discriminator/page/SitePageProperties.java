@@ -15,8 +15,5 @@ import io.micronaut.core.bind.annotation.Bindable;
 @Context
 @Requires(env = "site")
 @Introspected
-@ConfigurationProperties(SitePageProperties.PREFIX)
-public record SitePageProperties(@Bindable(defaultValue = "false") boolean dangerouslyOpenToOtherMachines) {
-
-    static final String PREFIX = "asyndgan.site-page";
-}
+@ConfigurationProperties("asyndgan.site-page")
+public record SitePageProperties(@Bindable(defaultValue = "false") boolean dangerouslyOpenToOtherMachines) {}

@@ -141,7 +141,7 @@ class CanariesTest {
     }
 
     /**
-     * Audits one configuration.
+     * The result of one audit.
      *
      * @param noise σ measured at the canaries that are out, whose gradient is noise / 2B
      * @param claimed ε that the accountant says

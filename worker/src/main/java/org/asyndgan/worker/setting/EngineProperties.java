@@ -12,11 +12,9 @@ import org.asyndgan.nn.backend.Engine;
  * @param device {@code cpu} or {@code cuda}; applies only to torch
  */
 @Introspected
-@ConfigurationProperties(EngineProperties.PREFIX)
+@ConfigurationProperties("asyndgan.engine")
 public record EngineProperties(
         @Bindable(defaultValue = "nd4j") String backend, @Bindable(defaultValue = "cpu") String device) {
-
-    static final String PREFIX = "asyndgan.engine";
 
     /** Selects this backend for the process; 0 threads keeps the default. Call it before opening a network. */
     public void activate(int threads) {
