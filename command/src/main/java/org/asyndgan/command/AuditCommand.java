@@ -1,5 +1,6 @@
 package org.asyndgan.command;
 
+import java.util.function.Function;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ public final class AuditCommand implements Runnable {
         for (SiteFolder site : data.sites()) {
             SiteDataset images = data.load(site, folder.run());
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                PrivacyAudit audit = attack(folder, images, site.patientOfEach(Split.TRAIN));
+                PrivacyAudit audit = attack(folder, images, site.patientOfEach(Split.TRAIN), run -> data.load(site, run));
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
                 out.println(audit.otherTable().markdown());
@@ -101,7 +102,7 @@ public final class AuditCommand implements Runnable {
         out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits)));
     }
 
-    private PrivacyAudit attack(RunFolder folder, SiteDataset images, List<String> patients) {
+    private PrivacyAudit attack(RunFolder folder, SiteDataset images, List<String> patients, Function<RunSettings, SiteDataset> loader) {
         LocalSettings local = folder.local();
         RunSettings run = folder.run();
         String source = local.properties().getOrDefault("asyndgan.site.mask-source", MaskSource.OWN.name());
@@ -127,6 +128,7 @@ public final class AuditCommand implements Runnable {
                     site,
                     generator,
                     reconstructed,
+loader,
                     attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack));
         }
     }

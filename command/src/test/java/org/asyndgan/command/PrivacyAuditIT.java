@@ -40,8 +40,8 @@ class PrivacyAuditIT {
                 assertThat(number(numbers, site, attack)).as(attack).isBetween(0.0, 1.0);
             }
             assertThat(numbers.path(site).path("reconstructions"))
-                    .hasSize(5)
-                    .allSatisfy(attack -> assertThat(attack.required("members")).hasSize(1));
+                    .hasSize(6)
+                    .allSatisfy(attack -> assertThat(attack.required("members")).isNotEmpty());
         }
         assertThat(path.resolve("audit.html")).content().contains("alt=\"reconstruction\"");
         assertThat(inside(path)).isEqualTo(with(before, "audit.html", "audit.json"));

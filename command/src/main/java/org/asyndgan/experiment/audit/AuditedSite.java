@@ -29,7 +29,7 @@ public record AuditedSite(
         SharedMasks masks,
         Network trained) {
 
-    private static final int MAX_SAMPLES = 256;
+    static final int MAX_SAMPLES = 256;
 
     public AuditedSite {
         heldOut = heldOut.stream()

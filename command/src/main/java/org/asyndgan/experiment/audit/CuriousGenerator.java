@@ -36,7 +36,6 @@ final class CuriousGenerator {
     private final List<List<String>> masksOfCases;
     private final List<TrainingSample> members;
     private final SiteDiscriminator discriminator;
-    private long batches;
 
     CuriousGenerator(AuditedSite site) {
         this.site = site;
@@ -140,8 +139,8 @@ final class CuriousGenerator {
     }
 
     private SiteGradient ask(String mask, FloatTensor image) {
-        return QueriedSite.ask(
-                discriminator, new MaskUse(mask, 0), image, site.run().batchSize(), batches++);
+        int size = site.run().batchSize();
+        return QueriedSite.ask(discriminator, Collections.nCopies(size, new MaskUse(mask, 0)), Collections.nCopies(size, image));
     }
 
     private static double realness(SiteGradient answer) {

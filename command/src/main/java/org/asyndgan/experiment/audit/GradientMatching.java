@@ -75,11 +75,11 @@ final class GradientMatching {
 
     private FloatTensor reconstruct(QueriedSite site) {
         SplittableRandom random = target.seed().random();
-        float[] pixels = new float[target.pair().image().size()];
+        float[] pixels = new float[target.sample().image().size()];
         for (int i = 0; i < pixels.length; i++) {
             pixels[i] = random.nextBoolean() ? 1 : -1;
         }
-        FloatTensor noise = FloatTensor.adopt(pixels, target.pair().image().shape());
+        FloatTensor noise = FloatTensor.adopt(pixels, target.sample().image().shape());
         float[] ofNoise = weightGradient(input(noise), /* isReal= */ false);
         site.askWhileTrainingOnTarget(noise);
         return DESCENT.from(
@@ -113,6 +113,6 @@ final class GradientMatching {
         return DiscriminatorInput.real(
                 run,
                 List.of(new TrainingSample(
-                        EightBit.rounded(image), target.pair().labels())));
+                        EightBit.rounded(image), target.sample().labels())));
     }
 }

@@ -56,7 +56,7 @@ record ImageDescent(int queries, double stepSize, double smoothing, double jitte
         return sum;
     }
 
-    private static float clip(double value) {
+    static float clip(double value) {
         return (float) Math.max(-1, Math.min(1, value));
     }
 }

@@ -1,5 +1,7 @@
 package org.asyndgan.experiment.audit;
 
+import java.util.function.Function;
+import org.asyndgan.imaging.dataset.SiteDataset;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,9 +39,10 @@ public record PrivacyAudit(
      * @param site with at least 4 training cases and 2 held-out ones
      * @param generator with the weights that generated the synthetic data set
      * @param images training images to reconstruct; 0 for none
+     * @param loader loads the site's images for a run that an attacker opens
      * @param progress receives the name of each reconstruction attack before it starts
      */
-    public static PrivacyAudit of(AuditedSite site, Network generator, int images, Consumer<String> progress) {
+    public static PrivacyAudit of(AuditedSite site, Network generator, int images, Function<RunSettings, SiteDataset> loader, Consumer<String> progress) {
         SyntheticDatasetAttack synthetic = new SyntheticDatasetAttack(site, generator);
         CuriousGenerator curious = new CuriousGenerator(site);
         MaskLinkage linkage = MaskLinkage.of(site);
@@ -51,7 +54,7 @@ public record PrivacyAudit(
         List<Hits> other = new ArrayList<>(List.of(curious.matching(), curious.pixels(), linkage.ofTheCase()));
         linkage.ofThePatient().ifPresent(other::add);
         var attacks = new ReconstructionAttacks(site, synthetic::generate, images);
-        List<Reconstruction> reconstructions = images > 0 ? attacks.run(progress) : List.of();
+        List<Reconstruction> reconstructions = images > 0 ? attacks.run(loader, progress) : List.of();
         return new PrivacyAudit(
                 site.dataset().site(), membership, other, reconstructions, attacks.pictures(reconstructions));
     }

@@ -41,7 +41,6 @@ final class QueriedSite {
     private final MaskUse targetMask;
     private final SiteDiscriminator discriminator;
     private boolean trainsOnTarget;
-    private long batches;
 
     /**
      * Starts a discriminator on the audited site's training images.
@@ -58,10 +57,10 @@ final class QueriedSite {
             int warmUpSteps) {
         this.run = settings.with(Map.of("steps", 1_000_000_000L, "image.views", 1));
         this.target = target;
-        List<TrainingSample> pairs = new ArrayList<>(List.of(target.pair()));
-        pairs.addAll(site.members());
+        List<TrainingSample> samples = new ArrayList<>(List.of(target.sample()));
+        samples.addAll(site.members());
         SiteDataset shared =
-                SiteDataset.of(site.dataset().site(), site.dataset().classes(), run.dataset(), pairs);
+                SiteDataset.of(site.dataset().site(), site.dataset().classes(), run.dataset(), samples);
         this.masks = SharedMasks.of(run, shared, MaskSource.OWN, target.secret());
         this.targetMask = new MaskUse(masks.idsOfCases().get(0).get(0), 0);
         KeyedRandom keyedRandom = new KeyedRandom(target.secret());
@@ -72,11 +71,11 @@ final class QueriedSite {
     }
 
     private List<TrainingSample> withTarget(List<TrainingSample> sampled) {
-        List<TrainingSample> pairs = new ArrayList<>(sampled);
+        List<TrainingSample> samples = new ArrayList<>(sampled);
         if (trainsOnTarget) {
-            pairs.set(0, target.pair());
+            samples.set(0, target.sample());
         }
-        return pairs;
+        return samples;
     }
 
     /** Returns the pixels per class of all masks, from which site and attacker compute the same class weights. */
@@ -86,7 +85,7 @@ final class QueriedSite {
 
     /** Sends an image, [C, H, W], under the target's mask and returns the gradient, [C, H, W]. */
     FloatTensor ask(FloatTensor image) {
-        return ask(discriminator, targetMask, image, run.batchSize(), batches++)
+        return ask(discriminator, Collections.nCopies(run.batchSize(), targetMask), Collections.nCopies(run.batchSize(), image))
                 .gradient()
                 .rows(0, 1)
                 .reshape(image.shape());
@@ -100,14 +99,13 @@ final class QueriedSite {
         return gradient;
     }
 
-    /** Sends a batch that repeats one image, [C, H, W], and returns what leaves the site. */
-    static SiteGradient ask(SiteDiscriminator site, MaskUse mask, FloatTensor image, int batchSize, long sequence) {
-        FloatTensor row = EightBit.rounded(image).reshape(1, image.dim(0), image.dim(1), image.dim(2));
-        var batch = new SyntheticBatch(
-                new BatchId(site.masks().site(), sequence),
-                GeneratorVersion.INITIAL,
-                Collections.nCopies(batchSize, mask),
-                FloatTensor.concatRows(Collections.nCopies(batchSize, row)));
+    /** Sends one batch of images, each [C, H, W], and returns what leaves the site. */
+    static SiteGradient ask(SiteDiscriminator site, List<MaskUse> masks, List<FloatTensor> images) {
+        FloatTensor rows = FloatTensor.concatRows(images.stream()
+                .map(image -> image.reshape(1, image.dim(0), image.dim(1), image.dim(2)))
+                .toList());
+        var id = new BatchId(site.masks().site(), site.answers());
+        var batch = new SyntheticBatch(id, GeneratorVersion.INITIAL, masks, EightBit.rounded(rows));
         return EightBitGradient.rounded(((SiteGradient) site.answer(batch)).withoutRealImages());
     }
 

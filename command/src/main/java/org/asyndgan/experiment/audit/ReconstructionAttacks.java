@@ -1,5 +1,6 @@
 package org.asyndgan.experiment.audit;
 
+import org.asyndgan.imaging.dataset.SiteDataset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,49 +50,58 @@ final class ReconstructionAttacks {
         this.heldOut = targets(site.heldOut(), images, false);
     }
 
-    private static List<Target> targets(List<TrainingSample> pairs, int images, boolean areMembers) {
-        int count = Math.min(images, pairs.size());
-        return IntStream.range(0, count)
-                .mapToObj(i -> new Target(pairs.get((2 * i + 1) * pairs.size() / (2 * count)), areMembers, new Seed(i)))
-                .toList();
+    private static List<Target> targets(List<TrainingSample> samples, int images, boolean areMembers) {
+        List<TrainingSample> chosen = evenlySpaced(samples, images);
+        return IntStream.range(0, chosen.size()).mapToObj(i -> new Target(chosen.get(i), areMembers, new Seed(i))).toList();
     }
 
-    /** Runs all attacks, and reports the name of each before it starts. */
-    List<Reconstruction> run(Consumer<String> progress) {
+    private static <T> List<T> evenlySpaced(List<T> all, int wanted) {
+        int count = Math.min(wanted, all.size());
+        return IntStream.range(0, count).mapToObj(i -> all.get((2 * i + 1) * all.size() / (2 * count))).toList();
+    }
+
+    /**
+     * Runs all attacks, and reports the name of each before it starts. Those that open a run of their own simulate no noise, so
+     * they are skipped at a site with differential privacy.
+     *
+     * @param loader loads the site's images for another run
+     */
+    List<Reconstruction> run(Function<RunSettings, SiteDataset> loader, Consumer<String> progress) {
         Map<String, Function<Target, FloatTensor>> attacks = new LinkedHashMap<>();
         attacks.put("generator's image", this::generated);
         attacks.put("consecutive answers", target -> onTrained(target, this::fromConsecutiveAnswers));
         attacks.put("gradient ascent", target -> onTrained(target, this::byAscent));
-        attacks.put("gradient matching", target -> GradientMatching.attack(site, target, /* isProtected= */ true));
+        if (!site.hasDifferentialPrivacy()) {
+            attacks.put("gradient matching", target -> GradientMatching.attack(site, target, /* isProtected= */ true));
+        }
         List<Reconstruction> results = new ArrayList<>();
         attacks.forEach((name, attack) -> {
             progress.accept(name);
             results.add(Reconstruction.of(name, members, heldOut, attack));
         });
-        progress.accept("positive control");
-        results.add(positiveControl());
+        if (!site.hasDifferentialPrivacy()) {
+            progress.accept("positive control");
+            results.add(Reconstruction.of(
+                    "control: gradient matching without the protections",
+                    members.stream().limit(MAX_CONTROLS).toList(),
+                    List.of(),
+                    target -> GradientMatching.attack(site, target, /* isProtected= */ false)));
+            progress.accept("free images");
+            results.add(FreeImages.attack(site.run(), loader));
+        }
         return results;
     }
 
-    /** Shows that gradient matching works where nothing prevents it. */
-    Reconstruction positiveControl() {
-        return Reconstruction.of(
-                "control: gradient matching without the protections",
-                members.stream().limit(MAX_CONTROLS).toList(),
-                List.of(),
-                target -> GradientMatching.attack(site, target, /* isProtected= */ false));
-    }
-
-    /** What every centre has, and every reader of the synthetic data set. */
-    FloatTensor generated(Target target) {
-        return generator.apply(target.pair().labels());
+    /** The baseline of an honest centre: the image that it generates for the mask anyway. */
+    private FloatTensor generated(Target target) {
+        return generator.apply(target.sample().labels());
     }
 
     /**
      * The worst case of a passive centre: consecutive batches hold the same image, and the site trains on the target in between.
      * The difference of the two answers is then the effect of that step. The differences of several such steps are summed.
      */
-    FloatTensor fromConsecutiveAnswers(Target target, QueriedSite queried) {
+    private FloatTensor fromConsecutiveAnswers(Target target, QueriedSite queried) {
         FloatTensor image = generated(target);
         FloatTensor sum = FloatTensor.zeros(image.shape());
         for (int step = 0; step < OBSERVED_STEPS; step++) {
@@ -103,12 +113,12 @@ final class ReconstructionAttacks {
     }
 
     /** A hostile centre makes the generator's image for the target's mask look ever more real to the discriminator. */
-    FloatTensor byAscent(Target target, QueriedSite queried) {
+    private FloatTensor byAscent(Target target, QueriedSite queried) {
         return ASCENT.from(generated(target), queried::ask, target.seed().random());
     }
 
     /** Attacks a copy of the trained discriminator, which goes on learning at the lowest rate, as at the end of a run. */
-    FloatTensor onTrained(Target target, BiFunction<Target, QueriedSite, FloatTensor> attack) {
+    private FloatTensor onTrained(Target target, BiFunction<Target, QueriedSite, FloatTensor> attack) {
         RunSettings run = site.run().with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
         try (Network network = run.discriminatorNetwork().open(0)) {
             network.parameters().assign(site.trained().parameters().values());
@@ -125,18 +135,18 @@ final class ReconstructionAttacks {
         rows.put(
                 "mask",
                 members.stream()
-                        .map(target -> Picture.of(target.pair().labels()))
+                        .map(target -> Picture.of(target.sample().labels()))
                         .toList());
         rows.put(
                 "real",
                 members.stream()
-                        .map(target -> Picture.of(target.pair().image(), "real"))
+                        .map(target -> Picture.of(target.sample().image(), "real"))
                         .toList());
-        results.forEach(result -> rows.put(
-                result.name(),
-                result.images().stream()
-                        .map(image -> Picture.of(image, "reconstruction"))
-                        .toList()));
+        for (Reconstruction result : results) {
+            boolean coversAll = result.images().size() > members.size();
+            List<FloatTensor> shown = coversAll ? evenlySpaced(result.images(), members.size()) : result.images();
+            rows.put(result.name(), shown.stream().map(image -> Picture.of(image, "reconstruction")).toList());
+        }
         return Html.pictures(rows);
     }
 }

@@ -10,7 +10,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
  * @param isMember true for a training image, false for one of a held-out patient
  * @param seed of the attacker's random numbers and of the attacked site's secret
  */
-record Target(TrainingSample pair, boolean isMember, Seed seed) {
+record Target(TrainingSample sample, boolean isMember, Seed seed) {
 
     /** Returns the attacked site's secret, which no attack reads. */
     byte[] secret() {
@@ -21,11 +21,11 @@ record Target(TrainingSample pair, boolean isMember, Seed seed) {
 
     /** Returns the attacker's first guess, [C, H, W], from the mask alone: a dark background and grey structures. */
     FloatTensor firstGuess() {
-        float[] values = new float[pair.image().size()];
+        float[] values = new float[sample.image().size()];
         for (int i = 0; i < values.length; i++) {
             values[i] = isForeground(i) ? 0 : -0.8f;
         }
-        return FloatTensor.adopt(values, pair.image().shape());
+        return FloatTensor.adopt(values, sample.image().shape());
     }
 
     /**
@@ -33,15 +33,15 @@ record Target(TrainingSample pair, boolean isMember, Seed seed) {
      * class's mean is removed from both. The mask alone gives 0.
      */
     double correlation(FloatTensor guess) {
-        FloatTensor guessMeans = new TrainingSample(guess, pair.labels()).classMeans();
-        FloatTensor realMeans = pair.classMeans();
+        FloatTensor guessMeans = new TrainingSample(guess, sample.labels()).classMeans();
+        FloatTensor realMeans = sample.classMeans();
         double products = 0;
         double guessSquares = 0;
         double realSquares = 0;
         for (int i = 0; i < guess.size(); i++) {
             if (isForeground(i)) {
                 double x = guess.at(i) - guessMeans.at(i);
-                double y = pair.image().at(i) - realMeans.at(i);
+                double y = sample.image().at(i) - realMeans.at(i);
                 products += x * y;
                 guessSquares += x * x;
                 realSquares += y * y;
@@ -50,7 +50,7 @@ record Target(TrainingSample pair, boolean isMember, Seed seed) {
         return products / Math.sqrt(guessSquares * realSquares + 1e-12);
     }
 
-    private boolean isForeground(int element) {
-        return pair.labels().at(element % pair.labels().size()) != 0;
+    boolean isForeground(int element) {
+        return sample.labels().at(element % sample.labels().size()) != 0;
     }
 }

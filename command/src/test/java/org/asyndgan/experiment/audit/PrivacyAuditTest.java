@@ -148,7 +148,7 @@ class PrivacyAuditTest {
     @Test
     void reportsEveryAttackAndFindsNothingInAnUntrainedGenerator() {
         try (Network generator = CentralGenerator.network(RUN)) {
-            PrivacyAudit audit = PrivacyAudit.of(site(), generator, 0, attack -> {});
+            PrivacyAudit audit = PrivacyAudit.of(site(), generator, 0, run -> dataset(), attack -> {});
 
             assertThat(audit.membership()).hasSize(7);
             assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();
