@@ -62,22 +62,21 @@ public final class AnswerCounter {
         return count;
     }
 
-    /**
-     * Counts a gradient before it is sent. The latest one may be sent again, because the site cannot know whether it
-     * arrived.
-     *
-     * @return false if a different gradient was already sent under this number; this one must then not be sent
-     */
-    boolean tryCount(SiteGradient answer) {
+    /** Returns whether a different gradient was already sent under this number, so that the log has been changed. */
+    boolean conflictsWith(SiteGradient answer) {
+        long number = answer.report().discriminatorSteps();
+        return number < count || (number == count && answer.gradient().hashCode() != lastHash);
+    }
+
+    /** Counts a gradient before it is sent, unless it repeats the latest one, which may not have arrived. */
+    void add(SiteGradient answer) {
         long number = answer.report().discriminatorSteps();
         int hash = answer.gradient().hashCode();
-        if (number <= count) {
-            return number == count && hash == lastHash;
+        if (number > count || hash != lastHash) {
+            count = Math.max(count + 1, number);
+            lastHash = hash;
+            save();
         }
-        count = number;
-        lastHash = hash;
-        save();
-        return true;
     }
 
     private void save() {

@@ -63,7 +63,7 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
      * <p>A simulated site has no real secret. Its generator depends only on the seed, so results are reproducible.
      */
     private static KeyedRandom keyedRandomOf(RunSettings run, SiteId site, byte[] secret) {
-        String identity = Arrays.equals(secret, secretOf(run.seed(), site)) ? "" : run.name() + " " + run.seed();
+        String identity = isSimulated(run, site, secret) ? "" : run.name() + " " + run.seed();
         return new KeyedRandom(new KeyedRandom(secret).mark("run", identity.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -72,6 +72,11 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
         byte[] secret = new byte[32];
         new Seed(seed).at(site.slug()).at("secret").random().nextBytes(secret);
         return secret;
+    }
+
+    /** Returns whether a secret is the public one of {@link #secretOf}. */
+    static boolean isSimulated(RunSettings run, SiteId site, byte[] secret) {
+        return Arrays.equals(secret, secretOf(run.seed(), site));
     }
 
     @Override

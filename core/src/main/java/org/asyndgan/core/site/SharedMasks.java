@@ -1,5 +1,6 @@
 package org.asyndgan.core.site;
 
+import org.asyndgan.core.privacy.KeyedRandom;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -68,11 +69,13 @@ public final class SharedMasks {
         }
     }
 
-    /** The masks that a site shares in a run. */
+    /** Returns the masks that a site shares in a run. The crops are secret, or a centre could pick a seed that isolates one image. */
     public static SharedMasks of(RunSettings run, SiteDataset dataset, MaskSource source, byte[] secret) {
-        Seed windows = new Seed(run.seed()).at(dataset.site()).at("windows");
+        SiteId site = new SiteId(dataset.site());
+        long seed = LocalSite.isSimulated(run, site, secret) ? run.seed() : new KeyedRandom(secret).at("windows", run.seed()).nextLong();
+        Seed windows = new Seed(seed).at(dataset.site()).at("windows");
         return new SharedMasks(
-                new SiteId(dataset.site()), dataset, source, secret, run.image().views(), windows);
+site, dataset, source, secret, run.image().views(), windows);
     }
 
     private static String id(String purpose, byte[] secret, int number) {

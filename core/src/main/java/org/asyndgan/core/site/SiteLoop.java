@@ -166,11 +166,16 @@ public final class SiteLoop {
         }
         long start = nanoTime.getAsLong();
         SiteAnswer answer = answerOrLeave(received.batch());
-        if (!wasAnswered && isRewound(answer)) {
-            discriminator.skipTo(sent.count());
-            snapshots.replace(position, discriminator.snapshot(position));
-            take(received);
-            return;
+        if (answer instanceof SiteGradient gradient && (!wasAnswered || discriminator.answers() >= sent.count())) {
+            // With DP-SGD the ledger charges for a different history, so there is nothing to prevent.
+            if (discriminator.privacy().isEmpty() && sent.conflictsWith(gradient)) {
+                observer.rewound(sent.count());
+                discriminator.skipTo(sent.count());
+                snapshots.replace(position, discriminator.snapshot(position));
+                take(received);
+                return;
+            }
+            sent.add(gradient);
         }
         position = received.offset() + 1;
         if (wasAnswered) {
@@ -183,11 +188,6 @@ public final class SiteLoop {
         } else if (answer instanceof SiteRefusal refusal) {
             send(refusal);
         }
-    }
-
-    /** Counts a gradient and returns whether the log has lost earlier ones. With DP-SGD the ledger does this. */
-    private boolean isRewound(SiteAnswer answer) {
-        return discriminator.privacy().isEmpty() && answer instanceof SiteGradient gradient && !sent.tryCount(gradient);
     }
 
     /** Answers a batch. If D diverges or hits its limit, reports failure without saving, so the run can continue. */

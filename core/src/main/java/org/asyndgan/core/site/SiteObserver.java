@@ -27,4 +27,7 @@ public interface SiteObserver extends SnapshotSchedule.Observer {
 
     /** Retention has deleted answered batches between these offsets, so D's training on them is lost. */
     default void lost(long from, long to) {}
+
+    /** Called when the log does not reproduce the answers that the site has sent. D then warms up again. */
+    default void rewound(long sentAnswers) {}
 }

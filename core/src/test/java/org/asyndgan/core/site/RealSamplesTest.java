@@ -1,5 +1,12 @@
 package org.asyndgan.core.site;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.simulation.TinySites;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.ClassTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -63,6 +70,18 @@ class RealSamplesTest {
 
         assertThat(Set.copyOf(images(RealSamples.of(run, masks, TinySite.RANDOM).at(0))))
                 .hasSize(2 * masks.count());
+    }
+
+    @Test
+    void cropsFollowFromTheSecret(@TempDir Path root) {
+        RunSettings run = TinySite.RUN.with(Map.of("image.size", 4, "image.fit", "CROP", "image.views", 4));
+        SiteDataset dataset = SiteDataset.load(SiteFolder.open(TinySites.in(root, "mercy").get(0)), new ClassTable(List.of(0, 255)), run.dataset());
+
+        assertThat(Stream.of(7, 7, 8)
+                        .map(secret -> SharedMasks.of(run, dataset, MaskSource.OWN, LocalSite.secretOf(secret, TinySite.MERCY)))
+                        .map(shared -> shared.all().stream().map(SharedMask::labels).collect(Collectors.toSet()))
+                        .distinct())
+                .hasSize(2);
     }
 
     private RealSamples own(int batchSize) {

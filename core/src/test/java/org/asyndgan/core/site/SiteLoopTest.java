@@ -242,6 +242,17 @@ class SiteLoopTest {
     }
 
     @Test
+    void noticesAReplayOfOtherBatchesThanItAnswered() {
+        draw(3);
+        drain(start());
+        log.batches.set(1, new SiteInbox.Received(site.batch(new GeneratorVersion(1, 1), site.batch(7).images()), 1));
+
+        drain(start());
+
+        assertThat(told).containsOnlyOnce("rewound after 3");
+    }
+
+    @Test
     void repeatsTheLatestAnswerIfTheLogDidNotStoreIt() {
         draw(2);
         drain(start());
@@ -279,6 +290,11 @@ class SiteLoopTest {
             @Override
             public void answered(SyntheticBatch batch, SiteGradient gradient) {
                 seen.add(gradient.report());
+            }
+
+            @Override
+            public void rewound(long sentAnswers) {
+                told.add("rewound after " + sentAnswers);
             }
 
             @Override
