@@ -59,6 +59,16 @@ class LocalRunIT {
     }
 
     @Test
+    void cardAndReportStateTheSitesCopyChecks() throws IOException {
+        String result = "ran at 2 of 2 sites and raised no alarm";
+
+        assertThat(SyntheticFolder.of(first.path()).path().resolve("README.md"))
+                .content()
+                .contains(result);
+        assertThat(report().at("/training/copyCheck").asText()).contains(result);
+    }
+
+    @Test
     void aFinishedRunIsNotProlonged() {
         assertThat(TinyTraining.refused(resume("--steps=20")))
                 .contains("steps 10, not 20");

@@ -43,6 +43,14 @@ class TrainingWatchTest {
         assertThat(TrainingWatch.noteOf(participation("joined", ""))).isEmpty();
     }
 
+    @Test
+    void notesAnAlarmOfTheCopyCheck() {
+        var alarm = new RunEvent("site-mercy", Instant.EPOCH, "copied", 0, Map.of(), Map.of("code", "ADG-450"));
+
+        assertThat(TrainingWatch.noteOf(alarm))
+                .hasValueSatisfying(note -> assertThat(note).contains("mercy", "ADG-450"));
+    }
+
     private static RunEvent participation(String state, String reason) {
         return new RunEvent(
                 "generator",
