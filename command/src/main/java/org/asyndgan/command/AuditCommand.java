@@ -63,7 +63,7 @@ public final class AuditCommand implements Runnable {
             names = "--images",
             paramLabel = "N",
             description =
-                    "Number of images to reconstruct per site, or 0 for none. Each takes about a minute at 64 pixels"
+                    "Number of images to reconstruct per site, or 0 for none. Each takes about two minutes at 64 pixels"
                             + " (${DEFAULT-VALUE}).")
     private int reconstructed = 2;
 

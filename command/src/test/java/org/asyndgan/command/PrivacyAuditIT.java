@@ -40,7 +40,7 @@ class PrivacyAuditIT {
                 assertThat(number(numbers, site, attack)).as(attack).isBetween(0.0, 1.0);
             }
             assertThat(numbers.path(site).path("reconstructions"))
-                    .hasSize(6)
+                    .hasSize(7)
                     .allSatisfy(attack -> assertThat(attack.required("members")).isNotEmpty());
         }
         assertThat(path.resolve("audit.html")).content().contains("alt=\"reconstruction\"");

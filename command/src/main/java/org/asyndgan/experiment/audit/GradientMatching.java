@@ -44,23 +44,27 @@ final class GradientMatching {
         this.initialWeights = replica.parameters().values();
     }
 
+    /** Returns the audited run with the changes that help the attack and that the default policy allows. */
+    static RunSettings withinPolicy(RunSettings audited) {
+        return audited.with(Map.of("batchSize", 1, "image.symmetry", "NONE", "discriminator.augmented", false))
+                .with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
+    }
+
+    /** Returns the run that suits the attack best: a deep PatchGAN with hinge loss, which the default policy declines. */
+    static RunSettings outsidePolicy(RunSettings audited) {
+        int layers = Math.min(4, 31 - Integer.numberOfLeadingZeros(audited.image().size() / 4));
+        return withinPolicy(audited)
+                .with(Map.of("loss", "HINGE", "discriminator.kind", "PATCH"))
+                .with(Map.of("discriminator.width", 32, "discriminator.layers", layers));
+    }
+
     /**
-     * Opens a run with the settings that suit the attack best, whatever a site's policy says, and attacks it.
+     * Opens a run and attacks it.
      *
-     * @param isProtected false for the positive control: public initial weights, no warm-up and no floor of the learning rate
+     * @param isProtected false for the positive control: public initial weights, no warm-up, and frozen after one step
      * @return the reconstruction, [C, H, W]
      */
-    static FloatTensor attack(AuditedSite site, Target target, boolean isProtected) {
-        int layers =
-                Math.min(4, 31 - Integer.numberOfLeadingZeros(site.run().image().size() / 4));
-        RunSettings run = site.run()
-                .with(Map.of("batchSize", 1, "loss", "HINGE", "image.symmetry", "NONE"))
-                .with(Map.of("discriminator.kind", "PATCH", "discriminator.width", 32, "discriminator.layers", layers))
-                .with(Map.of(
-                        "discriminator.learningRate",
-                        SiteDiscriminator.MIN_LEARNING_RATE,
-                        "discriminator.augmented",
-                        false));
+    static FloatTensor attack(AuditedSite site, Target target, RunSettings run, boolean isProtected) {
         long publicSeed = target.seed().at("public").value();
         long secretSeed = target.seed().at("secret weights").value();
         try (Network attacked = run.discriminatorNetwork().open(isProtected ? secretSeed : publicSeed);

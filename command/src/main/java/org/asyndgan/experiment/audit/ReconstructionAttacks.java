@@ -71,8 +71,11 @@ final class ReconstructionAttacks {
         attacks.put("generator's image", this::generated);
         attacks.put("consecutive answers", target -> onTrained(target, this::fromConsecutiveAnswers));
         attacks.put("gradient ascent", target -> onTrained(target, this::byAscent));
+        RunSettings allowed = GradientMatching.withinPolicy(site.run());
+        RunSettings declined = GradientMatching.outsidePolicy(site.run());
         if (!site.hasDifferentialPrivacy()) {
-            attacks.put("gradient matching", target -> GradientMatching.attack(site, target, /* isProtected= */ true));
+            attacks.put("gradient matching", target -> GradientMatching.attack(site, target, allowed, /* isProtected= */ true));
+            attacks.put("gradient matching, outside the policy", target -> GradientMatching.attack(site, target, declined, /* isProtected= */ true));
         }
         List<Reconstruction> results = new ArrayList<>();
         attacks.forEach((name, attack) -> {
@@ -82,10 +85,10 @@ final class ReconstructionAttacks {
         if (!site.hasDifferentialPrivacy()) {
             progress.accept("positive control");
             results.add(Reconstruction.of(
-                    "control: gradient matching without the protections",
+                    "control: the same without the protections",
                     members.stream().limit(MAX_CONTROLS).toList(),
                     List.of(),
-                    target -> GradientMatching.attack(site, target, /* isProtected= */ false)));
+                    target -> GradientMatching.attack(site, target, declined, /* isProtected= */ false)));
             progress.accept("free images");
             results.add(FreeImages.attack(site.run(), loader));
         }

@@ -19,7 +19,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.Test;
 
-/** Each reconstruction attack succeeds where there is something to find, and the site's protections stop gradient matching. */
+/** Gradient matching succeeds against an unprotected discriminator, and the site's protections stop it. */
 class ReconstructionTest {
 
     private static final int SIDE = 32;
@@ -30,10 +30,11 @@ class ReconstructionTest {
     void gradientMatchingReconstructsAnImageOnlyWithoutTheProtections() {
         AuditedSite site = site(16, null);
         Target target = new Target(site.members().get(3), true, new Seed(1));
+        RunSettings run = GradientMatching.outsidePolicy(RUN);
 
-        assertThat(target.correlation(GradientMatching.attack(site, target, /* isProtected= */ false)))
+        assertThat(target.correlation(GradientMatching.attack(site, target, run, /* isProtected= */ false)))
                 .isGreaterThan(0.7);
-        assertThat(target.correlation(GradientMatching.attack(site, target, /* isProtected= */ true)))
+        assertThat(target.correlation(GradientMatching.attack(site, target, run, /* isProtected= */ true)))
                 .isLessThan(0.2);
     }
 
