@@ -81,17 +81,25 @@ public record SiteDecisions(AuditLog log) {
 
     /** Whether a person's latest decision on this run file is to decline it. */
     public boolean isDeclined(String sha256) {
-        return latest(sha256, AuditEvent.APPROVED, AuditEvent.DECLINED)
+        return decision(sha256)
                 .filter(entry -> entry.type() == AuditEvent.DECLINED)
                 .isPresent();
     }
 
     /** Whether a person's latest decision on this run file is an approval under these terms. */
     public boolean isApproved(String sha256, Map<String, String> terms) {
-        return latest(sha256, AuditEvent.APPROVED, AuditEvent.DECLINED)
+        return decision(sha256)
                 .filter(entry ->
                         entry.type() == AuditEvent.APPROVED && entry.details().equals(terms))
                 .isPresent();
+    }
+
+    /** A decline applies to every run file of that name, so that a centre cannot deflect it by swapping the file. */
+    private Optional<AuditEntry> decision(String sha256) {
+        String run = latest(sha256, AuditEvent.SEEN).map(AuditEntry::run).orElse("");
+        return log.latest(entry -> entry.type() == AuditEvent.DECLINED
+                ? entry.run().equals(run)
+                : entry.type() == AuditEvent.APPROVED && entry.sha256().equals(sha256));
     }
 
     /** The entry that has paused or shut down the site, unless it was resumed since. */

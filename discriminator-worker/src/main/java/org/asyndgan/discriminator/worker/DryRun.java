@@ -154,7 +154,7 @@ final class DryRun {
                         new SiteView(),
                         () -> privacy,
                         next -> {},
-                        (answers, sent) -> {},
+                        published -> {},
                         alarm -> {})
                 .started(0, 0);
         return events;

@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import java.util.function.LongSupplier;
 import java.util.Map;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.discriminator.audit.AuditEntry;
@@ -13,14 +14,16 @@ final class SentCounts {
     private final RunSettings run;
     private final String sha256;
     private final int masks;
+    private final LongSupplier answers;
     private final Map<String, String> atStart;
     private Map<String, String> recorded;
 
-    SentCounts(SiteDecisions decisions, RunSettings run, int masks) {
+    SentCounts(SiteDecisions decisions, RunSettings run, int masks, LongSupplier answers) {
         this.decisions = decisions;
         this.run = run;
         this.sha256 = SiteDecisions.sha256(run);
         this.masks = masks;
+        this.answers = answers;
         this.atStart = decisions
                 .latest(sha256, AuditEvent.SENT)
                 .map(AuditEntry::details)
@@ -28,15 +31,15 @@ final class SentCounts {
         this.recorded = atStart;
     }
 
-    /** Appends the totals if they have changed. The arguments are counts since this object was created. */
-    void record(long answers, long events) {
+    /** Appends the totals if they have changed. {@code events} counts from the creation of this object. */
+    void record(long events) {
         Map<String, String> totals = Map.of(
                 "masks",
                 Integer.toString(masks),
                 "answers",
-                total("answers", answers),
+                Long.toString(answers.getAsLong()),
                 "events",
-                total("events", events));
+                Long.toString(Long.parseLong(atStart.getOrDefault("events", "0")) + events));
         if (!totals.equals(recorded)) {
             recorded = totals;
             decisions
@@ -45,9 +48,5 @@ final class SentCounts {
                             .about(run.name(), sha256)
                             .withDetails(totals));
         }
-    }
-
-    private String total(String name, long more) {
-        return Long.toString(Long.parseLong(atStart.getOrDefault(name, "0")) + more);
     }
 }

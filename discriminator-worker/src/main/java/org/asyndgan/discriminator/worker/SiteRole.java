@@ -205,13 +205,14 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         view.opened(
                 run, site.masks(), site.network().parameters().count(), properties.sendRealScores(), settings.line());
 
+        AnswerCounter sent = AnswerCounter.open(folder.resolve("answers"));
         var telemetry = new SiteTelemetry(
                 properties,
                 context.telemetry(),
                 view,
                 site.discriminator()::privacy,
                 next -> runs.changing(run, next),
-                new SentCounts(decisions, run, site.masks().count())::record,
+                new SentCounts(decisions, run, site.masks().count(), sent::count)::record,
                 alarm -> view.refusedRun(
                         run.name(),
                         SiteTelemetry.explain(alarm, "image " + images.names().get(alarm.image()))));
@@ -228,7 +229,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 properties.sendRealScores(),
                 context.own(new SiteLink(context.link(), run, properties.site())),
                 new SnapshotSchedule(snapshots, System::nanoTime, telemetry),
-                AnswerCounter.open(folder.resolve("answers")),
+                sent,
                 System::nanoTime,
                 telemetry);
         loop.recover();

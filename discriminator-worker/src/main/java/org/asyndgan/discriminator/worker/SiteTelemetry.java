@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
@@ -46,6 +46,7 @@ final class SiteTelemetry implements SiteObserver {
     private static final EventType REFUSED =
             EventType.warn("refused").published().counter("asyndgan.site.refused", "site");
     private static final EventType COPY_ALARM = EventType.warn("copied").published();
+    private static final EventType REWOUND = EventType.warn("rewound").problem("log", "{reason}");
     private static final EventType LOST = EventType.warn("lost").published();
     private static final EventType SNAPSHOTTED = EventType.debug("snapshotted").problem("snapshots", "");
     private static final EventType SNAPSHOT_FAILED = EventType.warn("snapshotFailed")
@@ -63,21 +64,18 @@ final class SiteTelemetry implements SiteObserver {
     private final SiteView view;
     private final Supplier<Optional<PrivacyStatement>> privacy;
     private final Consumer<Participation> onChange;
-    private final BiConsumer<Long, Long> onSent;
+    private final LongConsumer onSent;
     private final Consumer<CopyCheck.Alarm> onAlarm;
     private long answers;
 
-    /** Answers that an earlier process sent after its last snapshot, and so did not count. */
-    private long replayed;
-
-    /** Creates the telemetry. {@code onSent} receives the answer and event counts at each snapshot and at the end. */
+    /** Creates the telemetry. {@code onSent} receives the number of published events at each snapshot and at the end. */
     SiteTelemetry(
             SiteProperties properties,
             Telemetry telemetry,
             SiteView view,
             Supplier<Optional<PrivacyStatement>> privacy,
             Consumer<Participation> onChange,
-            BiConsumer<Long, Long> onSent,
+            LongConsumer onSent,
             Consumer<CopyCheck.Alarm> onAlarm) {
         this.properties = properties;
         this.telemetry = telemetry;
@@ -102,7 +100,6 @@ final class SiteTelemetry implements SiteObserver {
 
     @Override
     public void started(long position, long replayed) {
-        this.replayed = replayed;
         event(STARTED).local("position", position).with("replayed", replayed).emit();
         view.state("taking part");
     }
@@ -172,6 +169,14 @@ final class SiteTelemetry implements SiteObserver {
     }
 
     @Override
+    public void rewound(long sentAnswers) {
+        String reason = "the log does not reproduce the " + sentAnswers + " answers that were sent, so the discriminator warms up"
+                + " again; unless the site was offline for days, ask the centre why";
+        event(REWOUND).local("reason", reason).emit();
+        view.problem(reason);
+    }
+
+    @Override
     public void snapshotted(long position) {
         event(SNAPSHOTTED).emit();
         view.snapshotted(Instant.now());
@@ -213,7 +218,7 @@ final class SiteTelemetry implements SiteObserver {
     }
 
     private void countSent() {
-        onSent.accept(answers + replayed, telemetry.published());
+        onSent.accept(telemetry.published());
     }
 
     private Telemetry.Event event(EventType type) {

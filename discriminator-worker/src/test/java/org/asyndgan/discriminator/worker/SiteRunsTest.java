@@ -66,6 +66,16 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     @Test
+    void aDeclineAlsoHoldsIfTheCentreSwapsTheRunFileMeanwhile() {
+        joined(OLD);
+        start(Approval.MANUAL).select(List.of(OLD.with("seed", 2)));
+
+        person().decline("old", "Ada", "");
+
+        assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
+    }
+
+    @Test
     void doesNotJoinIfTheDataChangesBetweenApprovalAndJoining() {
         SiteRuns runs = start(Approval.MANUAL);
         runs.select(List.of(OLD));
@@ -156,8 +166,8 @@ class SiteRunsTest implements SiteRuns.Site {
 
     @Test
     void countsWhatWasSentAcrossRestarts() {
-        new SentCounts(person(), OLD, 8).record(5, 2);
-        new SentCounts(person(), OLD, 8).record(3, 1);
+        new SentCounts(person(), OLD, 8, () -> 5).record(2);
+        new SentCounts(person(), OLD, 8, () -> 8).record(1);
 
         assertThat(person().latest(SiteDecisions.sha256(OLD), AuditEvent.SENT)
                         .orElseThrow()

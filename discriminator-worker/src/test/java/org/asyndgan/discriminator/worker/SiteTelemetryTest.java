@@ -83,7 +83,7 @@ class SiteTelemetryTest {
                 new SiteView(),
                 Optional::empty,
                 next -> {},
-                (answers, sent) -> {},
+                published -> {},
                 alarm -> {});
     }
 }
