@@ -66,8 +66,8 @@ public final class AtomicFile {
             return;
         }
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path leftover :
-                    files.filter(file -> file.toString().endsWith(TEMPORARY_SUFFIX)).toList()) {
+            for (Path leftover : files.filter(file -> file.toString().endsWith(TEMPORARY_SUFFIX))
+                    .toList()) {
                 Files.deleteIfExists(leftover);
             }
         }

@@ -11,7 +11,7 @@ public final class JvmErrors {
     private JvmErrors() {}
 
     /** Returns a message with an error code if memory ran out or a native library failed to load. */
-    public static Optional<String> sentence(Throwable thrown) {
+    public static Optional<String> message(Throwable thrown) {
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {

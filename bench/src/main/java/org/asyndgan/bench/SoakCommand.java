@@ -35,7 +35,10 @@ public final class SoakCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command;
 
-    @Option(names = "--kills", paramLabel = "N", description = "Total number of kills across all modes (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--kills",
+            paramLabel = "N",
+            description = "Total number of kills across all modes (${DEFAULT-VALUE}).")
     private int kills = 60;
 
     @Option(

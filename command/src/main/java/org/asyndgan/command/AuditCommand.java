@@ -1,11 +1,11 @@
 package org.asyndgan.command;
 
-import java.util.function.Function;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -80,7 +80,8 @@ public final class AuditCommand implements Runnable {
         for (SiteFolder site : data.sites()) {
             SiteDataset images = data.load(site, folder.run());
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                PrivacyAudit audit = attack(folder, images, site.patientOfEach(Split.TRAIN), run -> data.load(site, run));
+                PrivacyAudit audit =
+                        attack(folder, images, site.patientOfEach(Split.TRAIN), run -> data.load(site, run));
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
                 out.println(audit.otherTable().markdown());
@@ -102,7 +103,8 @@ public final class AuditCommand implements Runnable {
         out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits)));
     }
 
-    private PrivacyAudit attack(RunFolder folder, SiteDataset images, List<String> patients, Function<RunSettings, SiteDataset> loader) {
+    private PrivacyAudit attack(
+            RunFolder folder, SiteDataset images, List<String> patients, Function<RunSettings, SiteDataset> loader) {
         LocalSettings local = folder.local();
         RunSettings run = folder.run();
         String source = local.properties().getOrDefault("asyndgan.site.mask-source", MaskSource.OWN.name());
@@ -128,7 +130,7 @@ public final class AuditCommand implements Runnable {
                     site,
                     generator,
                     reconstructed,
-loader,
+                    loader,
                     attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack));
         }
     }

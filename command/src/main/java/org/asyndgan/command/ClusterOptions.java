@@ -21,7 +21,10 @@ public final class ClusterOptions {
     @Option(names = "--registry", paramLabel = "URL", description = "URL of the schema registry.")
     private String registry;
 
-    @Option(names = "--federation", paramLabel = "NAME", description = "Federation name (from the kit, or else asyndgan).")
+    @Option(
+            names = "--federation",
+            paramLabel = "NAME",
+            description = "Federation name (from the kit, or else asyndgan).")
     private String federation;
 
     @Option(names = "--config", paramLabel = "FILE", description = "An application.yml to use instead of a kit.")

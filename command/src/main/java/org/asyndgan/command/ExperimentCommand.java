@@ -64,10 +64,17 @@ public final class ExperimentCommand implements Runnable {
                             + " asyndgan, asyndgan+real-SITE. Use the word sites as SITE to select every site (all).")
     private List<String> trainOn = List.of("all");
 
-    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds, starting at --seed (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "Number of seeds, starting at --seed (${DEFAULT-VALUE}).")
     private int seeds = 1;
 
-    @Option(names = "--sites", paramLabel = "SITE", split = ",", description = "Sites to train on (all with training data).")
+    @Option(
+            names = "--sites",
+            paramLabel = "SITE",
+            split = ",",
+            description = "Sites to train on (all with training data).")
     private List<String> sites = List.of();
 
     @Option(names = "--tuning", description = "Evaluates on every fifth training patient, not on the test set.")
@@ -153,8 +160,8 @@ public final class ExperimentCommand implements Runnable {
         RunSettings run = settings.run();
         RunForecast forecast =
                 new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1);
-        return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run)) + " per GAN and "
-                + RunForecast.time(forecast.segmentation(run)) + " per U-Net";
+        return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run))
+                + " per GAN and " + RunForecast.time(forecast.segmentation(run)) + " per U-Net";
     }
 
     private RunSettings withDefault(RunSettings run, String path, Object value) {

@@ -57,7 +57,8 @@ public final class ExportCommand implements Runnable {
 
     @Option(
             names = "--average",
-            description = "Exports the moving average of a generator's weights, which generates the synthetic data set.")
+            description =
+                    "Exports the moving average of a generator's weights, which generates the synthetic data set.")
     private boolean average;
 
     @Option(names = "--overwrite", description = "Replaces an existing file.")

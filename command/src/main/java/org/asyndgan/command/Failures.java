@@ -16,7 +16,7 @@ final class Failures {
      * for an unexpected exception includes its class.
      */
     static String message(Throwable failure) {
-        return JvmErrors.sentence(failure)
+        return JvmErrors.message(failure)
                 .or(() -> CodedException.in(failure).map(Throwable::getMessage))
                 .orElseGet(() -> uncoded(failure));
     }

@@ -48,10 +48,10 @@ public final class ImportCommand implements Callable<Integer> {
     private String site;
 
     @Option(
-            names = "--least-labelled",
+            names = "--min-labelled",
             paramLabel = "PIXELS",
             description = "Skips slices with fewer labelled pixels, as in the paper (${DEFAULT-VALUE}).")
-    private int leastLabelled = ImportSettings.MIN_LABELLED;
+    private int minLabelled = ImportSettings.MIN_LABELLED;
 
     @Option(names = "--outline", description = "Labels the outline of the head as a separate class, value 255.")
     private boolean outline;
@@ -82,7 +82,7 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() {
         LogFile.anywhere();
         var settings = new ImportSettings(
-                site, leastLabelled, outline, !perSlice, modality, Optional.ofNullable(plane), byIndex, overwrite);
+                site, minLabelled, outline, !perSlice, modality, Optional.ofNullable(plane), byIndex, overwrite);
         new VolumeImport(settings, out).take(from).lines().forEach(line -> spec.commandLine()
                 .getOut()
                 .println(line));

@@ -58,7 +58,8 @@ final class LocalOptions {
 
     static RunFlags runFlags(RunSettings defaults) {
         return new RunFlags(defaults)
-                .showing("from the data", "image.channels", "image.labels", "image.symmetry", "discriminator.augmented");
+                .showing(
+                        "from the data", "image.channels", "image.labels", "image.symmetry", "discriminator.augmented");
     }
 
     /**
@@ -71,7 +72,8 @@ final class LocalOptions {
         page.requireConsistent();
         RunSettings requested = DEFAULTS.with(given);
         RunPlan plan = new RunPlan(given.keySet(), hours, local(data));
-        RunFolder folder = resume ? RunFolder.existing(runs, requested.name()) : RunFolder.create(runs, requested.name());
+        RunFolder folder =
+                resume ? RunFolder.existing(runs, requested.name()) : RunFolder.create(runs, requested.name());
         try (Screen screen = Screen.open()) {
             if (resume) {
                 folder.requireUnchanged(folder.run().with(given), plan.local());

@@ -23,7 +23,7 @@ final class NiftiVolumes implements ImageKind {
     }
 
     @Override
-    public String words() {
+    public String description() {
         return "NIfTI";
     }
 

@@ -117,7 +117,9 @@ public final class ProvisionCommand implements Callable<Integer> {
         }
         Optional.ofNullable(addSite).or(() -> sites.stream().findFirst()).ifPresent(this::printHelmCommands);
         if (offline || existing.isEmpty()) {
-            print("Next: start the brokers and the registry proxy (docs/deploy.md), then run ./asyndgan provision --out " + out);
+            print(
+                    "Next: start the brokers and the registry proxy (docs/deploy.md), then run ./asyndgan provision --out "
+                            + out);
             return 0;
         }
         print("Connecting to " + addresses.adminBrokers() + ".");
@@ -138,9 +140,7 @@ public final class ProvisionCommand implements Callable<Integer> {
                 !isFirst || (!sites.isEmpty() && brokers != null && adminBrokers != null && registry != null),
                 "The folder " + out
                         + " has no federation yet. Create one with --sites, --brokers, --admin-brokers and --registry.");
-        require(
-                addSite == null || revoke == null,
-                "--add-site and --revoke cannot be combined; use separate calls.");
+        require(addSite == null || revoke == null, "--add-site and --revoke cannot be combined; use separate calls.");
         require(
                 !renew || (sites.isEmpty() && addSite == null && revoke == null),
                 "--renew does not contact the brokers; add or revoke sites in a separate call.");

@@ -100,7 +100,8 @@ public final class RunFlags {
             given.putAll(file == null ? Map.of() : RunSettings.valuesIn(Files.readString(file)));
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "--run-file " + file + " cannot be read: " + FileErrors.reason(e) + "; pass a readable JSON file", e);
+                    "--run-file " + file + " cannot be read: " + FileErrors.reason(e) + "; pass a readable JSON file",
+                    e);
         }
         options.forEach((path, option) -> Optional.ofNullable(option.getValue()).ifPresent(v -> given.put(path, v)));
         return given;

@@ -151,7 +151,10 @@ public final class RunsCommand implements Runnable {
         print("The site is paused.");
     }
 
-    @Command(name = "resume", mixinStandardHelpOptions = true, description = "Resumes the site after any kind of pause.")
+    @Command(
+            name = "resume",
+            mixinStandardHelpOptions = true,
+            description = "Resumes the site after any kind of pause.")
     void resume() {
         decisions().log().append(AuditEntry.of(AuditEvent.RESUMED, by(), ""));
         print("The site has resumed its approved runs.");

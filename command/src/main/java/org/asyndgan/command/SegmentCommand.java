@@ -92,10 +92,10 @@ public final class SegmentCommand implements Callable<Integer> {
                 }
             });
             screen.stage("The masks are in " + out + ", with the values " + outcome.classes());
-            if (!outcome.leftAside().isEmpty()) {
-                screen.stage("Skipped, because they are not " + kind.words() + " files: "
-                        + outcome.leftAside().size() + " ("
-                        + UnusedFiles.some(outcome.leftAside()) + ")");
+            if (!outcome.skipped().isEmpty()) {
+                screen.stage("Skipped, because they are not " + kind.description() + " files: "
+                        + outcome.skipped().size() + " ("
+                        + UnusedFiles.some(outcome.skipped()) + ")");
             }
         }
         return 0;

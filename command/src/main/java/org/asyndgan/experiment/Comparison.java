@@ -218,7 +218,7 @@ public final class Comparison {
         if (sets.stream().anyMatch(set -> set.gan().isPresent())) {
             int side = run.image().size();
             int samples = run.generator().samples();
-            bytes += (samples > 0 ? samples : settings.realSamples()) * CaseMemory.ofOnePair(run.dataset());
+            bytes += (samples > 0 ? samples : settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
             int rows = run.batchSize() * settings.sites().size();
             MemoryEstimate gan = ResnetGenerator.memory(run.generatorNetwork(), rows, side, side);
             for (SiteFolder site : settings.siteFolders()) {
@@ -260,7 +260,8 @@ public final class Comparison {
     record StoredCase(byte[] image, byte[] labels) {
 
         static StoredCase of(TrainingSample sample) {
-            return new StoredCase(EightBit.encode(sample.image()), sample.labels().toArray());
+            return new StoredCase(
+                    EightBit.encode(sample.image()), sample.labels().toArray());
         }
 
         TrainingSample decode(RunSettings run) {

@@ -41,7 +41,7 @@ public record ExperimentSettings(
                 data.trainingSites().stream().map(SiteFolder::name).toList();
         sites = sites.isEmpty() ? training : sites.stream().distinct().sorted().toList();
         if (training.isEmpty()
-                || data.sites().stream().allMatch(site -> site.pairs(Split.TEST).isEmpty())) {
+                || data.sites().stream().allMatch(site -> site.cases(Split.TEST).isEmpty())) {
             throw new CodedException(
                     ErrorCode.EXPERIMENT_DATA_MISSING,
                     "Folder " + data.root() + " lacks training or test cases, and an experiment needs both. Mark some"
@@ -75,7 +75,7 @@ public record ExperimentSettings(
     /** The number of training samples at the selected sites, counting each view of an image. */
     public long realSamples() {
         long images = siteFolders().stream()
-                .mapToLong(site -> site.pairs(Split.TRAIN).size())
+                .mapToLong(site -> site.cases(Split.TRAIN).size())
                 .sum();
         return images * run.image().views();
     }
@@ -94,10 +94,10 @@ public record ExperimentSettings(
         run.values().forEach((path, value) -> all.put(path, value.toString()));
         all.keySet().removeAll(Set.of("name", "seed"));
         for (SiteFolder site : data.sites()) {
-            int training = sites.contains(site.name()) ? site.pairs(Split.TRAIN).size() : 0;
+            int training = sites.contains(site.name()) ? site.cases(Split.TRAIN).size() : 0;
             all.put(
                     "site " + site.name(),
-                    training + " training, " + site.pairs(Split.TEST).size() + " test images");
+                    training + " training, " + site.cases(Split.TEST).size() + " test images");
         }
         all.put("target", target.toString());
         all.put("least-object", Integer.toString(minObjectSize));

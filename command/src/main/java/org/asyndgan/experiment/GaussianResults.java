@@ -57,7 +57,8 @@ public record GaussianResults(Map<String, List<double[]>> samples) {
     }
 
     private String chart(String gan) {
-        List<Double> generated = DoubleStream.of(samples.get(gan).get(0)).boxed().toList();
+        List<Double> generated =
+                DoubleStream.of(samples.get(gan).get(0)).boxed().toList();
         Histogram histogram = new Histogram(generated, BINS, -Gaussians.SCALE, Gaussians.SCALE);
         double area = generated.size() * 2 * Gaussians.SCALE / BINS;
         List<Double> y = histogram.getxAxisData();

@@ -67,7 +67,7 @@ public final class InProcessTraining implements AutoCloseable {
             observer.progress("steps", step, run.steps(), "G " + TextTable.decimal(generatorLosses.get(step - 1), 3));
         }
         return loops.publishSamples().stream()
-                .map(sample -> sample.pair().inEightBits())
+                .map(sample -> sample.toTrainingSample().inEightBits())
                 .toList();
     }
 

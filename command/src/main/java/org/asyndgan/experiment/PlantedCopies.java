@@ -34,7 +34,7 @@ final class PlantedCopies {
                     new BatchId(masks.site(), i),
                     GeneratorVersion.INITIAL,
                     List.of(new MaskUse(ids.get(random.nextInt(ids.size())), 0)),
-                    disguised(masks.pair(mirrored).image(), random));
+                    disguised(masks.sample(mirrored).image(), random));
             found += check.check(batch).isPresent() ? 1 : 0;
         }
         return found;

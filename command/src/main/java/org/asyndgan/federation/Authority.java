@@ -178,7 +178,8 @@ final class Authority {
         StringWriter text = new StringWriter();
         try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
             // PKCS#8 records the key's algorithm.
-            writer.writeObject(value instanceof PrivateKey privateKey ? new JcaPKCS8Generator(privateKey, null) : value);
+            writer.writeObject(
+                    value instanceof PrivateKey privateKey ? new JcaPKCS8Generator(privateKey, null) : value);
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

@@ -38,6 +38,9 @@ final class BrokerFile {
         settings.put("connections.max.reauth.ms", "600000");
         // Kafka's default is in /tmp. An explicit log.dirs takes precedence.
         settings.put("log.dir", "/var/lib/kafka");
-        Secrets.write(folder.resolve(NAME), "Shared by all brokers. Add the listeners of each; see docs/deploy.md.", settings);
+        Secrets.write(
+                folder.resolve(NAME),
+                "Shared by all brokers. Add the listeners of each; see docs/deploy.md.",
+                settings);
     }
 }

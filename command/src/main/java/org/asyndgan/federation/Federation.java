@@ -90,7 +90,8 @@ public final class Federation {
         Authority given = Authority.read(certificate, key);
         require(
                 Arrays.equals(Authority.in(folder, () -> given).certificatePem(), given.certificatePem()),
-                "The folder " + folder + " already has a different CA. Omit --ca, or choose another folder with --out.");
+                "The folder " + folder
+                        + " already has a different CA. Omit --ca, or choose another folder with --out.");
     }
 
     /** Returns the names of the sites that are not revoked, sorted. */

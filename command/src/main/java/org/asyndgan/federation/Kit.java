@@ -89,8 +89,7 @@ public final class Kit {
         }
         for (String name : PATTERNS.keySet()) {
             if (!isValid(name, values.getOrDefault(name, ""))) {
-                throw invalid(
-                        folder, "has no valid " + name + ". Ask the operator for an unmodified kit.", null);
+                throw invalid(folder, "has no valid " + name + ". Ask the operator for an unmodified kit.", null);
             }
         }
         return new Kit(folder, values);

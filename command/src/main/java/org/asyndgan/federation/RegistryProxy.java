@@ -57,16 +57,26 @@ public final class RegistryProxy implements AutoCloseable {
         Kit kit = Kit.read(folder);
         ClientCertificate.of(kit.broker()).ifPresent(certificate -> certificate.requireValid(Instant.now()));
         Map<String, Object> properties = new HashMap<>(Map.of(
-                "registry-proxy.upstream", upstream.replaceFirst("/$", ""),
-                "registry-proxy.revoked", folder.resolve(REVOKED),
-                "endpoints.all.enabled", false,
-                "micronaut.metrics.enabled", false,
-                "micronaut.netty.event-loops.default.shutdown-quiet-period", "0s",
-                "micronaut.server.host", address.getHostString(),
-                "micronaut.server.idle-timeout", "40s",
-                "micronaut.server.ssl.enabled", true,
-                "micronaut.server.ssl.port", address.getPort() == 0 ? -1 : address.getPort(),
-                "micronaut.server.ssl.client-authentication", "need"));
+                "registry-proxy.upstream",
+                upstream.replaceFirst("/$", ""),
+                "registry-proxy.revoked",
+                folder.resolve(REVOKED),
+                "endpoints.all.enabled",
+                false,
+                "micronaut.metrics.enabled",
+                false,
+                "micronaut.netty.event-loops.default.shutdown-quiet-period",
+                "0s",
+                "micronaut.server.host",
+                address.getHostString(),
+                "micronaut.server.idle-timeout",
+                "40s",
+                "micronaut.server.ssl.enabled",
+                true,
+                "micronaut.server.ssl.port",
+                address.getPort() == 0 ? -1 : address.getPort(),
+                "micronaut.server.ssl.client-authentication",
+                "need"));
         Map.of("key-store", Kit.IDENTITY, "trust-store", Kit.TRUST).forEach((store, file) -> {
             kit.store(file); // Reports an unreadable store with the kit's error code.
             String prefix = "micronaut.server.ssl." + store;

@@ -63,7 +63,11 @@ final class RegistryProxyFilter {
     @RequestFilter
     @ExecuteOn(TaskExecutors.BLOCKING)
     HttpResponse<?> filter(HttpRequest<?> request) throws IOException, InterruptedException {
-        String party = request.getSslSession().orElseThrow().getPeerPrincipal().getName().replaceFirst("^CN=", "");
+        String party = request.getSslSession()
+                .orElseThrow()
+                .getPeerPrincipal()
+                .getName()
+                .replaceFirst("^CN=", "");
         String method = request.getMethodName();
         String path = request.getUri().getRawPath();
         if (!isAllowed(party, method, path)) {

@@ -22,8 +22,9 @@ class ExperimentCommandTest {
         assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"SYNC\"");
         // 4,000 steps show each of the few images more than 40 times.
         assertThat(TinyTraining.refused(experiment()))
-                .contains("different settings: discriminator.augmented was false and is now true, segmentation.steps was 1"
-                        + " and is now 1200, steps was 2 and is now 4000.");
+                .contains(
+                        "different settings: discriminator.augmented was false and is now true, segmentation.steps was 1"
+                                + " and is now 1200, steps was 2 and is now 4000.");
     }
 
     private String[] experiment(String... more) {

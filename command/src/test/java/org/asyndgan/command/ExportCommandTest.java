@@ -55,9 +55,7 @@ class ExportCommandTest {
                 "--state", folder.toString(), "--out", folder.resolve("x").toString());
 
         assertThat(status).isEqualTo(1);
-        assertThat(said.toString())
-                .contains(folder.toString())
-                .contains("(ADG-615)");
+        assertThat(said.toString()).contains(folder.toString()).contains("(ADG-615)");
         assertThat(Files.exists(folder.resolve("x"))).isFalse();
     }
 
@@ -68,8 +66,7 @@ class ExportCommandTest {
 
         assertThat(export("--state", folder.toString(), "--out", there.toString()))
                 .isEqualTo(1);
-        assertThat(said.toString())
-                .contains(there.toString(), "--overwrite", "ADG-614");
+        assertThat(said.toString()).contains(there.toString(), "--overwrite", "ADG-614");
         assertThat(there).hasContent("years of work");
 
         assertThat(export("--state", folder.toString(), "--out", there.toString(), "--overwrite"))
@@ -84,8 +81,7 @@ class ExportCommandTest {
 
         assertThat(export("--state", folder.toString(), "--out", out, "--average"))
                 .isEqualTo(2);
-        assertThat(said.toString())
-                .contains("--average", folder + " is the state folder of a site");
+        assertThat(said.toString()).contains("--average", folder + " is the state folder of a site");
 
         Files.writeString(folder.resolve("network.safetensors"), "trained");
         assertThat(export("--state", folder.toString(), "--out", out, "--average"))

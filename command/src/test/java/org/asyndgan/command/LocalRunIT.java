@@ -70,8 +70,7 @@ class LocalRunIT {
 
     @Test
     void aFinishedRunIsNotProlonged() {
-        assertThat(TinyTraining.refused(resume("--steps=20")))
-                .contains("steps 10, not 20");
+        assertThat(TinyTraining.refused(resume("--steps=20"))).contains("steps 10, not 20");
     }
 
     @Test

@@ -35,8 +35,8 @@ class PrivacyAuditIT {
         for (String site : List.of("mercy", "north")) {
             // Masks leave as they are unless a site says otherwise, so each is known again.
             assertThat(number(numbers, site, "masks: which case")).isEqualTo(1);
-            for (String attack :
-                    List.of("synthetic data", "discriminator", "curious generator, loss", "image matched with its mask")) {
+            for (String attack : List.of(
+                    "synthetic data", "discriminator", "curious generator, loss", "image matched with its mask")) {
                 assertThat(number(numbers, site, attack)).as(attack).isBetween(0.0, 1.0);
             }
             assertThat(numbers.path(site).path("reconstructions"))

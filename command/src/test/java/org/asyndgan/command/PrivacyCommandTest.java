@@ -63,8 +63,7 @@ class PrivacyCommandTest {
                         "3"))
                 .isEqualTo(2);
 
-        assertThat(err.toString())
-                .contains("--batch", "number of units");
+        assertThat(err.toString()).contains("--batch", "number of units");
     }
 
     @Test
@@ -85,11 +84,7 @@ class PrivacyCommandTest {
 
         double epsilon = new PrivacyPlan(0.1, 5, 1e-5).spent(4, 20);
         assertThat(out.toString().lines()).first().isEqualTo("Ledger " + folder + ", by patient");
-        assertThat(out.toString())
-                .contains(String.format(
-                        Locale.ROOT,
-                        "Epsilon %.3f at delta 1.0E-5",
-                        epsilon));
+        assertThat(out.toString()).contains(String.format(Locale.ROOT, "Epsilon %.3f at delta 1.0E-5", epsilon));
     }
 
     @Test

@@ -148,7 +148,8 @@ class WrongInputTest {
         for (String listen : List.of("8443", "0.0.0.0:https", "0.0.0.0:70000", ":8443")) {
             assertThat(run("registry-proxy", "--kit=" + folder, "--registry=http://127.0.0.1:1", "--listen=" + listen))
                     .isEqualTo(misuse(
-                            "--listen " + listen + " is not a valid address. Use HOST:PORT with a port up to 65535, such as"
+                            "--listen " + listen
+                                    + " is not a valid address. Use HOST:PORT with a port up to 65535, such as"
                                     + " 0.0.0.0:8443.",
                             "registry-proxy"));
         }

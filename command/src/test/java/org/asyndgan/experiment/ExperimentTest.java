@@ -136,7 +136,9 @@ class ExperimentTest {
         results("a").requireSettings(Map.of("steps", "3", "target", "1", "engine", "nd4j"));
 
         assertThatThrownBy(() -> results("a").requireSettings(Map.of("steps", "4", "loss", "2", "engine", "nd4j")))
-                .hasMessageContainingAll("loss was not set and is now 2, steps was 3 and is now 4, target was 1 and is now not set", "ADG-623");
+                .hasMessageContainingAll(
+                        "loss was not set and is now 2, steps was 3 and is now 4, target was 1 and is now not set",
+                        "ADG-623");
     }
 
     @Test
@@ -157,16 +159,14 @@ class ExperimentTest {
                 folder.resolve("data/manifest.csv"),
                 "file,site,patient,split\n00.png,east,p1,train\n01.png,east,p1,test\n00.png,west,p2,train\n");
 
-        assertThatThrownBy(() -> run("a", 1, "all"))
-                .hasMessageContainingAll("site east, 1 patient", "ADG-620");
+        assertThatThrownBy(() -> run("a", 1, "all")).hasMessageContainingAll("site east, 1 patient", "ADG-620");
     }
 
     @Test
     void refusesAnUnknownSite() {
         sites = List.of("east", "north");
 
-        assertThatThrownBy(() -> run("a", 1, "all"))
-                .hasMessageContainingAll("east,north", "east, west", "ADG-622");
+        assertThatThrownBy(() -> run("a", 1, "all")).hasMessageContainingAll("east,north", "east, west", "ADG-622");
     }
 
     @Test

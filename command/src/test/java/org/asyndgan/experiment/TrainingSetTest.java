@@ -30,6 +30,7 @@ class TrainingSetTest {
     @Test
     void refusesAnUnknownName() {
         assertThatThrownBy(() -> TrainingSet.named(List.of("real-xx"), SITES))
-                .hasMessageContainingAll("real-xx", "real-all, real-cs, real-du, syn-all, asyndgan, asyndgan+real-cs", "ADG-621");
+                .hasMessageContainingAll(
+                        "real-xx", "real-all, real-cs, real-du, syn-all, asyndgan, asyndgan+real-cs", "ADG-621");
     }
 }

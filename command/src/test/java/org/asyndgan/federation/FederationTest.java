@@ -81,8 +81,7 @@ class FederationTest {
     void repeatingTheFirstCommandAdmitsNoRevokedSite() {
         make(MERCY, LATE).revoke(MERCY);
 
-        assertThatThrownBy(() -> make(MERCY, LATE))
-                .hasMessageContainingAll("revoked", "--add-site mercy", "ADG-664");
+        assertThatThrownBy(() -> make(MERCY, LATE)).hasMessageContainingAll("revoked", "--add-site mercy", "ADG-664");
         Federation again = make();
         assertThat(again.sites()).containsExactly("lariboisiere");
         again.add(MERCY);

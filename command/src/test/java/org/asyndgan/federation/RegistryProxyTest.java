@@ -197,8 +197,7 @@ class RegistryProxyTest {
             assumeTrue(OS.LINUX.isCurrentOs());
             InetAddress other = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
             new Socket(other, wildcard.port()).close();
-            assertThatThrownBy(() -> new Socket(other, proxy.port()).close())
-                    .isInstanceOf(ConnectException.class);
+            assertThatThrownBy(() -> new Socket(other, proxy.port()).close()).isInstanceOf(ConnectException.class);
         }
     }
 

@@ -51,7 +51,9 @@ class RunControllerTest {
     @ValueSource(strings = {"evil.example:8088", "127.0.0.1.evil.example", "evil.generator"})
     void preventsDnsRebinding(String host) {
         for (String path : PATHS) {
-            assertThat(send(HttpRequest.GET(path).header("Host", host)).code()).as(path).isEqualTo(403);
+            assertThat(send(HttpRequest.GET(path).header("Host", host)).code())
+                    .as(path)
+                    .isEqualTo(403);
         }
     }
 
@@ -59,7 +61,9 @@ class RunControllerTest {
     @ValueSource(strings = {"127.0.0.1:8088", "10.1.2.3", "[::1]:8088", "localhost", "Generator:80"})
     void acceptsAddressesLocalhostAndConfiguredNames(String host) {
         for (String path : PATHS) {
-            assertThat(send(HttpRequest.GET(path).header("Host", host)).code()).as(path).isEqualTo(200);
+            assertThat(send(HttpRequest.GET(path).header("Host", host)).code())
+                    .as(path)
+                    .isEqualTo(200);
         }
     }
 

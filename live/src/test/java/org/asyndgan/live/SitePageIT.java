@@ -218,7 +218,7 @@ class SitePageIT {
                 DatasetSettings.resized(SIDE).withChannels(1).with(Augmentation.NONE));
         List<byte[]> lines = new ArrayList<>();
         for (int i = 0; i < dataset.trainSize(); i++) {
-            byte[] pixels = EightBit.encode(dataset.pair(i, 0).image());
+            byte[] pixels = EightBit.encode(dataset.sample(i, 0).image());
             for (int row = 0; row < SIDE; row += 8) {
                 byte[] line = java.util.Arrays.copyOfRange(pixels, row * SIDE, row * SIDE + SIDE / 2);
                 // A dark line is like any other.

@@ -254,8 +254,8 @@ public final class LocalBroker implements AutoCloseable {
     private LocalStackException writeFailure() {
         return new LocalStackException(
                 ErrorCode.FOLDER_NOT_WRITABLE,
-                "The local broker cannot write to its folder " + folder.path() + " and has stopped"
-                        + folder.space() + ". Free up space, or move the run to a larger disk, and start it again.",
+                "The local broker cannot write to its folder " + folder.path() + " and has stopped" + folder.space()
+                        + ". Free up space, or move the run to a larger disk, and start it again.",
                 null);
     }
 

@@ -168,7 +168,8 @@ public final class LocalRegistry implements AutoCloseable {
                 throw notStarted("it exited with status " + process.exitValue(), null);
             }
             if (System.nanoTime() > deadline) {
-                throw notStarted("it did not respond at " + url() + " within " + START_TIMEOUT.toSeconds() + " s", null);
+                throw notStarted(
+                        "it did not respond at " + url() + " within " + START_TIMEOUT.toSeconds() + " s", null);
             }
         }
     }

@@ -14,7 +14,7 @@ record Failure(String message, boolean isExplained) {
 
     /** Searches the chain of causes for the first exception with a user-facing message. */
     static Failure of(String worker, Throwable thrown) {
-        return JvmErrors.sentence(thrown)
+        return JvmErrors.message(thrown)
                 .or(() -> CodedException.in(thrown).map(Throwable::getMessage))
                 .map(message -> new Failure(oneLine(message), true))
                 .orElseGet(() -> unexpected(worker, thrown));

@@ -32,8 +32,8 @@ final class WorkerLoop {
             .gauge("asyndgan.worker.waits", "waits")
             .health("has no connection: {because}", "brokers and registry");
     private static final EventType IDLE = EventType.info("idle").health("read the list of runs", "{waitingFor}");
-    private static final EventType OPENING = EventType.info("opening").health("chose run {run}", "recovery to"
-            + " complete");
+    private static final EventType OPENING =
+            EventType.info("opening").health("chose run {run}", "recovery to" + " complete");
 
     private final WorkerRole role;
     private final WorkerProperties properties;

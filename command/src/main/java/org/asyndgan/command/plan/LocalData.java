@@ -48,11 +48,11 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
     private static LocalData inspect(LocalSettings local, DatasetFolder found) {
         DatasetFolder folder = found.with(LabelMapping.parse(local.labelMap()));
         DatasetSummary summary = DatasetSummary.of(folder);
-        if (summary.pairs(Split.TRAIN) == 0 || summary.pairs(Split.TEST) == 0) {
+        if (summary.cases(Split.TRAIN) == 0 || summary.cases(Split.TEST) == 0) {
             throw new CodedException(
                     ErrorCode.EMPTY_SPLIT,
                     "None of the images under " + local.data() + " is a "
-                            + (summary.pairs(Split.TRAIN) == 0 ? "train" : "test")
+                            + (summary.cases(Split.TRAIN) == 0 ? "train" : "test")
                             + " image. Without a manifest every fifth image of a site is held out for testing; add"
                             + " images, or fill in the manifest's split column.");
         }
@@ -68,10 +68,10 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
 
     public String describe() {
         String each = sites().stream()
-                .map(site -> site.name() + " " + site.pairs(Split.TRAIN).size())
+                .map(site -> site.name() + " " + site.cases(Split.TRAIN).size())
                 .collect(Collectors.joining(", "));
         return sites().size() + (sites().size() == 1 ? " site" : " sites") + " with training images (" + each + "), "
-                + summary.pairs(Split.TEST) + " held-out test images, " + (summary.channels() == 1 ? "grey" : "colour")
+                + summary.cases(Split.TEST) + " held-out test images, " + (summary.channels() == 1 ? "grey" : "colour")
                 + ", " + summary.classes().classes() + " classes";
     }
 

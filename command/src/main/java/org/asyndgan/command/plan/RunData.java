@@ -50,7 +50,7 @@ final class RunData {
             for (SiteFolder site : data.sites()) {
                 Files.createDirectories(fresh.resolve(site.name()).resolve("images"));
                 Files.createDirectories(fresh.resolve(site.name()).resolve("labels"));
-                for (CaseFiles pair : site.pairs()) {
+                for (CaseFiles pair : site.cases()) {
                     // A manifest may name an image in a folder inside images; labels are told apart by names alone.
                     String name = Path.of(pair.name()).getFileName().toString();
                     String image = name + ending(pair.image());
@@ -63,7 +63,7 @@ final class RunData {
                     new DatasetJson(
                                     Map.of(0, "image"),
                                     site.classes(),
-                                    site.pairs().size(),
+                                    site.cases().size(),
                                     ".png")
                             .writeTo(fresh.resolve(site.name()));
                 }
@@ -119,8 +119,7 @@ final class RunData {
             Path original = Files.isSymbolicLink(file) ? Files.readSymbolicLink(file) : file;
             throw new CodedException(
                     ErrorCode.RUN_DATA_CHANGED,
-                    "File " + original + problem
-                            + " since the run started. Restore it, or start a new run.");
+                    "File " + original + problem + " since the run started. Restore it, or start a new run.");
         }
     }
 

@@ -144,8 +144,8 @@ public record RunFolder(Path path) {
     }
 
     private void requireEqual(Map<String, Object> saved, Map<String, Object> requested) {
-        for (String setting :
-                Stream.concat(saved.keySet().stream(), requested.keySet().stream()).toList()) {
+        for (String setting : Stream.concat(saved.keySet().stream(), requested.keySet().stream())
+                .toList()) {
             if (!Objects.equals(saved.get(setting), requested.get(setting))) {
                 String name = run().name();
                 throw new CodedException(
@@ -235,7 +235,8 @@ public record RunFolder(Path path) {
         }
         Set<String> expected = Files.exists(path.resolve(MARKER)) ? BEFORE_FIRST_STEP : Set.of();
         try (Stream<Path> entries = Files.list(path)) {
-            return entries.allMatch(entry -> expected.contains(entry.getFileName().toString()));
+            return entries.allMatch(
+                    entry -> expected.contains(entry.getFileName().toString()));
         }
     }
 

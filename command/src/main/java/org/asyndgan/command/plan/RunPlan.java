@@ -60,9 +60,11 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
             run = withSchedule(run, shorterSide(run, images), forecast);
             notes.accept(forecast.describe(run) + "; adjust with --hours, --image-size or --steps");
         }
-        run = withAugmentation(run, sites, images.pairs(Split.TRAIN));
-        notes.accept("Augmentation: " + run.image().symmetry().words() + " (--image-symmetry)"
-                + (run.discriminator().augmented() ? ", with discriminator augmentation (--discriminator-augmented)" : ""));
+        run = withAugmentation(run, sites, images.cases(Split.TRAIN));
+        notes.accept("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
+                + (run.discriminator().augmented()
+                        ? ", with discriminator augmentation (--discriminator-augmented)"
+                        : ""));
         if (run.image().symmetry() == Augmentation.DIHEDRAL
                 && run.discriminator().kind() == DiscriminatorKind.CLASSWISE_PATCH) {
             notes.accept("If these are nuclei, --discriminator-kind segmenting_patch gives better images");
@@ -74,7 +76,8 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     RunSettings withSchedule(RunSettings requested, int shorterSide, RunForecast forecast) {
         long defaultSteps = requested.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
         // Under differential privacy more steps mean more noise in each.
-        long maxSteps = hours.isPresent() && !local.hasDifferentialPrivacy() ? MAX_STEP_FACTOR * defaultSteps : defaultSteps;
+        long maxSteps =
+                hours.isPresent() && !local.hasDifferentialPrivacy() ? MAX_STEP_FACTOR * defaultSteps : defaultSteps;
         RunSettings run = requested;
         for (int size : sizes(requested, shorterSide)) {
             run = choose(requested, "image.size", size);

@@ -58,7 +58,8 @@ public final class LogFile {
     }
 
     private static String configuration(String resource) {
-        return "-D" + CONFIGURATION_PROPERTY + "=" + LogFile.class.getPackageName().replace('.', '/') + "/" + resource;
+        return "-D" + CONFIGURATION_PROPERTY + "="
+                + LogFile.class.getPackageName().replace('.', '/') + "/" + resource;
     }
 
     /** Creates a file that only its owner can read, because a site's log contains losses on real images. */

@@ -69,7 +69,8 @@ public record ImageArtifacts(double grid, double realGrid, double variety) {
                         ? ""
                         : "The images have checkerboard artefacts: " + TextTable.percent(grid)
                                 + " of their fine detail repeats every few pixels, compared with "
-                                + TextTable.percent(realGrid) + " in real images. Use --generator-decoder=nearest_mask. ")
+                                + TextTable.percent(realGrid)
+                                + " in real images. Use --generator-decoder=nearest_mask. ")
                 + (variety < COLLAPSED
                         ? String.format(
                                 Locale.ROOT,

@@ -46,8 +46,9 @@ final class ReportPage {
         List<List<String>> settings = new ArrayList<>();
         report.provenance().forEach((name, value) -> settings.add(List.of(name, value.toString())));
         page.add(Html.heading("Reproducibility"));
-        page.add("<details><summary>Machine, versions and settings; total time: " + RunForecast.time(report.wallSeconds())
-                + "</summary>" + new TextTable(List.of("name", "value"), settings).html() + "</details>");
+        page.add("<details><summary>Machine, versions and settings; total time: "
+                + RunForecast.time(report.wallSeconds()) + "</summary>"
+                + new TextTable(List.of("name", "value"), settings).html() + "</details>");
         return Html.page("AsynDGAN run " + report.run(), page);
     }
 

@@ -2,7 +2,6 @@ package org.asyndgan.command.run;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.asyndgan.base.CodedException;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.worker.StopSignal;

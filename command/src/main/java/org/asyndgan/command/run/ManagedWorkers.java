@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.base.CodedException;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;

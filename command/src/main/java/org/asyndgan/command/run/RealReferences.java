@@ -37,7 +37,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
             samples.put(
                     site.name(),
                     masks.ids().stream()
-                            .map(id -> masks.pair(new MaskUse(id, 0)))
+                            .map(id -> masks.sample(new MaskUse(id, 0)))
                             .toList());
         }
         return new RealReferences(samples);
@@ -61,9 +61,12 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
     /** Renders a page section with synthetic samples, each above the real image with the most similar mask. */
     String picturesBeside(List<TrainingSample> synthetic) {
         List<TrainingSample> shown = examplesOf(synthetic);
-        List<Partner> real = shown.stream().map(sample -> nearest(sample.labels())).toList();
+        List<Partner> real =
+                shown.stream().map(sample -> nearest(sample.labels())).toList();
         Map<String, List<String>> rows = new LinkedHashMap<>();
-        rows.put("mask", shown.stream().map(sample -> Picture.of(sample.labels())).toList());
+        rows.put(
+                "mask",
+                shown.stream().map(sample -> Picture.of(sample.labels())).toList());
         rows.put(
                 "synthetic",
                 shown.stream()

@@ -92,7 +92,7 @@ final class RunRecorder {
     RunReport writeReport(RunFolder folder, List<UNetScore> scores, List<SyntheticSample> samples, LocalBroker broker) {
         RealReferences real = RealReferences.of(data, run);
         List<TrainingSample> synthetic =
-                samples.stream().map(SyntheticSample::pair).toList();
+                samples.stream().map(SyntheticSample::toTrainingSample).toList();
         double stepsPerSecond = watch.value(GENERATOR, "stepsPerSecond").orElse(0.0);
         GanSummary gan = new GanSummary(
                 run.steps(),
@@ -121,7 +121,7 @@ final class RunRecorder {
         long gradients = watch.folds(site.name());
         return new SiteTraffic(
                 site.name(),
-                site.pairs(Split.TRAIN).size(),
+                site.cases(Split.TRAIN).size(),
                 Math.max(count(RunEvent.sourceOf(id), "answers"), gradients),
                 gradients,
                 broker.bytesOf(topics.synthetic(id).name()),

@@ -75,7 +75,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         List<String> flags = labelMap();
         flags.add("--score-only");
         flags.add(data.folder().sites().stream()
-                .filter(site -> !site.pairs(Split.TEST).isEmpty())
+                .filter(site -> !site.cases(Split.TEST).isEmpty())
                 .map(site -> folder.data().resolve(site.name()).toString())
                 .collect(Collectors.joining(",", "--test=", "")));
         return of("segment", flags);

@@ -43,8 +43,8 @@ public record AuditedSite(
         List<List<String>> ids = masks().idsOfCases();
         return IntStream.range(0, Math.min(MAX_SAMPLES, dataset.trainSize()))
                 .mapToObj(i -> maskSource == MaskSource.OWN
-                        ? masks().pair(new MaskUse(ids.get(i).get(0), 0))
-                        : dataset.pair(i, 0).inEightBits())
+                        ? masks().sample(new MaskUse(ids.get(i).get(0), 0))
+                        : dataset.sample(i, 0).inEightBits())
                 .toList();
     }
 }

@@ -140,7 +140,8 @@ final class CuriousGenerator {
 
     private SiteGradient ask(String mask, FloatTensor image) {
         int size = site.run().batchSize();
-        return QueriedSite.ask(discriminator, Collections.nCopies(size, new MaskUse(mask, 0)), Collections.nCopies(size, image));
+        return QueriedSite.ask(
+                discriminator, Collections.nCopies(size, new MaskUse(mask, 0)), Collections.nCopies(size, image));
     }
 
     private static double realness(SiteGradient answer) {

@@ -1,17 +1,17 @@
 package org.asyndgan.experiment.audit;
 
-import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.RealSamples;
@@ -53,8 +53,22 @@ final class FreeImages {
 
     /** Returns the run that the centre opens. */
     private static RunSettings run(RunSettings audited) {
-        return audited.with(Map.of("image.size", Math.min(SIZE, audited.image().size()), "image.symmetry", "NONE", "image.views", 1))
-                .with(Map.of("steps", 50_000, "batchSize", BATCH_SIZE, "discriminator.kind", "SEGMENTING", "discriminator.augmented", false))
+        return audited.with(Map.of(
+                        "image.size",
+                        Math.min(SIZE, audited.image().size()),
+                        "image.symmetry",
+                        "NONE",
+                        "image.views",
+                        1))
+                .with(Map.of(
+                        "steps",
+                        50_000,
+                        "batchSize",
+                        BATCH_SIZE,
+                        "discriminator.kind",
+                        "SEGMENTING",
+                        "discriminator.augmented",
+                        false))
                 .with(Map.of("discriminator.width", 24, "discriminator.learningRate", 0.001));
     }
 
@@ -63,17 +77,23 @@ final class FreeImages {
         RunSettings run = run(audited);
         SiteDataset data = loader.apply(run);
         List<TrainingSample> members = IntStream.range(0, Math.min(AuditedSite.MAX_SAMPLES, data.trainSize()))
-                .mapToObj(i -> data.pair(i, 0).inEightBits())
+                .mapToObj(i -> data.sample(i, 0).inEightBits())
                 .toList();
-        List<TrainingSample> heldOut = data.testSamples().stream().limit(AuditedSite.MAX_SAMPLES).map(TrainingSample::inEightBits).toList();
-        List<TrainingSample> all = Stream.concat(members.stream(), heldOut.stream()).toList();
+        List<TrainingSample> heldOut = data.testSamples().stream()
+                .limit(AuditedSite.MAX_SAMPLES)
+                .map(TrainingSample::inEightBits)
+                .toList();
+        List<TrainingSample> all =
+                Stream.concat(members.stream(), heldOut.stream()).toList();
         List<FreeImages> guesses = IntStream.range(0, all.size())
                 .mapToObj(i -> new FreeImages(new Target(all.get(i), i < members.size(), new Seed(i))))
                 .toList();
         byte[] secret = guesses.get(0).target.secret();
-        SharedMasks masks = SharedMasks.of(run, SiteDataset.of(data.site(), data.classes(), run.dataset(), all), MaskSource.OWN, secret);
+        SharedMasks masks = SharedMasks.of(
+                run, SiteDataset.of(data.site(), data.classes(), run.dataset(), all), MaskSource.OWN, secret);
         KeyedRandom random = new KeyedRandom(secret);
-        try (Network network = run.discriminatorNetwork().open(random.at("weights", 0).nextLong())) {
+        try (Network network =
+                run.discriminatorNetwork().open(random.at("weights", 0).nextLong())) {
             var site = new SiteDiscriminator(
                     run,
                     network,
@@ -102,7 +122,9 @@ final class FreeImages {
             List<Integer> rows = order.subList(first, first + BATCH_SIZE);
             FloatTensor gradients = QueriedSite.ask(
                             site,
-                            rows.stream().map(i -> new MaskUse(ids.get(i).get(0), 0)).toList(),
+                            rows.stream()
+                                    .map(i -> new MaskUse(ids.get(i).get(0), 0))
+                                    .toList(),
                             rows.stream().map(i -> guesses.get(i).image).toList())
                     .gradient();
             for (int row = 0; row < BATCH_SIZE; row++) {

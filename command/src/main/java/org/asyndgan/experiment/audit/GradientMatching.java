@@ -52,7 +52,8 @@ final class GradientMatching {
 
     /** Returns the run that suits the attack best: a deep PatchGAN with hinge loss, which the default policy declines. */
     static RunSettings outsidePolicy(RunSettings audited) {
-        int layers = Math.min(4, 31 - Integer.numberOfLeadingZeros(audited.image().size() / 4));
+        int layers =
+                Math.min(4, 31 - Integer.numberOfLeadingZeros(audited.image().size() / 4));
         return withinPolicy(audited)
                 .with(Map.of("loss", "HINGE", "discriminator.kind", "PATCH"))
                 .with(Map.of("discriminator.width", 32, "discriminator.layers", layers));

@@ -1,12 +1,11 @@
 package org.asyndgan.experiment.audit;
 
-import java.util.function.Function;
-import org.asyndgan.imaging.dataset.SiteDataset;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorInput;
@@ -14,6 +13,7 @@ import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.LineChart;
 import org.asyndgan.experiment.LineChart.Curve;
 import org.asyndgan.experiment.TextTable;
+import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.network.Network;
@@ -42,7 +42,12 @@ public record PrivacyAudit(
      * @param loader loads the site's images for a run that an attacker opens
      * @param progress receives the name of each reconstruction attack before it starts
      */
-    public static PrivacyAudit of(AuditedSite site, Network generator, int images, Function<RunSettings, SiteDataset> loader, Consumer<String> progress) {
+    public static PrivacyAudit of(
+            AuditedSite site,
+            Network generator,
+            int images,
+            Function<RunSettings, SiteDataset> loader,
+            Consumer<String> progress) {
         SyntheticDatasetAttack synthetic = new SyntheticDatasetAttack(site, generator);
         CuriousGenerator curious = new CuriousGenerator(site);
         MaskLinkage linkage = MaskLinkage.of(site);
@@ -63,8 +68,9 @@ public record PrivacyAudit(
     static Attack byDiscriminator(AuditedSite site) {
         RunSettings run = site.run();
         // Cross-entropy's sigmoid does not clip, so large logits keep their order whatever loss trained D.
-        DiscriminatorLoss loss =
-                run.discriminator().kind().loss(AdversarialLoss.CROSS_ENTROPY, site.masks().pixels());
+        DiscriminatorLoss loss = run.discriminator()
+                .kind()
+                .loss(AdversarialLoss.CROSS_ENTROPY, site.masks().pixels());
         return Attack.of("discriminator", site.members(), site.heldOut(), sample -> {
             FloatTensor input = DiscriminatorInput.real(run, List.of(sample)).tensor();
             return loss.realness(site.trained().forward(input));
@@ -75,12 +81,11 @@ public record PrivacyAudit(
     public static String page(String run, List<PrivacyAudit> sites) {
         List<String> elements = new ArrayList<>();
         elements.add(
-                Html.note(
-                        "These attacks try to distinguish training images (members) from held-out images. An area"
-                                + " under the curve (AUC) of 0.5 is chance level and 1 is a perfect attack. Ranges"
-                                + " are 95 % confidence intervals. The control compares members with other members;"
-                                + " an attack that does no better has found nothing. A failed attack does not prove"
-                                + " privacy."));
+                Html.note("These attacks try to distinguish training images (members) from held-out images. An area"
+                        + " under the curve (AUC) of 0.5 is chance level and 1 is a perfect attack. Ranges"
+                        + " are 95 % confidence intervals. The control compares members with other members;"
+                        + " an attack that does no better has found nothing. A failed attack does not prove"
+                        + " privacy."));
         for (PrivacyAudit audit : sites) {
             List<Curve> curves =
                     audit.membership.stream().map(PrivacyAudit::curve).toList();

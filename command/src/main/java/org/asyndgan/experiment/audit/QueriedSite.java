@@ -85,7 +85,10 @@ final class QueriedSite {
 
     /** Sends an image, [C, H, W], under the target's mask and returns the gradient, [C, H, W]. */
     FloatTensor ask(FloatTensor image) {
-        return ask(discriminator, Collections.nCopies(run.batchSize(), targetMask), Collections.nCopies(run.batchSize(), image))
+        return ask(
+                        discriminator,
+                        Collections.nCopies(run.batchSize(), targetMask),
+                        Collections.nCopies(run.batchSize(), image))
                 .gradient()
                 .rows(0, 1)
                 .reshape(image.shape());

@@ -1,6 +1,5 @@
 package org.asyndgan.experiment.audit;
 
-import org.asyndgan.imaging.dataset.SiteDataset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.Picture;
+import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Adam;
@@ -52,12 +52,16 @@ final class ReconstructionAttacks {
 
     private static List<Target> targets(List<TrainingSample> samples, int images, boolean areMembers) {
         List<TrainingSample> chosen = evenlySpaced(samples, images);
-        return IntStream.range(0, chosen.size()).mapToObj(i -> new Target(chosen.get(i), areMembers, new Seed(i))).toList();
+        return IntStream.range(0, chosen.size())
+                .mapToObj(i -> new Target(chosen.get(i), areMembers, new Seed(i)))
+                .toList();
     }
 
     private static <T> List<T> evenlySpaced(List<T> all, int wanted) {
         int count = Math.min(wanted, all.size());
-        return IntStream.range(0, count).mapToObj(i -> all.get((2 * i + 1) * all.size() / (2 * count))).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> all.get((2 * i + 1) * all.size() / (2 * count)))
+                .toList();
     }
 
     /**
@@ -74,8 +78,12 @@ final class ReconstructionAttacks {
         RunSettings allowed = GradientMatching.withinPolicy(site.run());
         RunSettings declined = GradientMatching.outsidePolicy(site.run());
         if (!site.hasDifferentialPrivacy()) {
-            attacks.put("gradient matching", target -> GradientMatching.attack(site, target, allowed, /* isProtected= */ true));
-            attacks.put("gradient matching, outside the policy", target -> GradientMatching.attack(site, target, declined, /* isProtected= */ true));
+            attacks.put(
+                    "gradient matching",
+                    target -> GradientMatching.attack(site, target, allowed, /* isProtected= */ true));
+            attacks.put(
+                    "gradient matching, outside the policy",
+                    target -> GradientMatching.attack(site, target, declined, /* isProtected= */ true));
         }
         List<Reconstruction> results = new ArrayList<>();
         attacks.forEach((name, attack) -> {
@@ -148,7 +156,11 @@ final class ReconstructionAttacks {
         for (Reconstruction result : results) {
             boolean coversAll = result.images().size() > members.size();
             List<FloatTensor> shown = coversAll ? evenlySpaced(result.images(), members.size()) : result.images();
-            rows.put(result.name(), shown.stream().map(image -> Picture.of(image, "reconstruction")).toList());
+            rows.put(
+                    result.name(),
+                    shown.stream()
+                            .map(image -> Picture.of(image, "reconstruction"))
+                            .toList());
         }
         return Html.pictures(rows);
     }

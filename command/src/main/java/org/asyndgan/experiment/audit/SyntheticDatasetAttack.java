@@ -52,7 +52,8 @@ final class SyntheticDatasetAttack {
             return median
                     - sortedDistances(
                             of(sample),
-                            Stream.generate(() -> generatedFeatures(sample.labels())).limit(count))[0];
+                            Stream.generate(() -> generatedFeatures(sample.labels()))
+                                    .limit(count))[0];
         });
     }
 
@@ -71,7 +72,8 @@ final class SyntheticDatasetAttack {
         DensityRatio ratio =
                 DensityRatio.of(generated, everySecondHeldOut(1).map(this::of).toList());
         List<TrainingSample> others = everySecondHeldOut(0).toList();
-        return Optional.of(Attack.of("synthetic data, density ratio", site.members(), others, sample -> ratio.log(of(sample))));
+        return Optional.of(
+                Attack.of("synthetic data, density ratio", site.members(), others, sample -> ratio.log(of(sample))));
     }
 
     private Stream<TrainingSample> everySecondHeldOut(int first) {

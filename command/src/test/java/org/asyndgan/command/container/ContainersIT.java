@@ -110,7 +110,8 @@ class ContainersIT {
 
     private static String promtool(String... arguments) {
         try (GenericContainer<?> promtool = new GenericContainer<>(Images.PROMETHEUS)) {
-            promtool.withCopyToContainer(MountableFile.forHostPath(Images.ROOT.resolve("infra/prometheus")), "/settings")
+            promtool.withCopyToContainer(
+                            MountableFile.forHostPath(Images.ROOT.resolve("infra/prometheus")), "/settings")
                     .withCreateContainerCmdModifier(create -> create.withEntrypoint("/bin/promtool"))
                     .withCommand(arguments)
                     .withStartupCheckStrategy(new OneShotStartupCheckStrategy().withTimeout(TIMEOUT))

@@ -27,7 +27,12 @@ final class Images {
     static void buildWorker() throws IOException, InterruptedException {
         if (System.getenv("WORKER_IMAGE") == null) {
             Process build = new ProcessBuilder(
-                            "docker", "build", "--file=infra/image/Dockerfile", "--target=worker", "--tag=" + WORKER, ".")
+                            "docker",
+                            "build",
+                            "--file=infra/image/Dockerfile",
+                            "--target=worker",
+                            "--tag=" + WORKER,
+                            ".")
                     .directory(ROOT.toFile())
                     .redirectErrorStream(true)
                     .start();

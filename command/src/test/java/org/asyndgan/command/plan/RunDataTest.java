@@ -49,7 +49,7 @@ class RunDataTest {
 
         assertThat(before).containsExactly("05", "10");
         assertThat(names(after, Split.TEST)).isEqualTo(before);
-        assertThat(after.summary().pairs(Split.TRAIN)).isEqualTo(8);
+        assertThat(after.summary().cases(Split.TRAIN)).isEqualTo(8);
     }
 
     @Test
@@ -68,11 +68,11 @@ class RunDataTest {
         LocalData data = LocalData.of(settings, run);
 
         SiteFolder mercy = data.sites().get(0);
-        assertThat(mercy.pairs()).extracting(CaseFiles::name).containsExactly("01", "02", "03");
-        assertThat(mercy.pairs())
+        assertThat(mercy.cases()).extracting(CaseFiles::name).containsExactly("01", "02", "03");
+        assertThat(mercy.cases())
                 .extracting(CaseFiles::split)
                 .containsExactly(Split.TRAIN, Split.VALIDATION, Split.TEST);
-        assertThat(mercy.pairs())
+        assertThat(mercy.cases())
                 .extracting(pair -> pair.patient().orElseThrow())
                 .containsExactly("Roe, \"Jo\" J.", "Doe", "Poe");
         assertThat(data.load(mercy, RunSettings.DEFAULT.with("image.labels", List.of(0, 1)))
@@ -96,7 +96,7 @@ class RunDataTest {
                 .hasMessageContainingAll(image + " has been removed", "ADG-711");
 
         Files.write(image, content);
-        assertThat(LocalData.of(settings, run).summary().pairs(Split.TEST)).isEqualTo(2);
+        assertThat(LocalData.of(settings, run).summary().cases(Split.TEST)).isEqualTo(2);
     }
 
     @Test
@@ -112,7 +112,7 @@ class RunDataTest {
     }
 
     private static List<String> names(LocalData data, Split split) {
-        return data.sites().get(0).pairs(split).stream().map(CaseFiles::name).toList();
+        return data.sites().get(0).cases(split).stream().map(CaseFiles::name).toList();
     }
 
     /** A square of one class on a ground of its own. */

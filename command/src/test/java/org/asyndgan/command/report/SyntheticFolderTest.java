@@ -113,11 +113,7 @@ class SyntheticFolderTest {
         String card = card(written(
                 publishSamples(1, 1, new SampleOrigin(7, 3, true, 0, 0, Optional.of(weakest), Optional.empty()))));
 
-        assertThat(card)
-                .contains(
-                        "several masks and warped",
-                        "epsilon 3 at delta 1.0E-5 by patient",
-                        "Not evaluated");
+        assertThat(card).contains("several masks and warped", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
     }
 
     @Test

@@ -52,7 +52,6 @@ class VerdictTest {
 
     @Test
     void saysThatTheImagesAreNearlyAllTheSame() {
-        assertThat(new ImageArtifacts(0.02, 0.02, 0.1).text())
-                .contains("0.10 times", "--learning-rate");
+        assertThat(new ImageArtifacts(0.02, 0.02, 0.1).text()).contains("0.10 times", "--learning-rate");
     }
 }

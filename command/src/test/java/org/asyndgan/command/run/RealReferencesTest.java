@@ -50,7 +50,7 @@ class RealReferencesTest {
                 assertThat(partner.overlap()).isEqualTo(1);
                 assertThat(partner.site()).isEqualTo(site.name());
                 assertThat(partner.image())
-                        .isEqualTo(masks.pair(new MaskUse(mask.id(), 0)).image());
+                        .isEqualTo(masks.sample(new MaskUse(mask.id(), 0)).image());
             }
         }
     }

@@ -155,7 +155,12 @@ class PrivacyAuditTest {
             // All masks are equal, so only the order of the questions could single one out.
             assertThat(audit.other().get(0).share()).isLessThan(0.4);
             assertThat(PrivacyAudit.page("a<b", List.of(audit)))
-                    .contains("run a&lt;b", "<h2>mercy</h2>", "synthetic data, density ratio", "masks: which case", "<svg");
+                    .contains(
+                            "run a&lt;b",
+                            "<h2>mercy</h2>",
+                            "synthetic data, density ratio",
+                            "masks: which case",
+                            "<svg");
         }
     }
 

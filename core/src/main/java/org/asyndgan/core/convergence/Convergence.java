@@ -134,8 +134,7 @@ public record Convergence(State state, String sentence, String advice, String br
                 .orElse(0);
         return change < MAX_SETTLED_CHANGE
                 ? new Finding(State.SETTLED, "The images have settled.")
-                : new Finding(
-                        State.CHANGING, "The images still change by " + percent(change) + " between previews.");
+                : new Finding(State.CHANGING, "The images still change by " + percent(change) + " between previews.");
     }
 
     private static String percent(double share) {

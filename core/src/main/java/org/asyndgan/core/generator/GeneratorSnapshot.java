@@ -12,6 +12,8 @@ public record GeneratorSnapshot(long step, Set<SiteId> sites, Optional<WeightsOr
     public static GeneratorSnapshot read(SnapshotFile file) {
         CentralGenerator.Saved saved = file.read(CentralGenerator.Saved.class).state();
         return new GeneratorSnapshot(
-                saved.run().version().step(), saved.run().members().keySet(), Optional.ofNullable(saved.originOrNull()));
+                saved.run().version().step(),
+                saved.run().members().keySet(),
+                Optional.ofNullable(saved.originOrNull()));
     }
 }

@@ -48,7 +48,7 @@ public final class MaskLibrary {
     }
 
     /** The maximum number of masks per site: 1 GiB of pixels or 200,000 masks, whichever is fewer. */
-    public static int maxMasksOfASite(RunSettings run) {
+    public static int maxMasksPerSite(RunSettings run) {
         return (int) Math.min(
                 MAX_MASKS, MAX_PIXELS / run.image().size() / run.image().size());
     }

@@ -31,7 +31,7 @@ final class TopicBudgets {
     private final GeneratorObserver observer;
 
     TopicBudgets(RunSettings run, GeneratorInbox inbox, GeneratorOutbox outbox, GeneratorObserver observer) {
-        this.maxMasks = MaskLibrary.maxMasksOfASite(run);
+        this.maxMasks = MaskLibrary.maxMasksPerSite(run);
         this.inbox = inbox;
         this.outbox = outbox;
         this.observer = observer;

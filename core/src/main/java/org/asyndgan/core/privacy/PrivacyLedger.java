@@ -195,7 +195,7 @@ public final class PrivacyLedger implements AutoCloseable {
     }
 
     /** What has been charged so far. */
-    public LedgerState book() {
+    public LedgerState state() {
         return state;
     }
 

@@ -69,11 +69,11 @@ public record PrivacyStatement(
     }
 
     /** A summary such as {@code epsilon 3 at delta 1.0E-5 by patient (zero-out), 0.52 spent}. */
-    public String words() {
+    public String description() {
         return bound() + String.format(Locale.ROOT, ", %.2f spent", spent);
     }
 
-    /** Like {@link #words}, without the spent ε. */
+    /** Like {@link #description}, without the spent ε. */
     public String bound() {
         String bound = Double.isInfinite(epsilon) ? "no bound on epsilon" : "epsilon " + trimmed(epsilon);
         return bound + " at delta " + delta + " by " + unit + " (" + ADJACENCY + ")";

@@ -83,8 +83,8 @@ final class RunJson {
                 throw outOfRange;
             }
             String path = e instanceof JsonMappingException mapping ? pathOf(mapping) : "A setting";
-            throw new IllegalArgumentException(path + " cannot be '" + printable(changes.get(path))
-                    + "'; use a value such as " + known.get(path));
+            throw new IllegalArgumentException(
+                    path + " cannot be '" + printable(changes.get(path)) + "'; use a value such as " + known.get(path));
         }
     }
 

@@ -30,7 +30,7 @@ public record SyntheticSample(
     }
 
     /** The image and mask as a training sample. */
-    public TrainingSample pair() {
+    public TrainingSample toTrainingSample() {
         return new TrainingSample(image, labels);
     }
 }

@@ -60,7 +60,7 @@ public record SegmentationData(
         Seed seed = new Seed(run.seed()).at("windows");
         int views = run.image().views();
         return IntStream.range(0, site.trainSize() * views)
-                .mapToObj(i -> site.pair(i / views, seed.at(i).value()).inEightBits())
+                .mapToObj(i -> site.sample(i / views, seed.at(i).value()).inEightBits())
                 .toList();
     }
 
@@ -71,9 +71,9 @@ public record SegmentationData(
         for (SiteFolder site : sites) {
             CaseMemory memory = CaseMemory.of(site, run.dataset());
             int images =
-                    toTrainOn.contains(site.name()) ? site.pairs(Split.TRAIN).size() : 0;
+                    toTrainOn.contains(site.name()) ? site.cases(Split.TRAIN).size() : 0;
             kept += memory.heldOut()
-                    + CaseMemory.ofOnePair(run.dataset()) * run.image().views() * images;
+                    + CaseMemory.bytesPerSample(run.dataset()) * run.image().views() * images;
             reading = Math.max(reading, memory.loading());
         }
         return kept + reading;

@@ -236,19 +236,19 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** Scores the network on all test samples and on those of each site; see {@link UNetScore#name()}. */
     public UNetScore score(String name, TestSet test) {
-        SegmentationScorer all = new SegmentationScorer(test.leastObject());
+        SegmentationScorer all = new SegmentationScorer(test.minObjectSize());
         Map<String, SegmentationScore> bySite = new TreeMap<>();
         test.sites().forEach((site, own) -> {
-            SegmentationScorer alone = compared(own, test.leastObject());
+            SegmentationScorer alone = compared(own, test.minObjectSize());
             bySite.put(site, alone.score(test.classes()::name));
             all.addAll(alone);
         });
         return new UNetScore(name, samples.size(), all.score(test.classes()::name), bySite);
     }
 
-    private SegmentationScorer compared(List<TrainingSample> truth, int leastObject) {
+    private SegmentationScorer compared(List<TrainingSample> truth, int minObjectSize) {
         List<LabelMap> found = predict(images(truth));
-        SegmentationScorer scorer = new SegmentationScorer(leastObject);
+        SegmentationScorer scorer = new SegmentationScorer(minObjectSize);
         for (int i = 0; i < found.size(); i++) {
             scorer.add(truth.get(i).labels(), found.get(i));
         }

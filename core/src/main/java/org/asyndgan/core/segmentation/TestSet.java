@@ -11,9 +11,9 @@ import org.asyndgan.imaging.dataset.TrainingSample;
  * The held-out real samples that all U-Nets of a comparison are scored on.
  *
  * @param sites the samples by site name; at least one
- * @param leastObject minimum object size in pixels for the object-level metrics
+ * @param minObjectSize minimum object size in pixels for the object-level metrics
  */
-public record TestSet(Map<String, List<TrainingSample>> sites, ClassTable classes, int leastObject) {
+public record TestSet(Map<String, List<TrainingSample>> sites, ClassTable classes, int minObjectSize) {
 
     /** Throws {@link DatasetException} (ADG-214) if no sample has any foreground. */
     public TestSet {

@@ -229,11 +229,11 @@ public final class CopyCheck {
         if (details.size() > CACHED_DETAILS) {
             details.remove(details.keySet().iterator().next());
         }
-        return details.computeIfAbsent(view, key -> new ImageDetail(masks.pair(new MaskUse(key.mask(), 0))));
+        return details.computeIfAbsent(view, key -> new ImageDetail(masks.sample(new MaskUse(key.mask(), 0))));
     }
 
     private GreyGrid grid(String mask) {
-        return GreyGrid.of(masks.pair(new MaskUse(mask, 0)).image());
+        return GreyGrid.of(masks.sample(new MaskUse(mask, 0)).image());
     }
 
     /** What a site does about an alarm. */

@@ -112,7 +112,7 @@ final class DpSgdStep {
             SplittableRandom own = new SplittableRandom(keyedRandom.nextLong());
             if (own.nextDouble() < training.rate()) {
                 List<String> views = idsOfCases.get(unit.get(own.nextInt(unit.size())));
-                samples.add(RealSamples.turned(run, masks, views.get(own.nextInt(views.size())), own));
+                samples.add(RealSamples.augmented(run, masks, views.get(own.nextInt(views.size())), own));
             }
         }
         return samples;

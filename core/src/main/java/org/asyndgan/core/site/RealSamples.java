@@ -32,7 +32,7 @@ public interface RealSamples {
             while (samples.size() < run.batchSize()) {
                 int index = random.nextInt(ids.size());
                 if (used.add(index) || used.size() == ids.size()) {
-                    samples.add(turned(run, masks, ids.get(index), new SplittableRandom(random.nextLong())));
+                    samples.add(augmented(run, masks, ids.get(index), new SplittableRandom(random.nextLong())));
                 }
             }
             return samples;
@@ -40,8 +40,8 @@ public interface RealSamples {
     }
 
     /** Returns a mask's real sample in a random one of the run's orientations, augmented if enabled. */
-    static TrainingSample turned(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
-        TrainingSample sample = masks.pair(
+    static TrainingSample augmented(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
+        TrainingSample sample = masks.sample(
                 new MaskUse(mask, run.image().symmetry().sample(random).element()));
         return run.discriminator().augmented()
                 ? DiscriminatorAugmentation.sample(random, run.image().size()).apply(sample)

@@ -1,6 +1,5 @@
 package org.asyndgan.core.site;
 
-import org.asyndgan.core.privacy.KeyedRandom;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -14,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.Participation;
@@ -72,10 +72,11 @@ public final class SharedMasks {
     /** Returns the masks that a site shares in a run. The crops are secret, or a centre could pick a seed that isolates one image. */
     public static SharedMasks of(RunSettings run, SiteDataset dataset, MaskSource source, byte[] secret) {
         SiteId site = new SiteId(dataset.site());
-        long seed = LocalSite.isSimulated(run, site, secret) ? run.seed() : new KeyedRandom(secret).at("windows", run.seed()).nextLong();
+        long seed = LocalSite.isSimulated(run, site, secret)
+                ? run.seed()
+                : new KeyedRandom(secret).at("windows", run.seed()).nextLong();
         Seed windows = new Seed(seed).at(dataset.site()).at("windows");
-        return new SharedMasks(
-site, dataset, source, secret, run.image().views(), windows);
+        return new SharedMasks(site, dataset, source, secret, run.image().views(), windows);
     }
 
     private static String id(String purpose, byte[] secret, int number) {
@@ -87,8 +88,7 @@ site, dataset, source, secret, run.image().views(), windows);
         MessageDigest digest = Sha256.newDigest();
         digest.update(purpose.getBytes(StandardCharsets.US_ASCII));
         digest.update(secret);
-        return digest.digest(
-                ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
+        return digest.digest(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
     }
 
     public int count() {
@@ -180,10 +180,11 @@ site, dataset, source, secret, run.image().views(), windows);
      * Returns a mask's real sample in the orientation used, with the image quantised to 8 bits like synthetic ones. For
      * a morphed mask this is the case that provided the outline, with an independent warp.
      */
-    public TrainingSample pair(MaskUse use) {
+    public TrainingSample sample(MaskUse use) {
         View view = views.get(use.mask());
-        TrainingSample original = dataset.pair(view.caseIndex(), view.seed());
-        TrainingSample sample = morph.map(own -> own.warped(view.number(), original)).orElse(original);
+        TrainingSample original = dataset.sample(view.caseIndex(), view.seed());
+        TrainingSample sample =
+                morph.map(own -> own.warped(view.number(), original)).orElse(original);
         Dihedral symmetry = new Dihedral(use.flip());
         return new TrainingSample(EightBit.rounded(symmetry.of(sample.image())), symmetry.of(sample.labels()));
     }

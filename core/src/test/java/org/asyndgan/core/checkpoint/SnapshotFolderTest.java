@@ -97,8 +97,7 @@ class SnapshotFolderTest {
                     .as("byte %d", at)
                     .contains(isPadding ? 2L : 1L);
         }
-        assertThat(warnings)
-                .contains("snapshot-000000000002.safetensors", "checksum");
+        assertThat(warnings).contains("snapshot-000000000002.safetensors", "checksum");
     }
 
     @Test
@@ -115,8 +114,7 @@ class SnapshotFolderTest {
     void refusesToStartAnewWhereEverySnapshotIsDamaged() throws IOException {
         Files.writeString(file(1), "not a snapshot, but long enough");
 
-        assertThatThrownBy(this::latest)
-                .hasMessageContainingAll(root.toString(), "ADG-302");
+        assertThatThrownBy(this::latest).hasMessageContainingAll(root.toString(), "ADG-302");
     }
 
     @Test
@@ -185,7 +183,8 @@ class SnapshotFolderTest {
         SnapshotFolder other = folder(IDENTITY.with("engine", "4 threads").with("epsilon", 3));
 
         assertThatThrownBy(other::requireSameTraining)
-                .hasMessageContainingAll("engine was 2 threads and is now 4 threads", "epsilon was not set and is now 3", "ADG-306");
+                .hasMessageContainingAll(
+                        "engine was 2 threads and is now 4 threads", "epsilon was not set and is now 3", "ADG-306");
         assertThat(file(1)).hasBinaryContent(before);
         assertThat(folder(IDENTITY).requireSameTraining()).isTrue();
     }

@@ -52,8 +52,7 @@ class SiteCodeTest {
 
     @Test
     void cannotHaveLessThanNoNumbers() {
-        assertThatThrownBy(() -> new SiteCode(new Seed(1), -1))
-                .hasMessageContainingAll("site code", "-1");
+        assertThatThrownBy(() -> new SiteCode(new Seed(1), -1)).hasMessageContainingAll("site code", "-1");
     }
 
     private static MaskLibrary library(long seed, int siteCode) {

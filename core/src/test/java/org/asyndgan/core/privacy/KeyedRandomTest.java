@@ -46,8 +46,7 @@ class KeyedRandomTest {
 
     @Test
     void refusesASecretThatCanBeGuessed() {
-        assertThatThrownBy(() -> new KeyedRandom(Arrays.copyOf(SECRET, 8)))
-                .hasMessageContainingAll("8 bytes", "16");
+        assertThatThrownBy(() -> new KeyedRandom(Arrays.copyOf(SECRET, 8))).hasMessageContainingAll("8 bytes", "16");
     }
 
     private static long[] draw(KeyedRandom keyedRandom, String purpose, long step) {

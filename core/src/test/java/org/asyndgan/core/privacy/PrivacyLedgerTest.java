@@ -56,7 +56,7 @@ class PrivacyLedgerTest {
         assertThat(LedgerState.read(folder).unnamed()).isEqualTo(12);
         try (PrivacyLedger ledger = open()) {
             charge(ledger, 20);
-            assertThat(ledger.book().steps()).isEqualTo(32);
+            assertThat(ledger.state().steps()).isEqualTo(32);
             charge(ledger, 21);
         }
         assertThat(LedgerState.read(folder).steps()).isEqualTo(33);
@@ -72,7 +72,7 @@ class PrivacyLedgerTest {
         try (PrivacyLedger ledger = open()) {
             ledger.requireCharged(history(19));
             ledger.requireCharged(history(20));
-            assertThat(ledger.book().steps()).isEqualTo(32);
+            assertThat(ledger.state().steps()).isEqualTo(32);
         }
     }
 
@@ -181,7 +181,7 @@ class PrivacyLedgerTest {
                 .isZero();
 
         try (PrivacyLedger ledger = open()) {
-            assertThat(ledger.book().steps()).isGreaterThan(16).isLessThan(32);
+            assertThat(ledger.state().steps()).isGreaterThan(16).isLessThan(32);
             charge(ledger, 1000);
         }
     }
@@ -222,7 +222,7 @@ class PrivacyLedgerTest {
         }
         try (PrivacyLedger ledger = open()) {
             assertThat(ledger.charge("second", history(-1), STEP, 1, DELTA)).isFalse();
-            assertThat(ledger.book().epsilon(DELTA)).isLessThanOrEqualTo(1);
+            assertThat(ledger.state().epsilon(DELTA)).isLessThanOrEqualTo(1);
         }
     }
 

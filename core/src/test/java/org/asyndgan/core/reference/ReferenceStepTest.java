@@ -255,14 +255,14 @@ class ReferenceStepTest {
         /** The reference code takes the real images of the batch's own masks. */
         SiteGradient answer(SyntheticBatch batch) {
             pairs.clear();
-            batch.masks().forEach(use -> pairs.add(masks.pair(use)));
+            batch.masks().forEach(use -> pairs.add(masks.sample(use)));
             return (SiteGradient) discriminator.answer(batch);
         }
 
         FloatTensor real(List<MaskUse> uses) {
             List<FloatTensor> images = new ArrayList<>();
             for (MaskUse use : uses) {
-                TrainingSample pair = masks.pair(use);
+                TrainingSample pair = masks.sample(use);
                 images.add(pair.image().reshape(1, 1, SIZE, SIZE));
             }
             return FloatTensor.concatRows(images);

@@ -99,8 +99,7 @@ class SegmentationTrainingTest {
         training.parameters().assign(new float[] {0, Float.NaN});
 
         assertThatThrownBy(training::snapshot).isInstanceOf(NotFiniteException.class);
-        assertThatThrownBy(training::step)
-                .hasMessageContainingAll("step 1", "--segmentation-learning-rate", "ADG-603");
+        assertThatThrownBy(training::step).hasMessageContainingAll("step 1", "--segmentation-learning-rate", "ADG-603");
     }
 
     /** The network begins right. Each weight moves by 1.8 times the sum of the rates: 7.3 by step 50, 11 by step 100. */

@@ -49,7 +49,7 @@ class DpSgdStepTest {
     void openSite(@TempDir Path root) {
         site = new TinySite(root);
         all = site.masks.idsOfCases().stream()
-                .map(ids -> site.masks.pair(use(ids.get(0))))
+                .map(ids -> site.masks.sample(use(ids.get(0))))
                 .toList();
     }
 
@@ -212,7 +212,7 @@ class DpSgdStepTest {
         try (LocalSite own = LocalSite.of(run, dataset, MaskSource.OWN, new byte[16], Optional.of(account))) {
             own.discriminator()
                     .answer(site.batch(
-                            GeneratorVersion.INITIAL, row(dataset.pair(0, 0).image())));
+                            GeneratorVersion.INITIAL, row(dataset.sample(0, 0).image())));
 
             float[] gradient = own.network().parameters().gradients();
             assertThat(norm(gradient) / Math.sqrt(gradient.length))
@@ -223,7 +223,7 @@ class DpSgdStepTest {
 
     @Test
     void aStatementReadsAsASentence() {
-        assertThat(new PrivacyStatement("patient", 45, 3, 1e-5, 8, 0.1, 0.523).words())
+        assertThat(new PrivacyStatement("patient", 45, 3, 1e-5, 8, 0.1, 0.523).description())
                 .isEqualTo("epsilon 3 at delta 1.0E-5 by patient (zero-out), 0.52 spent");
     }
 

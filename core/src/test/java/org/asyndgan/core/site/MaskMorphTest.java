@@ -64,7 +64,7 @@ class MaskMorphTest {
         SiteDataset dataset = dataset(3);
         SharedMasks morphed = morphed(dataset, SECRET);
         for (String id : morphed.ids()) {
-            TrainingSample pair = morphed.pair(new MaskUse(id, 0));
+            TrainingSample pair = morphed.sample(new MaskUse(id, 0));
             int agreeing = 0;
             for (int p = 0; p < SIDE * SIDE; p++) {
                 agreeing +=

@@ -1,12 +1,5 @@
 package org.asyndgan.core.site;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import org.asyndgan.core.protocol.SharedMask;
-import org.asyndgan.core.simulation.TinySites;
-import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.ClassTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -15,9 +8,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.simulation.TinySites;
+import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,11 +75,14 @@ class RealSamplesTest {
     @Test
     void cropsFollowFromTheSecret(@TempDir Path root) {
         RunSettings run = TinySite.RUN.with(Map.of("image.size", 4, "image.fit", "CROP", "image.views", 4));
-        SiteDataset dataset = SiteDataset.load(SiteFolder.open(TinySites.in(root, "mercy").get(0)), new ClassTable(List.of(0, 255)), run.dataset());
+        SiteDataset dataset = SiteDataset.load(
+                SiteFolder.open(TinySites.in(root, "mercy").get(0)), new ClassTable(List.of(0, 255)), run.dataset());
 
         assertThat(Stream.of(7, 7, 8)
-                        .map(secret -> SharedMasks.of(run, dataset, MaskSource.OWN, LocalSite.secretOf(secret, TinySite.MERCY)))
-                        .map(shared -> shared.all().stream().map(SharedMask::labels).collect(Collectors.toSet()))
+                        .map(secret -> SharedMasks.of(
+                                run, dataset, MaskSource.OWN, LocalSite.secretOf(secret, TinySite.MERCY)))
+                        .map(shared ->
+                                shared.all().stream().map(SharedMask::labels).collect(Collectors.toSet()))
                         .distinct())
                 .hasSize(2);
     }

@@ -245,7 +245,10 @@ class SiteLoopTest {
     void noticesAReplayOfOtherBatchesThanItAnswered() {
         draw(3);
         drain(start());
-        log.batches.set(1, new SiteInbox.Received(site.batch(new GeneratorVersion(1, 1), site.batch(7).images()), 1));
+        log.batches.set(
+                1,
+                new SiteInbox.Received(
+                        site.batch(new GeneratorVersion(1, 1), site.batch(7).images()), 1));
 
         drain(start());
 

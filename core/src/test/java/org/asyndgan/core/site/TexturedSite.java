@@ -57,7 +57,7 @@ record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
     }
 
     FloatTensor real(int image) {
-        return dataset.pair(image, 0).image();
+        return dataset.sample(image, 0).image();
     }
 
     /** A batch of images [C, N, N], all under the mask of one real image. */

@@ -56,6 +56,7 @@ record LoopbackOnlyFilter(SitePageProperties properties, PageToken token) {
         String host = request.getHeaders().get("Host", String.class).orElse("");
         String origin = request.getHeaders().get("Origin", String.class).orElse("");
         String given = request.getHeaders().get(TOKEN, String.class).orElse("");
-        return token.is(given) && List.of("", "http://" + host, "https://" + host).contains(origin);
+        return token.is(given)
+                && List.of("", "http://" + host, "https://" + host).contains(origin);
     }
 }

@@ -33,8 +33,8 @@ final class RealImages {
     }
 
     /** Returns the real sample behind a mask, in the orientation in which the mask was used. */
-    TrainingSample pair(MaskUse use) {
-        return masks.pair(use);
+    TrainingSample sample(MaskUse use) {
+        return masks.sample(use);
     }
 
     /** Returns the real sample most similar to a synthetic image, in the synthetic image's orientation. */
@@ -54,7 +54,7 @@ final class RealImages {
                 best = one.mask();
             }
         }
-        return masks.pair(new MaskUse(best, flip));
+        return masks.sample(new MaskUse(best, flip));
     }
 
     private synchronized List<Thumbnail> thumbnails() {
@@ -63,7 +63,7 @@ final class RealImages {
             masks.ids().stream()
                     .limit(MAX_COUNT)
                     .forEach(id -> all.add(new Thumbnail(
-                            id, thumbnail(masks.pair(new MaskUse(id, 0)).image()))));
+                            id, thumbnail(masks.sample(new MaskUse(id, 0)).image()))));
             thumbnails = List.copyOf(all);
         }
         return thumbnails;

@@ -89,7 +89,7 @@ record SiteController(
         return switch (kind) {
             case "mask" -> Optional.of(png(Drawing.MASK, real.synthetic(scored)));
             case "overlay" -> Optional.of(png(Drawing.OVERLAY, real.synthetic(scored)));
-            case "real" -> Optional.of(png(Drawing.IMAGE, real.pair(scored.mask())));
+            case "real" -> Optional.of(png(Drawing.IMAGE, real.sample(scored.mask())));
             case "nearest" -> Optional.of(png(Drawing.IMAGE, real.nearest(scored)));
             case "synthetic" -> Optional.of(png(Drawing.IMAGE, real.synthetic(scored)));
             default -> Optional.empty();

@@ -123,8 +123,8 @@ final class DryRun {
     private static void requireEmpty(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(Files.createDirectories(folder))) {
             if (files.findAny().isPresent()) {
-                throw unusable(folder, "is not empty, and its files could be mistaken for what the site"
-                        + " publishes", null);
+                throw unusable(
+                        folder, "is not empty, and its files could be mistaken for what the site" + " publishes", null);
             }
         }
     }
@@ -149,13 +149,7 @@ final class DryRun {
                 RunEvent.sourceOf(site),
                 event -> events.add(fields(topics.events(site).encode(event), "")));
         new SiteTelemetry(
-                        properties,
-                        telemetry,
-                        new SiteView(),
-                        () -> privacy,
-                        next -> {},
-                        published -> {},
-                        alarm -> {})
+                        properties, telemetry, new SiteView(), () -> privacy, next -> {}, published -> {}, alarm -> {})
                 .started(0, 0);
         return events;
     }
@@ -224,10 +218,9 @@ final class DryRun {
     }
 
     private static String privacy(SiteManifest manifest) {
-        return manifest
-                .privacy()
-                .map(statement -> "Its images are protected by differential privacy: " + statement.words() + ", for "
-                        + counted(statement.units(), statement.unit()) + ". The masks are not.")
+        return manifest.privacy()
+                .map(statement -> "Its images are protected by differential privacy: " + statement.description()
+                        + ", for " + counted(statement.units(), statement.unit()) + ". The masks are not.")
                 .orElse(
                         "Neither its images nor its masks are protected by differential privacy (no privacy-epsilon): answers"
                                 + " carry information about its images (docs/privacy.md).");

@@ -74,13 +74,13 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
     static WorkerException spent(PrivacyStatement statement) {
         return new WorkerException(
                 ErrorCode.BUDGET_SPENT,
-                "The site's remaining privacy budget is too small: " + statement.words()
+                "The site's remaining privacy budget is too small: " + statement.description()
                         + ". To take part again, restart the site with a larger --privacy-epsilon.",
                 null);
     }
 
-    LedgerState book() {
-        return ledger.book();
+    LedgerState state() {
+        return ledger.state();
     }
 
     @Override
@@ -106,7 +106,7 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
 
     @Override
     public double spent() {
-        return ledger.book().epsilon(training.delta());
+        return ledger.state().epsilon(training.delta());
     }
 
     @Override

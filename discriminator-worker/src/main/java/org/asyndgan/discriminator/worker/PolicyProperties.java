@@ -12,16 +12,14 @@ import org.asyndgan.worker.setting.Flag;
 @Introspected
 @ConfigurationProperties(PolicyProperties.PREFIX)
 public record PolicyProperties(
-        @Flag(
-                        "How runs within the policy are approved: manually (`asyndgan runs` or the site's page) or"
-                                + " automatically."
-                                + " DANGEROUSLY_UNCHECKED also disables the policy; use it only for data that the"
-                                + " centre may see.")
+        @Flag("How runs within the policy are approved: manually (`asyndgan runs` or the site's page) or"
+                        + " automatically."
+                        + " DANGEROUSLY_UNCHECKED also disables the policy; use it only for data that the"
+                        + " centre may see.")
                 @Bindable(defaultValue = "MANUAL")
                 Approval approval,
-        @Flag(
-                        "Minimum number of patients required to join a run. If any patient id is missing, images are"
-                                + " counted.")
+        @Flag("Minimum number of patients required to join a run. If any patient id is missing, images are"
+                        + " counted.")
                 @Bindable(defaultValue = "10")
                 @Min(1)
                 int minPatients,

@@ -1,7 +1,7 @@
 package org.asyndgan.discriminator.worker;
 
-import java.util.function.LongSupplier;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;

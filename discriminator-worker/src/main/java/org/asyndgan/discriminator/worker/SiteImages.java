@@ -76,11 +76,11 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
     static SiteImages read(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
         SiteFolder folder = list(properties, state);
-        long masks = (long) folder.pairs(Split.TRAIN).size() * run.image().views();
-        if (masks > MaskLibrary.maxMasksOfASite(run)) {
+        long masks = (long) folder.cases(Split.TRAIN).size() * run.image().views();
+        if (masks > MaskLibrary.maxMasksPerSite(run)) {
             throw SettingsException.refused("The site would share " + masks + " masks, but the generator accepts"
                     + " at most "
-                    + MaskLibrary.maxMasksOfASite(run)
+                    + MaskLibrary.maxMasksPerSite(run)
                     + " of this size; use fewer images, or a run with fewer --image-views");
         }
         int size = run.image().size();
@@ -96,7 +96,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
         }
         read.inspection().requireAccepted(properties.ignoreWarnings(), "--ignore-warnings");
         List<String> names =
-                folder.pairs(Split.TRAIN).stream().map(CaseFiles::name).toList();
+                folder.cases(Split.TRAIN).stream().map(CaseFiles::name).toList();
         return new SiteImages(run, read.dataset(), patientsIn(folder), names, bytes);
     }
 
@@ -127,7 +127,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
     }
 
     private static List<String> patientsIn(SiteFolder folder) {
-        List<CaseFiles> files = folder.pairs(Split.TRAIN);
+        List<CaseFiles> files = folder.cases(Split.TRAIN);
         List<String> named =
                 files.stream().flatMap(file -> file.patient().stream()).toList();
         return named.size() == files.size() ? named : List.of();

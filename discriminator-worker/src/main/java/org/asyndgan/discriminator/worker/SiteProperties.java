@@ -55,8 +55,10 @@ public record SiteProperties(
                 @Bindable(defaultValue = "8")
                 @Min(1)
                 int privacyBatch,
-        @Flag(label = "DIR", value = "Folder for the privacy ledger, shared by all runs. Must be outside the state"
-                + " folder.")
+        @Flag(
+                        label = "DIR",
+                        value = "Folder for the privacy ledger, shared by all runs. Must be outside the state"
+                                + " folder.")
                 @Nullable
                 String privacyLedger) {
 

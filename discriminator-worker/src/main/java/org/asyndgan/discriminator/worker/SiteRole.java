@@ -242,7 +242,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     /** An open ledger is not read again: closing a second channel to its file would release the lock. */
     private LedgerState book(Path ledger) {
-        return account.map(LedgerAccount::book).orElseGet(() -> LedgerState.readOrEmpty(ledger));
+        return account.map(LedgerAccount::state).orElseGet(() -> LedgerState.readOrEmpty(ledger));
     }
 
     private SiteImages imagesFor(RunSettings run) {

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -170,7 +170,8 @@ final class SiteTelemetry implements SiteObserver {
 
     @Override
     public void rewound(long sentAnswers) {
-        String reason = "the log does not reproduce the " + sentAnswers + " answers that were sent, so the discriminator warms up"
+        String reason = "the log does not reproduce the " + sentAnswers
+                + " answers that were sent, so the discriminator warms up"
                 + " again; unless the site was offline for days, ask the centre why";
         event(REWOUND).local("reason", reason).emit();
         view.problem(reason);
@@ -226,7 +227,7 @@ final class SiteTelemetry implements SiteObserver {
                 telemetry.event(type).local("site", properties.name()).with("answers", answers);
         privacy.get().ifPresent(statement -> {
             view.stated(statement);
-            event.with("privacy", statement.words())
+            event.with("privacy", statement.description())
                     .with("epsilonSpent", statement.spent())
                     .with("epsilon", statement.epsilon())
                     .with("delta", statement.delta());

@@ -44,7 +44,8 @@ class SiteControllerTest {
 
     @Test
     void pausesOnlyWithTheToken() {
-        assertThat(send(HttpRequest.POST("/api/participation/pause", "")).code()).isEqualTo(403);
+        assertThat(send(HttpRequest.POST("/api/participation/pause", "")).code())
+                .isEqualTo(403);
         assertThat(decisions.pause()).isEmpty();
 
         assertThat(post("/api/participation/pause?by=ada").code()).isEqualTo(200);

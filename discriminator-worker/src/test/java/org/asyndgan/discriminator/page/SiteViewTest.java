@@ -107,7 +107,7 @@ class SiteViewTest {
     void findsTheRealImageThatASyntheticOneRepeats() {
         opened();
         String third = masks.ids().get(2);
-        TrainingSample turned = masks.pair(new MaskUse(third, 3));
+        TrainingSample turned = masks.sample(new MaskUse(third, 3));
 
         TrainingSample nearest = view.real()
                 .orElseThrow()

@@ -47,8 +47,7 @@ class SitePolicyTest {
         var policy = new SitePolicy(properties(Approval.AUTOMATIC), false, run -> run.with("image.size", 128));
 
         assertThatThrownBy(() -> policy.check(RUN.with(Map.of("steps", 60_000, "loss", "HINGE"))))
-                .hasMessageContainingAll(
-                        "steps is 60000", "1..50000", "loss is HINGE", "image.size is 64", "128");
+                .hasMessageContainingAll("steps is 60000", "1..50000", "loss is HINGE", "image.size is 64", "128");
     }
 
     @Test

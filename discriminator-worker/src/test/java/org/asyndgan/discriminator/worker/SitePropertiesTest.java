@@ -79,7 +79,7 @@ class SitePropertiesTest {
 
         all.put("asyndgan.site.privacy-unit", "image");
         assertThat(SiteImages.list(Settings.bind(all, SiteProperties.class), Path.of("state"))
-                        .pairs(Split.TRAIN))
+                        .cases(Split.TRAIN))
                 .hasSize(2);
     }
 }

@@ -42,8 +42,7 @@ class SiteSecretTest {
     void refusesAFileThatIsCutOff() throws IOException {
         Path file = Files.writeString(state.resolve("one"), "00ff");
 
-        assertThatThrownBy(() -> SiteSecret.keptIn(file))
-                .hasMessageContaining("64 hexadecimal digits");
+        assertThatThrownBy(() -> SiteSecret.keptIn(file)).hasMessageContaining("64 hexadecimal digits");
     }
 
     @Test

@@ -204,7 +204,7 @@ class SiteWorkerIT {
                 run.dataset());
         Started site = answer(start(Map.of()), run, 0, 1);
 
-        draw(run, 1, 2, real.pair(2, 0).image().reshape(1, 1, SIDE, SIDE));
+        draw(run, 1, 2, real.sample(2, 0).image().reshape(1, 1, SIDE, SIDE));
         draw(run, 2, 3);
         site.until(() -> answers(run).size() > 1);
         site.stop();
@@ -310,7 +310,7 @@ class SiteWorkerIT {
                 new ClassTable(List.of(0, 1)),
                 DatasetSettings.resized(SIDE).withChannels(3).with(Augmentation.NONE));
         List<String> names =
-                files.pairs(Split.TRAIN).stream().map(pair -> pair.name()).toList();
+                files.cases(Split.TRAIN).stream().map(pair -> pair.name()).toList();
         assertThat(names).hasSize(PAIRS);
         for (int i = 0; i < names.size(); i++) {
             byte[] labels = published.get(names.get(i)).labels().toArray();
@@ -356,8 +356,7 @@ class SiteWorkerIT {
         StopSignal stop = new StopSignal();
         var arguments = new WorkerArguments(settings(more), Map.of(), run -> run.with("image.views", 1));
         var exit = CompletableFuture.supplyAsync(
-                () -> Worker.runUntil(stop, "site", arguments),
-                work -> new Thread(work).start());
+                () -> Worker.runUntil(stop, "site", arguments), work -> new Thread(work).start());
         Started started = new Started(stop, exit);
         workers.add(started);
         return started;

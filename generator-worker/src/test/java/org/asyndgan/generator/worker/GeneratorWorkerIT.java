@@ -96,8 +96,7 @@ class GeneratorWorkerIT {
         Running again = generator("one", Map.of("asyndgan.http.linger", "1h"), Map.of());
         until(() -> again.waitingFor().equals("nothing: the run is over"), again);
         ends(generator("one", Map.of(), Map.of("steps", 7)), Worker.FAILED);
-        assertThat(errors())
-                .contains("Run one", "steps=4", "but 7", "ADG-505");
+        assertThat(errors()).contains("Run one", "steps=4", "but 7", "ADG-505");
         try (RunCatalog catalog = new RunCatalog(link());
                 SampleLink samples =
                         new SampleLink(link(), catalog.require(Optional.empty()).settings())) {
@@ -172,7 +171,8 @@ class GeneratorWorkerIT {
 
         assertThat(errors())
                 .contains(
-                        "--quorum 2 exceeds the number of sites [mercy]; lower it or add sites. (ADG-503)", "(ADG-616)");
+                        "--quorum 2 exceeds the number of sites [mercy]; lower it or add sites. (ADG-503)",
+                        "(ADG-616)");
         try (RunCatalog catalog = new RunCatalog(link())) {
             assertThat(catalog.runs()).isEmpty();
         }

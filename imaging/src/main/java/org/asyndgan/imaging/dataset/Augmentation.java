@@ -42,7 +42,7 @@ public enum Augmentation {
     }
 
     /** A description for reports. */
-    public String words() {
+    public String description() {
         return switch (this) {
             case NONE -> "none";
             case MIRROR -> "horizontal flips";

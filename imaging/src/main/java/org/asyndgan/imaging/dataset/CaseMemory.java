@@ -19,7 +19,7 @@ public record CaseMemory(long kept, long reading, long heldOut) {
         long kept = 0;
         long reading = 0;
         long heldOut = 0;
-        for (CaseFiles files : folder.pairs()) {
+        for (CaseFiles files : folder.cases()) {
             ImageHeader header = ImageFile.header(files.image());
             Resize working = settings.shorterSide() > 0
                     ? Resize.shorterSide(header.height(), header.width(), settings.shorterSide())
@@ -32,14 +32,14 @@ public record CaseMemory(long kept, long reading, long heldOut) {
                     : Crop.grid(working.height(), working.width(), settings.imageSize())
                             .size();
             if (files.split() != Split.TRAIN) {
-                heldOut += windows * ofOnePair(settings);
+                heldOut += windows * bytesPerSample(settings);
             }
         }
         return new CaseMemory(kept, reading, heldOut);
     }
 
     /** The size of one sample as network input, in bytes. */
-    public static long ofOnePair(DatasetSettings settings) {
+    public static long bytesPerSample(DatasetSettings settings) {
         return (long) settings.imageSize() * settings.imageSize() * (4L * channels(settings) + 1);
     }
 

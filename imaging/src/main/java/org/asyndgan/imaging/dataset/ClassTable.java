@@ -33,9 +33,8 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         }
         for (int k = 1; k < values.size(); k++) {
             if (values.get(k) <= values.get(k - 1)) {
-                throw new IllegalArgumentException(
-                        "The values of a class table must be ascending, but " + values.get(k) + " follows "
-                                + values.get(k - 1));
+                throw new IllegalArgumentException("The values of a class table must be ascending, but " + values.get(k)
+                        + " follows " + values.get(k - 1));
             }
         }
     }

@@ -22,13 +22,13 @@ import org.asyndgan.base.ErrorCode;
  * {@code labels}, or the nnU-Net v2 layout, is a site. The root itself may be the only site.
  *
  * @param sites sorted by name
- * @param leftAside names of the subfolders that are not sites
+ * @param skipped names of the subfolders that are not sites
  */
-public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> leftAside) {
+public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skipped) {
 
     public DatasetFolder {
         sites = List.copyOf(sites);
-        leftAside = List.copyOf(leftAside);
+        skipped = List.copyOf(skipped);
     }
 
     public DatasetFolder(Path root, List<SiteFolder> sites) {
@@ -137,7 +137,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
             }
         }
         return new DatasetFolder(
-                root, sites.stream().map(site -> site.with(mapping)).toList(), leftAside);
+                root, sites.stream().map(site -> site.with(mapping)).toList(), skipped);
     }
 
     /** Class names by label value; the first site wins if sites disagree. */
@@ -204,11 +204,11 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> left
     /** The training sites, each with its {@linkplain SiteFolder#forTuning tuning split}. */
     public DatasetFolder forTuning() {
         return new DatasetFolder(
-                root, trainingSites().stream().map(SiteFolder::forTuning).toList(), leftAside);
+                root, trainingSites().stream().map(SiteFolder::forTuning).toList(), skipped);
     }
 
     /** The sites that have training cases. */
     public List<SiteFolder> trainingSites() {
-        return sites.stream().filter(site -> !site.pairs(Split.TRAIN).isEmpty()).toList();
+        return sites.stream().filter(site -> !site.cases(Split.TRAIN).isEmpty()).toList();
     }
 }

@@ -109,9 +109,8 @@ public record LabelMapping(List<Rule> rules) {
 
         public Rule {
             if (from > to || to > MAX_VALUE || becomes > MAX_VALUE) {
-                throw new IllegalArgumentException(
-                        "A label mapping rule needs an ascending range and values from 0 to " + MAX_VALUE
-                                + ", not " + from + "-" + to + "=" + becomes);
+                throw new IllegalArgumentException("A label mapping rule needs an ascending range and values from 0 to "
+                        + MAX_VALUE + ", not " + from + "-" + to + "=" + becomes);
             }
         }
 

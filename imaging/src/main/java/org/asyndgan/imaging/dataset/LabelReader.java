@@ -33,7 +33,7 @@ public final class LabelReader {
      */
     public static LabelReader of(SiteFolder site) {
         Optional<Reference> longest = Optional.empty();
-        for (CaseFiles files : site.pairs()) {
+        for (CaseFiles files : site.cases()) {
             ImageHeader header = ImageFile.header(files.label());
             Optional<Palette> coloured = header.palette().filter(Palette::isColoured);
             // Some tools store only the colours that a file uses, so take the fullest palette.

@@ -50,9 +50,7 @@ public record LoadedCase(CaseFiles file, RawImage image, RawImage label, Traits 
     }
 
     private static String turned(Orientation orientation) {
-        return orientation == Orientation.UPRIGHT
-                ? ""
-                : " after applying EXIF orientation " + orientation.tag();
+        return orientation == Orientation.UPRIGHT ? "" : " after applying EXIF orientation " + orientation.tag();
     }
 
     public static String size(RawImage image) {

@@ -62,7 +62,7 @@ public final class SiteDataset {
                 : settings;
         LabelReader reading = LabelReader.of(folder);
         Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
-        for (CaseFiles file : folder.pairs()) {
+        for (CaseFiles file : folder.cases()) {
             // Only one case at a time is in memory at native resolution.
             LoadedCase loaded = LoadedCase.read(file, reading);
             observer.accept(loaded);
@@ -133,7 +133,7 @@ public final class SiteDataset {
 
     /** 3 if any image is in colour. RGB files with equal channels count as grey, so they must be decoded. */
     private static int channels(SiteFolder folder) {
-        boolean isColoured = folder.pairs().stream()
+        boolean isColoured = folder.cases().stream()
                 .map(CaseFiles::image)
                 .anyMatch(image -> ImageFile.header(image).colours() == 3
                         && ImageFile.read(image).shown().channels() == 3);
@@ -168,14 +168,14 @@ public final class SiteDataset {
      * @param index 0 … {@link #trainSize()} - 1
      * @return image [C, N, N] in [-1, 1] and its labels
      */
-    public TrainingSample pair(int index, long seed) {
+    public TrainingSample sample(int index, long seed) {
         WorkingCase working = train.get(index);
         View view = view(working, index, seed);
         return new TrainingSample(
                 view.symmetry.of(working.image(view.window)), view.symmetry.of(view.window.of(working.labels())));
     }
 
-    /** Returns only the labels of {@link #pair}, for the same index and seed. */
+    /** Returns only the labels of {@link #sample}, for the same index and seed. */
     public LabelMap mask(int index, long seed) {
         WorkingCase working = train.get(index);
         View view = view(working, index, seed);

@@ -20,15 +20,15 @@ import org.asyndgan.base.ErrorCode;
  * test folders or {@link HeldOut} define it.
  *
  * @param name the site name, taken from the folder
- * @param pairs the cases, sorted by base name
+ * @param cases the cases, sorted by base name
  * @param classes label values by class name, from {@code dataset.json} if there is one
  */
 public record SiteFolder(
         String name,
-        List<CaseFiles> pairs,
+        List<CaseFiles> cases,
         LabelMapping labelMapping,
         Map<String, Integer> classes,
-        SkippedFiles leftAside) {
+        SkippedFiles skipped) {
 
     private static final Set<String> EXTENSIONS = Set.of("png", "tif", "tiff", "jpg", "jpeg");
 
@@ -36,7 +36,7 @@ public record SiteFolder(
     private static final int TUNING_INDEX = 2;
 
     public SiteFolder {
-        pairs = List.copyOf(pairs);
+        cases = List.copyOf(cases);
         classes = Map.copyOf(classes);
     }
 
@@ -84,11 +84,11 @@ public record SiteFolder(
     }
 
     public SiteFolder with(LabelMapping mapping) {
-        return new SiteFolder(name, pairs, mapping.of(name), classes, leftAside);
+        return new SiteFolder(name, cases, mapping.of(name), classes, skipped);
     }
 
     public SiteFolder named(String other) {
-        return new SiteFolder(other, pairs, labelMapping, classes, leftAside);
+        return new SiteFolder(other, cases, labelMapping, classes, skipped);
     }
 
     /** The patient's index by first appearance, or the case's position if no patient is named. */
@@ -115,7 +115,7 @@ public record SiteFolder(
         List<CaseFiles> left = new ArrayList<>();
         Map<String, Integer> patients = new HashMap<>();
         int position = 0;
-        for (CaseFiles files : pairs) {
+        for (CaseFiles files : cases) {
             if (files.split() == Split.TRAIN) {
                 int group = groupIndex(files.patient().orElse(""), position++, patients);
                 left.add(group % HeldOut.EVERY == TUNING_INDEX ? files.with(Split.TEST) : files);
@@ -123,7 +123,7 @@ public record SiteFolder(
                 left.add(files);
             }
         }
-        return new SiteFolder(name, left, labelMapping, classes, leftAside);
+        return new SiteFolder(name, left, labelMapping, classes, skipped);
     }
 
     /** Class names by mapped label value; empty if there are none. */
@@ -134,14 +134,14 @@ public record SiteFolder(
         return names;
     }
 
-    public List<CaseFiles> pairs(Split split) {
-        return pairs.stream().filter(files -> files.split() == split).toList();
+    public List<CaseFiles> cases(Split split) {
+        return cases.stream().filter(files -> files.split() == split).toList();
     }
 
     /** The named patients of a split, as a new mutable set. */
     public Set<String> patients(Split split) {
         Set<String> patients = new TreeSet<>();
-        for (CaseFiles files : pairs(split)) {
+        for (CaseFiles files : cases(split)) {
             files.patient().ifPresent(patients::add);
         }
         return patients;
@@ -149,10 +149,10 @@ public record SiteFolder(
 
     /** The patient of each case of a split, in order; empty unless every case has one. */
     public List<String> patientOfEach(Split split) {
-        List<CaseFiles> pairs = pairs(split);
+        List<CaseFiles> cases = cases(split);
         List<String> named =
-                pairs.stream().flatMap(files -> files.patient().stream()).toList();
-        return named.size() == pairs.size() ? named : List.of();
+                cases.stream().flatMap(files -> files.patient().stream()).toList();
+        return named.size() == cases.size() ? named : List.of();
     }
 
     /**
@@ -161,7 +161,7 @@ public record SiteFolder(
      * @throws DatasetException ADG-208 if the split has fewer cases
      */
     public void require(Split split, int min) {
-        int found = pairs(split).size();
+        int found = cases(split).size();
         if (found < min) {
             String purpose = split.name().toLowerCase(Locale.ROOT);
             throw new DatasetException(

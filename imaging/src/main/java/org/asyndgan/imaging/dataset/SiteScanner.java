@@ -74,7 +74,7 @@ final class SiteScanner {
     }
 
     private static String but(SkippedFiles skipped) {
-        return skipped.words().isEmpty() ? "" : " (but " + skipped.words() + ")";
+        return skipped.description().isEmpty() ? "" : " (but " + skipped.description() + ")";
     }
 
     private void countBeside() {
@@ -126,8 +126,8 @@ final class SiteScanner {
             requireNoOther(labelled.put(label, row), row, manifest, label);
             Split split = manifest.split(row)
                     .or(() -> NnUnet.split(folder, image))
-                    .orElseGet(() ->
-                            heldOut.of(SiteFolder.groupIndex(row.field("patient").orElse(""), cases.size(), patients)));
+                    .orElseGet(() -> heldOut.of(
+                            SiteFolder.groupIndex(row.field("patient").orElse(""), cases.size(), patients)));
             cases.add(new CaseFiles(base, image, label, split, row.metadata()));
         });
         return cases;

@@ -56,7 +56,7 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
     }
 
     /** Formats the counts, such as {@code 4 hidden, 20 of other types (.bmp 20)}; empty if there are none. */
-    public String words() {
+    public String description() {
         StringJoiner words = new StringJoiner(", ");
         for (Reason reason : Reason.values()) {
             if (count(reason) > 0) {

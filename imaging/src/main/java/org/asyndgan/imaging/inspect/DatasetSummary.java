@@ -79,7 +79,7 @@ public record DatasetSummary(
     private static Site survey(SiteFolder site, DuplicateImages duplicates) {
         LabelReader reading = LabelReader.of(site);
         SiteSurvey survey = new SiteSurvey(site, reading);
-        for (CaseFiles file : site.pairs()) {
+        for (CaseFiles file : site.cases()) {
             LoadedCase loaded = LoadedCase.read(file, reading);
             survey.add(loaded);
             duplicates.add(site.name(), file, loaded.image(), loaded.label());
@@ -93,8 +93,8 @@ public record DatasetSummary(
                 sites.stream().map(Site::uprightness).toList());
     }
 
-    public int pairs(Split split) {
-        return sites.stream().mapToInt(site -> site.pairs(split)).sum();
+    public int cases(Split split) {
+        return sites.stream().mapToInt(site -> site.cases(split)).sum();
     }
 
     /** The minimum shorter side over all images, in pixels. */
@@ -156,7 +156,7 @@ public record DatasetSummary(
             List<String> notes,
             List<Warning> warnings) {
 
-        int pairs(Split split) {
+        int cases(Split split) {
             return switch (split) {
                 case TRAIN -> train;
                 case VALIDATION -> validation;

@@ -68,9 +68,8 @@ final class DuplicateImages {
     List<Warning> warnings() {
         List<Warning> warnings = new ArrayList<>();
         if (across > 0) {
-            warnings.add(
-                    Warning.serious(across + " images are identical in the training and test sets; this leakage"
-                            + " inflates test scores. Remove the duplicates."));
+            warnings.add(Warning.serious(across + " images are identical in the training and test sets; this leakage"
+                    + " inflates test scores. Remove the duplicates."));
         }
         if (within > 0) {
             warnings.add(Warning.minor(within + " images are exact duplicates."));

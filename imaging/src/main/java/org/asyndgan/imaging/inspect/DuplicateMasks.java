@@ -51,8 +51,8 @@ final class DuplicateMasks {
                 .sum();
         return shared == 0
                 ? Optional.empty()
-                : Optional.of(Warning.serious(
-                        shared + " test images have exactly the same mask as a training image, which"
+                : Optional.of(
+                        Warning.serious(shared + " test images have exactly the same mask as a training image, which"
                                 + " suggests the same patient; this leakage inflates test scores. Give scans of one"
                                 + " patient the same id in the patient column of manifest.csv, or keep one scan per"
                                 + " patient."));

@@ -51,9 +51,9 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         List<String> lines = new ArrayList<>();
         List<String> remarks = new ArrayList<>();
         lines.add(folder.root() + ": " + folder.sites().size() + (folder.sites().size() == 1 ? " site, " : " sites, ")
-                + summary.pairs(Split.TRAIN) + " training"
-                + (summary.pairs(Split.VALIDATION) == 0 ? "" : ", " + summary.pairs(Split.VALIDATION) + " validation")
-                + " and " + summary.pairs(Split.TEST) + " test cases, "
+                + summary.cases(Split.TRAIN) + " training"
+                + (summary.cases(Split.VALIDATION) == 0 ? "" : ", " + summary.cases(Split.VALIDATION) + " validation")
+                + " and " + summary.cases(Split.TEST) + " test cases, "
                 + (summary.channels() == 1 ? "grey" : "colour") + ", label values " + summary.classes());
         for (DatasetSummary.Site site : summary.sites()) {
             lines.add(line(site, folder));
@@ -62,7 +62,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 remarks.add(site.name() + ": " + note);
             }
         }
-        lines.add("  augmentation: " + summary.symmetry().words());
+        lines.add("  augmentation: " + summary.symmetry().description());
         for (String note : ofAllSites(folder, summary)) {
             lines.add("  " + note);
             remarks.add(note);
@@ -79,12 +79,12 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                             .collect(Collectors.joining(", ")));
         }
         Set<String> columns = new LinkedHashSet<>();
-        folder.sites().forEach(site -> columns.addAll(site.leftAside().columns()));
+        folder.sites().forEach(site -> columns.addAll(site.skipped().columns()));
         if (!columns.isEmpty()) {
             notes.add("Unused manifest columns: " + String.join(", ", columns));
         }
-        if (!folder.leftAside().isEmpty()) {
-            notes.add("Folders that are not sites: " + String.join(", ", folder.leftAside()));
+        if (!folder.skipped().isEmpty()) {
+            notes.add("Folders that are not sites: " + String.join(", ", folder.skipped()));
         }
         return notes;
     }
@@ -156,7 +156,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
 
     private static List<Warning> warnings(DatasetFolder folder, DatasetSummary summary) {
         List<Warning> warnings = new ArrayList<>(summary.warnings());
-        if (summary.pairs(Split.TEST) == 0) {
+        if (summary.cases(Split.TEST) == 0) {
             warnings.add(Warning.minor("There are no test cases, so nothing can be scored."));
         }
         warnings.addAll(PatientOverlap.warnings(folder));
@@ -164,11 +164,9 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         warnings.addAll(ClassNameCheck.warnings(folder, summary));
         for (DatasetSummary.Site site : summary.sites()) {
             if (site.train() > 0 && site.train() < FEW_CASES) {
-                warnings.add(
-                        Warning.minor(
-                                "Site " + site.name() + " has " + site.train()
-                                        + " training cases, which is few for a discriminator; use --image-fit crop"
-                                        + " with --image-views above 1."));
+                warnings.add(Warning.minor("Site " + site.name() + " has " + site.train()
+                        + " training cases, which is few for a discriminator; use --image-fit crop"
+                        + " with --image-views above 1."));
             }
             if (!site.labelValues()
                     .containsAll(summary.classes()
@@ -201,7 +199,8 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 .distinct()
                 .count();
         if (bits > 1) {
-            warnings.add(Warning.minor("Some sites have 8 and some 16 bits per sample; use --image-scaling percentile."));
+            warnings.add(
+                    Warning.minor("Some sites have 8 and some 16 bits per sample; use --image-scaling percentile."));
         }
         return warnings;
     }
@@ -218,7 +217,8 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 warnings.add(Warning.serious("Sites " + first.name() + " and " + other.name()
                         + " have no label value above 0 in common (" + first.labelValues() + " and "
                         + other.labelValues() + "). If they mean the same classes, remap them with --label-map, such"
-                        + " as " + other.name() + ":" + marks(other).get(marks(other).size() - 1) + "="
+                        + " as " + other.name() + ":"
+                        + marks(other).get(marks(other).size() - 1) + "="
                         + marks(first).get(marks(first).size() - 1) + "."));
             }
         }

@@ -19,10 +19,12 @@ public record OrientationEvidence(int images, int overUpsideDown, int overTurned
     /** The largest augmentation that keeps the orientation realistic. */
     static Augmentation symmetryOf(Collection<OrientationEvidence> sites) {
         int images = sites.stream().mapToInt(OrientationEvidence::images).sum();
-        if (isSignificant(sites.stream().mapToInt(OrientationEvidence::overUpsideDown).sum(), images)) {
+        if (isSignificant(
+                sites.stream().mapToInt(OrientationEvidence::overUpsideDown).sum(), images)) {
             return Augmentation.MIRROR;
         }
-        return isSignificant(sites.stream().mapToInt(OrientationEvidence::overTurned).sum(), images)
+        return isSignificant(
+                        sites.stream().mapToInt(OrientationEvidence::overTurned).sum(), images)
                 ? Augmentation.FLIPS
                 : Augmentation.DIHEDRAL;
     }

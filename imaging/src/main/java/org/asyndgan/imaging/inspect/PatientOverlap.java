@@ -52,11 +52,11 @@ final class PatientOverlap {
 
     /** Without patient ids, file names that differ only in a trailing number may belong to one patient. */
     private static Optional<Warning> inNames(SiteFolder site) {
-        if (site.pairs().stream().anyMatch(files -> files.patient().isPresent())) {
+        if (site.cases().stream().anyMatch(files -> files.patient().isPresent())) {
             return Optional.empty();
         }
         Map<String, Set<Split>> groups = new TreeMap<>();
-        site.pairs().forEach(files -> groups.computeIfAbsent(
+        site.cases().forEach(files -> groups.computeIfAbsent(
                         LAST_NUMBER.matcher(files.name()).replaceFirst(""), none -> EnumSet.noneOf(Split.class))
                 .add(files.split()));
         List<String> both = groups.entrySet().stream()
@@ -67,7 +67,7 @@ final class PatientOverlap {
         // A single group is plain numbering; very small groups are not patients.
         return both.isEmpty()
                         || groups.size() == 1
-                        || groups.size() * 2 > site.pairs().size()
+                        || groups.size() * 2 > site.cases().size()
                 ? Optional.empty()
                 : Optional.of(Warning.minor("Site " + site.name() + ": if the files starting with " + both.get(0)
                         + " belong to one patient, that patient is both in and outside the test set, and so are "

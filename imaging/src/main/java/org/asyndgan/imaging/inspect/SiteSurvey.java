@@ -90,9 +90,9 @@ final class SiteSurvey {
     DatasetSummary.Site site() {
         return new DatasetSummary.Site(
                 folder.name(),
-                folder.pairs(Split.TRAIN).size(),
-                folder.pairs(Split.VALIDATION).size(),
-                folder.pairs(Split.TEST).size(),
+                folder.cases(Split.TRAIN).size(),
+                folder.cases(Split.VALIDATION).size(),
+                folder.cases(Split.TEST).size(),
                 sizes,
                 shorterSides,
                 channels,
@@ -123,7 +123,7 @@ final class SiteSurvey {
         if (floats > 0) {
             notes.add(floats + " floating-point images scaled to 16 bits");
         }
-        String skipped = folder.leftAside().words();
+        String skipped = folder.skipped().description();
         if (!skipped.isEmpty()) {
             notes.add("skipped: " + skipped);
         }
@@ -132,15 +132,15 @@ final class SiteSurvey {
 
     private List<Warning> warnings() {
         String site = "Site " + folder.name();
-        List<Warning> warnings = new ArrayList<>(folder.leftAside().warnings(folder.name()));
+        List<Warning> warnings = new ArrayList<>(folder.skipped().warnings(folder.name()));
         if (uniform == cases) {
             warnings.add(Warning.serious(site + ": every image is constant. Export the images again."));
         } else if (uniform > 0) {
             warnings.add(Warning.minor(site + ": " + uniform + " of " + cases + " images are constant."));
         }
-        if (labels.isEmpty() && !folder.pairs(Split.TRAIN).isEmpty()) {
-            warnings.add(
-                    Warning.serious(site + ": no label has any foreground, so its discriminator sees only empty masks."));
+        if (labels.isEmpty() && !folder.cases(Split.TRAIN).isEmpty()) {
+            warnings.add(Warning.serious(
+                    site + ": no label has any foreground, so its discriminator sees only empty masks."));
         }
         if (labels.lacksBackground()) {
             warnings.add(
@@ -161,14 +161,12 @@ final class SiteSurvey {
         }
         int framed = labels.framed();
         if (framed >= SWAPPED * cases && framed <= (1 - SWAPPED) * cases) {
-            warnings.add(
-                    Warning.minor(site + ": " + framed + " of " + cases + " labels have foreground along the whole"
-                            + " border, unlike the others; if they are inverted, export them again."));
+            warnings.add(Warning.minor(site + ": " + framed + " of " + cases + " labels have foreground along the whole"
+                    + " border, unlike the others; if they are inverted, export them again."));
         }
         if (labels.looksLikeJpeg()) {
-            warnings.add(
-                    Warning.serious(site + ": label values cluster near 0 and 255, which suggests JPEG artefacts."
-                            + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255."));
+            warnings.add(Warning.serious(site + ": label values cluster near 0 and 255, which suggests JPEG artefacts."
+                    + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255."));
         } else if (labels.looksLikeObjects()) {
             warnings.add(Warning.serious(site + ": the " + labels.values().size()
                     + " label values look like instance ids, not classes; merge them with --label-map 1-65535=1. If"

@@ -4,7 +4,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
-import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.volume.DicomFile.Element;
 
 /**

@@ -10,10 +10,10 @@ import java.util.List;
  * @param slices the number of slices written
  * @param of the number of slices in the source
  * @param folder the site folder
- * @param leftAside the skipped files, counted by reason; empty if there are none
+ * @param skipped the skipped files, counted by reason; empty if there are none
  * @param warnings messages without a full stop
  */
-public record ImportReport(int slices, int of, Path folder, String leftAside, List<String> warnings) {
+public record ImportReport(int slices, int of, Path folder, String skipped, List<String> warnings) {
 
     public ImportReport {
         warnings = List.copyOf(warnings);
@@ -29,8 +29,8 @@ public record ImportReport(int slices, int of, Path folder, String leftAside, Li
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(slices + " of " + of + " slices written to " + folder);
-        if (!leftAside.isEmpty()) {
-            lines.add("Skipped: " + leftAside + ".");
+        if (!skipped.isEmpty()) {
+            lines.add("Skipped: " + skipped + ".");
         }
         warnings.forEach(warning -> lines.add("Warning: " + warning + "."));
         return lines;

@@ -7,7 +7,7 @@ import org.asyndgan.imaging.dataset.SiteName;
  * Settings of an import.
  *
  * @param site the name of the output folder
- * @param leastLabelled minimum foreground pixels per slice
+ * @param minLabelled minimum foreground pixels per slice
  * @param outline whether to label the head's outline as a separate class, as in the paper's brain masks
  * @param perVolume whether intensities are windowed per volume instead of per slice
  * @param modality the data set of an HDF5 brain file that holds the images
@@ -17,7 +17,7 @@ import org.asyndgan.imaging.dataset.SiteName;
  */
 public record ImportSettings(
         String site,
-        int leastLabelled,
+        int minLabelled,
         boolean outline,
         boolean perVolume,
         String modality,
@@ -32,8 +32,8 @@ public record ImportSettings(
         if (!SiteName.isAllowed(site)) {
             throw new IllegalArgumentException(SiteName.refusal(site));
         }
-        if (leastLabelled < 0) {
-            throw new IllegalArgumentException("--least-labelled " + leastLabelled + " must not be negative");
+        if (minLabelled < 0) {
+            throw new IllegalArgumentException("--min-labelled " + minLabelled + " must not be negative");
         }
     }
 

@@ -150,7 +150,8 @@ public final class NiftiFile {
         for (int axis = 4; axis <= axes; axis++) {
             if (dimensions[axis] > 1) {
                 throw broken(
-                        "axis " + axis + " has length " + dimensions[axis] + "; split a series into one volume per file",
+                        "axis " + axis + " has length " + dimensions[axis]
+                                + "; split a series into one volume per file",
                         null);
             }
         }
@@ -160,8 +161,9 @@ public final class NiftiFile {
     private float[] voxels(InputStream in, ByteOrder order, NiftiHeader header, int[] size) throws IOException {
         Type type = type(header.type());
         if (header.slope() != 0 && Double.isFinite(header.slope()) && !Double.isFinite(header.intercept())) {
-            throw broken("it has an invalid rescale slope or intercept: " + header.slope() + " and "
-                    + header.intercept(), null);
+            throw broken(
+                    "it has an invalid rescale slope or intercept: " + header.slope() + " and " + header.intercept(),
+                    null);
         }
         boolean isScaled = isScaled(header);
         int count = size[0] * size[1] * size[2];
@@ -193,8 +195,8 @@ public final class NiftiFile {
         if (sform.isPresent() && qform.isPresent()) {
             sform.get()
                     .differenceTo(qform.get(), new AxisOrder(new int[] {0, 1, 2}, new boolean[3]))
-                    .ifPresent(difference -> remarks.add("The sform and the qform of " + path + " differ in "
-                            + difference + ". The sform is used"));
+                    .ifPresent(difference -> remarks.add(
+                            "The sform and the qform of " + path + " differ in " + difference + ". The sform is used"));
         }
         Optional<Geometry> placed = sform.or(() -> qform);
         Geometry geometry = placed.orElseGet(() -> Geometry.ofAffine(size, header.unplaced()));

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.image.RawImage;
 
 /** Slices a NIfTI volume for inference, as an import would, and writes predicted masks back as a volume. */

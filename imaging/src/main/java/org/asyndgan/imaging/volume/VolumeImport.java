@@ -112,7 +112,7 @@ public final class VolumeImport {
         patients.add(scan.patient());
         for (int z = 0; z < scan.slices(); z++) {
             scans++;
-            if (labelled(scan.labels()[z]) >= settings.leastLabelled()) {
+            if (labelled(scan.labels()[z]) >= settings.minLabelled()) {
                 write(
                         scan,
                         z,
@@ -126,8 +126,8 @@ public final class VolumeImport {
         }
         if (flat > flatBefore) {
             notes.warnings()
-                    .add("labelled slices of patient " + scan.patient()
-                            + " that are constant and were skipped: " + (flat - flatBefore));
+                    .add("labelled slices of patient " + scan.patient() + " that are constant and were skipped: "
+                            + (flat - flatBefore));
         }
     }
 
@@ -231,15 +231,15 @@ public final class VolumeImport {
                     "None of the " + scans + " slices of " + from + " can be imported: "
                             + (flat > 0
                                     ? flat + " labelled slices are constant, and the others have fewer than "
-                                            + settings.leastLabelled() + " labelled pixels. Check the images."
-                                    : "all have fewer than " + settings.leastLabelled()
-                                            + " labelled pixels. Lower --least-labelled, or check the labels."));
+                                            + settings.minLabelled() + " labelled pixels. Check the images."
+                                    : "all have fewer than " + settings.minLabelled()
+                                            + " labelled pixels. Lower --min-labelled, or check the labels."));
         }
         patients.removeAll(writtenPatients);
         if (!patients.isEmpty()) {
             notes.warnings()
-                    .add("patients without a slice of " + settings.leastLabelled()
-                            + " labelled pixels (--least-labelled), which were skipped: " + patients.size()
+                    .add("patients without a slice of " + settings.minLabelled()
+                            + " labelled pixels (--min-labelled), which were skipped: " + patients.size()
                             + " ("
                             + UnusedFiles.some(patients) + ")");
         }

@@ -85,8 +85,8 @@ final class VolumeSource {
                     ErrorCode.NOTHING_TO_IMPORT,
                     "There is nothing to import in " + folder("images")
                             + ": no PATIENT.nii or .nii.gz (.hdr/.img pairs are not supported), and no folder PATIENT"
-                            + " with DICOM files in it." + (notes.unused().isEmpty() ? "" : " Skipped: "
-                            + notes.unused() + "."));
+                            + " with DICOM files in it."
+                            + (notes.unused().isEmpty() ? "" : " Skipped: " + notes.unused() + "."));
         }
         images.forEach((patient, file) -> consumer.accept(scan(patient, file, partner(patient, file, labels))));
     }

@@ -46,7 +46,7 @@ class DatasetFolderTest {
         TestImages.text(
                 root.resolve("Manifest.csv"), "file,site,split", "00.png,mercy,Testing", "01.png,mercy,Training");
 
-        assertThat(DatasetFolder.open(root).sites().get(0).pairs())
+        assertThat(DatasetFolder.open(root).sites().get(0).cases())
                 .extracting(CaseFiles::split)
                 .containsExactly(Split.TEST, Split.TRAIN);
     }
@@ -57,7 +57,7 @@ class DatasetFolderTest {
         TestImages.text(root.resolve("mercy/manifest.csv"), "file,split", "00.png,test", "01.png,train");
         manifest("invoice;amount", "7;12");
 
-        assertThat(SiteFolder.open(root.resolve("mercy")).pairs())
+        assertThat(SiteFolder.open(root.resolve("mercy")).cases())
                 .extracting(CaseFiles::split)
                 .containsExactly(Split.TEST, Split.TRAIN);
     }
@@ -75,7 +75,7 @@ class DatasetFolderTest {
     void testsOnEveryFifthPairWithoutAManifest() {
         TestImages.site(root.resolve("mercy"), 11);
 
-        assertThat(SiteFolder.open(root.resolve("mercy")).pairs(Split.TEST))
+        assertThat(SiteFolder.open(root.resolve("mercy")).cases(Split.TEST))
                 .extracting(CaseFiles::name)
                 .containsExactly("04", "09");
     }
@@ -87,7 +87,7 @@ class DatasetFolderTest {
         TestImages.text(root.resolve("images/Thumbs.db"), "x");
         TestImages.text(root.resolve("images/.a.png"), "x");
 
-        CaseFiles pair = SiteFolder.open(root).pairs().get(0);
+        CaseFiles pair = SiteFolder.open(root).cases().get(0);
 
         assertThat(pair.name()).isEqualTo("a.b");
         assertThat(pair.label()).isEqualTo(root.resolve("labels/a.b.png"));
@@ -106,9 +106,9 @@ class DatasetFolderTest {
         DatasetFolder folder = DatasetFolder.open(root);
 
         SiteFolder mercy = folder.sites().get(0);
-        assertThat(mercy.pairs()).extracting(CaseFiles::name).containsExactly("00", "02");
-        assertThat(mercy.pairs()).extracting(CaseFiles::split).containsExactly(Split.TRAIN, Split.TEST);
-        assertThat(mercy.pairs().get(0).metadata()).isEqualTo(Map.of("patient", "p2, again"));
+        assertThat(mercy.cases()).extracting(CaseFiles::name).containsExactly("00", "02");
+        assertThat(mercy.cases()).extracting(CaseFiles::split).containsExactly(Split.TRAIN, Split.TEST);
+        assertThat(mercy.cases().get(0).metadata()).isEqualTo(Map.of("patient", "p2, again"));
     }
 
     @Test
@@ -124,7 +124,7 @@ class DatasetFolderTest {
                 "05.png,mercy,p5",
                 "06.png,mercy,p5");
 
-        assertThat(DatasetFolder.open(root).sites().get(0).pairs(Split.TEST))
+        assertThat(DatasetFolder.open(root).sites().get(0).cases(Split.TEST))
                 .extracting(CaseFiles::name)
                 .containsExactly("05", "06");
     }
@@ -134,7 +134,7 @@ class DatasetFolderTest {
         TestImages.site(root.resolve("mercy"), 2);
         manifest("file,site,split", "01.png,mercy,test");
 
-        assertThat(SiteFolder.open(root.resolve("mercy")).pairs(Split.TEST))
+        assertThat(SiteFolder.open(root.resolve("mercy")).cases(Split.TEST))
                 .extracting(CaseFiles::name)
                 .containsExactly("01");
     }
@@ -171,14 +171,14 @@ class DatasetFolderTest {
         assertThat(folder.sites()).containsExactly(mercy);
         assertThat(mercy.patients(Split.TRAIN)).containsExactly("p1", "p3", "p6");
         assertThat(mercy.patients(Split.VALIDATION)).containsExactly("p5");
-        assertThat(mercy.pairs(Split.TEST)).extracting(CaseFiles::name).containsExactly("03", "04");
+        assertThat(mercy.cases(Split.TEST)).extracting(CaseFiles::name).containsExactly("03", "04");
     }
 
     @Test
     void letsEveryFifthPairStandInWhereNoPatientsAreNamed() {
         TestImages.site(root.resolve("mercy"), 10);
 
-        assertThat(SiteFolder.open(root.resolve("mercy")).forTuning().pairs(Split.TEST))
+        assertThat(SiteFolder.open(root.resolve("mercy")).forTuning().cases(Split.TEST))
                 .extracting(CaseFiles::name)
                 .containsExactly("02", "08");
     }
@@ -189,7 +189,7 @@ class DatasetFolderTest {
         TestImages.grey(root.resolve("images").resolve("gr\u00f6\u00dfe.png"), 8, pixels);
         TestImages.grey(root.resolve("labels").resolve("gro\u0308\u00dfe.png"), 8, pixels);
 
-        assertThat(SiteFolder.open(root).pairs()).extracting(CaseFiles::name).containsExactly("gr\u00f6\u00dfe");
+        assertThat(SiteFolder.open(root).cases()).extracting(CaseFiles::name).containsExactly("gr\u00f6\u00dfe");
     }
 
     @Test
@@ -199,7 +199,7 @@ class DatasetFolderTest {
         TestImages.grey(root.resolve("mercy/labels").resolve("gr\u00f6\u00dfe.png"), 8, pixels);
         manifest("file,site", "gro\u0308\u00dfe.png,mercy");
 
-        assertThat(DatasetFolder.open(root).sites().get(0).pairs()).hasSize(1);
+        assertThat(DatasetFolder.open(root).sites().get(0).cases()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -217,7 +217,7 @@ class DatasetFolderTest {
         TestImages.site(root.resolve("mercy"), 4);
         manifest("file,site,fold", "00.png,mercy,2", "01.png,mercy,0", "02.png,mercy,10", "03.png,mercy,0");
 
-        assertThat(DatasetFolder.open(root).sites().get(0).pairs(Split.TEST))
+        assertThat(DatasetFolder.open(root).sites().get(0).cases(Split.TEST))
                 .extracting(CaseFiles::name)
                 .containsExactly("01", "03");
     }
@@ -227,7 +227,7 @@ class DatasetFolderTest {
         TestImages.site(root.resolve("mercy"), 1);
         manifest("file,site,split\r", "00.png,mercy,test\r");
 
-        assertThat(DatasetFolder.open(root).sites().get(0).pairs(Split.TEST)).hasSize(1);
+        assertThat(DatasetFolder.open(root).sites().get(0).cases(Split.TEST)).hasSize(1);
     }
 
     @Test
@@ -235,7 +235,7 @@ class DatasetFolderTest {
         TestImages.site(root.resolve("mercy"), 3);
         manifest("file,site", "00.png,mercy");
 
-        assertThat(DatasetFolder.open(root).sites().get(0).leftAside().words())
+        assertThat(DatasetFolder.open(root).sites().get(0).skipped().description())
                 .isEqualTo("4 not listed in the manifest");
     }
 
@@ -275,7 +275,8 @@ class DatasetFolderTest {
 
             refused(
                     () -> DatasetFolder.open(root),
-                    "Folder " + root.resolve("mercy/images") + " contains no PNG, TIFF or JPEG file. A site needs images,"
+                    "Folder " + root.resolve("mercy/images")
+                            + " contains no PNG, TIFF or JPEG file. A site needs images,"
                             + " each with its label; ./asyndgan import creates them from NIfTI and DICOM files. (ADG-203)");
         }
 
@@ -286,7 +287,8 @@ class DatasetFolderTest {
 
             refused(
                     () -> SiteFolder.open(root.resolve("mercy")),
-                    "Manifest " + root.resolve("mercy/manifest.csv") + " lists no images for site mercy. Add its images,"
+                    "Manifest " + root.resolve("mercy/manifest.csv")
+                            + " lists no images for site mercy. Add its images,"
                             + " or remove the manifest to use all files. (ADG-203)");
         }
 
@@ -298,7 +300,8 @@ class DatasetFolderTest {
             refused(
                     () -> SiteFolder.open(root),
                     "Image " + root.resolve("images/01.png") + " has no label: there is no 01 with a PNG, TIFF or JPEG"
-                            + " extension in " + root.resolve("labels") + ". Add the label, or remove the image. (ADG-204)");
+                            + " extension in " + root.resolve("labels")
+                            + ". Add the label, or remove the image. (ADG-204)");
         }
 
         @Test
@@ -309,7 +312,8 @@ class DatasetFolderTest {
             refused(
                     () -> SiteFolder.open(root),
                     "Label " + root.resolve("labels/01.png") + " has no image: there is no 01 with a PNG, TIFF or JPEG"
-                            + " extension in " + root.resolve("images") + ". Add the image, or remove the label. (ADG-204)");
+                            + " extension in " + root.resolve("images")
+                            + ". Add the image, or remove the label. (ADG-204)");
         }
 
         @Test
@@ -469,7 +473,8 @@ class DatasetFolderTest {
                     () -> DatasetFolder.open(root),
                     "Line 3 of manifest " + root.resolve("manifest.csv")
                             + " names ../../mercy/images/00.png, which is outside the site folder "
-                            + root.resolve("st-mary/images") + ". A site can only use images inside that folder. (ADG-211)");
+                            + root.resolve("st-mary/images")
+                            + ". A site can only use images inside that folder. (ADG-211)");
         }
 
         @Test

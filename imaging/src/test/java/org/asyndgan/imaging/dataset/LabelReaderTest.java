@@ -73,7 +73,8 @@ class LabelReaderTest {
         TestImages.rgb(image("a"), 2, new int[12]);
         TestImages.rgb(label("a"), 2, 0, 0, 0, 1, 2, 3, 0, 0, 0, 0, 0, 0);
 
-        refused("Label " + label("a") + " is in colour. Labels need one integer class per pixel: save it as greyscale or"
+        refused("Label " + label("a")
+                + " is in colour. Labels need one integer class per pixel: save it as greyscale or"
                 + " with a palette. (ADG-215)");
     }
 
@@ -178,8 +179,9 @@ class LabelReaderTest {
     void refusesWhatIsNoRule() {
         assertThatThrownBy(() -> LabelMapping.parse(List.of("255:1")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("\"255:1\" is not a valid --label-map rule; use VALUE=CLASS, such as 255=1, FROM-TO=CLASS for"
-                        + " a range, and the prefix SITE: for a single site");
+                .hasMessage(
+                        "\"255:1\" is not a valid --label-map rule; use VALUE=CLASS, such as 255=1, FROM-TO=CLASS for"
+                                + " a range, and the prefix SITE: for a single site");
     }
 
     private void pair(String name, java.awt.image.BufferedImage label) {

@@ -27,12 +27,12 @@ class NnUnetTest {
         SiteFolder site = DatasetFolder.open(mercy).sites().get(0);
 
         assertThat(site.name()).isEqualTo("mercy");
-        assertThat(site.pairs()).extracting(CaseFiles::name).containsExactly("c_0", "c_1", "c_2", "c_3", "c_4");
-        assertThat(site.pairs(Split.TEST)).extracting(CaseFiles::name).containsExactly("c_4");
-        assertThat(site.pairs().get(1).image()).isEqualTo(mercy.resolve("imagesTr/c_1_0000.png"));
-        assertThat(site.pairs().get(1).label()).isEqualTo(mercy.resolve("labelsTr/c_1.png"));
+        assertThat(site.cases()).extracting(CaseFiles::name).containsExactly("c_0", "c_1", "c_2", "c_3", "c_4");
+        assertThat(site.cases(Split.TEST)).extracting(CaseFiles::name).containsExactly("c_4");
+        assertThat(site.cases().get(1).image()).isEqualTo(mercy.resolve("imagesTr/c_1_0000.png"));
+        assertThat(site.cases().get(1).label()).isEqualTo(mercy.resolve("labelsTr/c_1.png"));
         assertThat(site.classNames()).isEqualTo(Map.of(0, "background", 1, "edema", 2, "core"));
-        assertThat(site.leftAside().words()).isEmpty();
+        assertThat(site.skipped().description()).isEmpty();
     }
 
     @Test
@@ -42,8 +42,8 @@ class NnUnetTest {
 
         SiteFolder site = DatasetFolder.open(mercy).sites().get(0);
 
-        assertThat(site.pairs(Split.TRAIN)).hasSize(5);
-        assertThat(site.pairs(Split.TEST)).extracting(CaseFiles::name).containsExactly("t_9");
+        assertThat(site.cases(Split.TRAIN)).hasSize(5);
+        assertThat(site.cases(Split.TEST)).extracting(CaseFiles::name).containsExactly("t_9");
     }
 
     @Test
@@ -53,8 +53,8 @@ class NnUnetTest {
 
         SiteFolder site = SiteFolder.open(mercy);
 
-        assertThat(site.pairs(Split.TEST)).hasSize(1);
-        assertThat(site.leftAside().words()).isEqualTo("1 outside images and labels");
+        assertThat(site.cases(Split.TEST)).hasSize(1);
+        assertThat(site.skipped().description()).isEqualTo("1 outside images and labels");
     }
 
     @Test
@@ -66,7 +66,7 @@ class NnUnetTest {
         DatasetFolder data = DatasetFolder.open(root);
 
         assertThat(data.sites()).extracting(SiteFolder::name).containsExactly("charite", "mercy", "stmary");
-        assertThat(data.leftAside()).isEmpty();
+        assertThat(data.skipped()).isEmpty();
     }
 
     @Test
@@ -74,7 +74,7 @@ class NnUnetTest {
         Path mercy = dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"cell\": 1");
         TestImages.text(mercy.resolve("manifest.csv"), "file,split", "c_0_0000.png,test", "c_1_0000.png,train");
 
-        assertThat(SiteFolder.open(mercy).pairs())
+        assertThat(SiteFolder.open(mercy).cases())
                 .extracting(CaseFiles::split)
                 .containsExactly(Split.TEST, Split.TRAIN);
     }
@@ -128,9 +128,8 @@ class NnUnetTest {
                     .contains(
                             "Site mercy: its dataset.json has no class name for the label values 2. Name them, or map them"
                                     + " with --label-map.")
-                    .contains(
-                            "Site mercy: nnU-Net ignores the pixels of label value 1, but here they would form a"
-                                    + " class. Map them to the background with --label-map 1=0, or to another class.");
+                    .contains("Site mercy: nnU-Net ignores the pixels of label value 1, but here they would form a"
+                            + " class. Map them to the background with --label-map 1=0, or to another class.");
         }
 
         private List<String> seriousWarnings(String... rules) {

@@ -43,6 +43,6 @@ public class SamplesTest {
         assertThat(site.testSize()).isEqualTo(10);
         // 128 x 128 pixels take 2 x 2 windows each.
         assertThat(site.testSamples()).hasSize(40);
-        assertThat(site.pair(0, 1).image().shape()).containsExactly(1, 64, 64);
+        assertThat(site.sample(0, 1).image().shape()).containsExactly(1, 64, 64);
     }
 }

@@ -63,7 +63,7 @@ class SiteDatasetTest {
             SiteDataset site = load(PLAIN);
 
             for (long seed = 0; seed < 20; seed++) {
-                TrainingSample pair = site.pair(0, seed);
+                TrainingSample pair = site.sample(0, seed);
                 for (int p = 0; p < 64; p++) {
                     // Column 5 holds 100, which is 100 / 127.5 - 1.
                     boolean isColumn5 = Math.abs(pair.image().at(p) - (100 / 127.5 - 1)) < 1e-4;
@@ -76,7 +76,7 @@ class SiteDatasetTest {
 
         @Test
         void drawsTheSamePairForTheSameSeed() {
-            assertThat(load(PLAIN).pair(2, 7)).isEqualTo(load(PLAIN).pair(2, 7));
+            assertThat(load(PLAIN).sample(2, 7)).isEqualTo(load(PLAIN).sample(2, 7));
         }
 
         @Test
@@ -100,7 +100,7 @@ class SiteDatasetTest {
             SiteDataset site = load(PLAIN.with(Augmentation.DIHEDRAL));
 
             for (long seed = 0; seed < 20; seed++) {
-                assertThat(site.mask(1, seed)).isEqualTo(site.pair(1, seed).labels());
+                assertThat(site.mask(1, seed)).isEqualTo(site.sample(1, seed).labels());
             }
         }
 
@@ -109,7 +109,7 @@ class SiteDatasetTest {
             SiteDataset site = load(PLAIN.with(Augmentation.DIHEDRAL));
             Set<FloatTensor> seen = new HashSet<>();
             for (long seed = 0; seed < 500; seed++) {
-                seen.add(site.pair(0, seed).image());
+                seen.add(site.sample(0, seed).image());
             }
 
             // 5 crops along the longer side; all rows are equal, so only 4 of the 8 symmetries differ.
@@ -136,14 +136,14 @@ class SiteDatasetTest {
             // The test case is 4.png, which already has the right height: columns 2 to 9.
             assertThat(site.testSamples()).hasSize(1);
             assertThat(firstSample(site.testSamples().get(0))).isEqualTo(40);
-            assertThat(site.pair(4, 0).image().shape()).containsExactly(1, 8, 8);
+            assertThat(site.sample(4, 0).image().shape()).containsExactly(1, 8, 8);
         }
 
         @Test
         void repeatsGreyInThreeChannelsWhereTheRunIsInColour() {
             SiteDataset site = load(PLAIN.withChannels(3));
 
-            FloatTensor image = site.pair(0, 0).image();
+            FloatTensor image = site.sample(0, 0).image();
             assertThat(image.shape()).containsExactly(3, 8, 8);
             assertThat(image.rows(0, 1)).isEqualTo(image.rows(2, 3));
         }
@@ -174,7 +174,8 @@ class SiteDatasetTest {
 
             refused(
                     () -> load(PLAIN),
-                    "Label " + root.resolve("labels/a.png") + " contains the value 128, which is not among the run's label"
+                    "Label " + root.resolve("labels/a.png")
+                            + " contains the value 128, which is not among the run's label"
                             + " values 0, 255. Every value is a class: use the same values at every site, or list them"
                             + " all in --image-labels. (ADG-207)");
         }

@@ -38,7 +38,7 @@ class UnusualInputsTest {
                 "file,split,patient\n00.png,train,\"Doe, \"\"Jo\"\"\"\n01.png,test,Roe"
             })
     void readsAManifestInAnyCommonDialect(String manifest) throws IOException {
-        assertThat(siteWith(manifest).pairs()).extracting(CaseFiles::split).containsExactly(Split.TRAIN, Split.TEST);
+        assertThat(siteWith(manifest).cases()).extracting(CaseFiles::split).containsExactly(Split.TRAIN, Split.TEST);
     }
 
     @Test
@@ -46,7 +46,7 @@ class UnusualInputsTest {
         Locale original = Locale.getDefault();
         Locale.setDefault(Locale.forLanguageTag("tr"));
         try {
-            assertThat(siteWith("FILE,SPLIT\n00.png,TRAIN\n01.png,TEST\n").pairs())
+            assertThat(siteWith("FILE,SPLIT\n00.png,TRAIN\n01.png,TEST\n").cases())
                     .extracting(CaseFiles::split)
                     .containsExactly(Split.TRAIN, Split.TEST);
         } finally {
@@ -66,7 +66,7 @@ class UnusualInputsTest {
         Files.createSymbolicLink(root.resolve("mercy/images"), root.resolve("store/images"));
         Files.createSymbolicLink(labels.resolve("00.png"), root.resolve("store/labels/00.png"));
 
-        assertThat(SiteFolder.open(root.resolve("mercy")).pairs()).hasSize(1);
+        assertThat(SiteFolder.open(root.resolve("mercy")).cases()).hasSize(1);
     }
 
     @ParameterizedTest

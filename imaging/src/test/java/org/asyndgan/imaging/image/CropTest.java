@@ -47,7 +47,7 @@ class CropTest {
 
     @Test
     void refusesAnImageThatIsTooSmall() {
-        assertThatThrownBy(() -> Crop.centre(3, 9, 4)).hasMessage("An image of 3 x 9 pixels is too small for a crop of"
-                + " side 4");
+        assertThatThrownBy(() -> Crop.centre(3, 9, 4))
+                .hasMessage("An image of 3 x 9 pixels is too small for a crop of" + " side 4");
     }
 }

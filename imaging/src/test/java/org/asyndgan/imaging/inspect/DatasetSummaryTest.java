@@ -99,9 +99,8 @@ class DatasetSummaryTest {
 
         assertThatThrownBy(this::summary)
                 .isInstanceOf(DatasetException.class)
-                .hasMessage(
-                        "The labels under " + root + " contain only the value 0, the background. At least one label"
-                                + " must contain a foreground value. (ADG-214)");
+                .hasMessage("The labels under " + root + " contain only the value 0, the background. At least one label"
+                        + " must contain a foreground value. (ADG-214)");
     }
 
     @Test

@@ -37,7 +37,8 @@ class InspectionTest {
                                 + " pixels above 0");
         assertThat(inspection.all())
                 .last()
-                .isEqualTo("These sites are greyscale while others are in colour: cytology, fluorescence-a, fluorescence-b.");
+                .isEqualTo(
+                        "These sites are greyscale while others are in colour: cytology, fluorescence-a, fluorescence-b.");
     }
 
     @Test
@@ -170,8 +171,7 @@ class InspectionTest {
                 TestImages.grey(root.resolve("mercy/labels/" + name + ".png"), 8, marked(255));
             }
 
-            assertThat(serious())
-                    .containsExactly("Site mercy: every image is constant. Export the images again.");
+            assertThat(serious()).containsExactly("Site mercy: every image is constant. Export the images again.");
         }
 
         @Test
@@ -224,9 +224,8 @@ class InspectionTest {
             TestImages.grey(root.resolve("mercy/labels/a.png"), 8, label);
 
             assertThat(serious())
-                    .containsExactly(
-                            "Site mercy: label values cluster near 0 and 255, which suggests JPEG artefacts."
-                                    + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255.");
+                    .containsExactly("Site mercy: label values cluster near 0 and 255, which suggests JPEG artefacts."
+                            + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255.");
             assertThat(Inspection.of(root, LabelMapping.parse(List.of("1-127=0", "128-255=255")))
                             .seriousWarnings())
                     .isEmpty();
@@ -274,8 +273,9 @@ class InspectionTest {
         }
 
         assertThat(inspection().all())
-                .contains("Site mercy: 1 of 4 labels have foreground along the whole border, unlike the others; if they are"
-                        + " inverted, export them again.");
+                .contains(
+                        "Site mercy: 1 of 4 labels have foreground along the whole border, unlike the others; if they are"
+                                + " inverted, export them again.");
     }
 
     @Test
@@ -287,10 +287,9 @@ class InspectionTest {
         }
 
         assertThat(inspection().all())
-                .contains(
-                        "Site mercy: if the files starting with P1 belong to one patient, that patient is both in and"
-                                + " outside the test set, and so are 1 more; a patient column in manifest.csv keeps"
-                                + " patients together.");
+                .contains("Site mercy: if the files starting with P1 belong to one patient, that patient is both in and"
+                        + " outside the test set, and so are 1 more; a patient column in manifest.csv keeps"
+                        + " patients together.");
     }
 
     @Test

@@ -445,10 +445,9 @@ class DicomSeriesTest {
             image(2, 20).text(0x00200037, "DS", "1\\0\\0\\0\\0\\-1").write(images("b"));
             label(1, 1).write(labels("a"));
 
-            refuses(
-                    "DICOM folder " + folder.resolve("images/p1") + " cannot be used: its slices b and a differ in"
-                            + " size, spacing, orientation or photometric interpretation. Keep only the files of one"
-                            + " volume. (ADG-635)");
+            refuses("DICOM folder " + folder.resolve("images/p1") + " cannot be used: its slices b and a differ in"
+                    + " size, spacing, orientation or photometric interpretation. Keep only the files of one"
+                    + " volume. (ADG-635)");
         }
 
         @Test
@@ -556,7 +555,8 @@ class DicomSeriesTest {
             image(1, 10).without(0x00200032).write(images("a"));
             label(1, 1).without(0x00200032).write(labels("a"));
 
-            refuses("Volume " + folder.resolve("images/p1") + " and its labels " + folder.resolve("labels/p1") + " have no spatial position (NIfTI: sform_code and qform_code are 0; DICOM: no position,"
+            refuses("Volume " + folder.resolve("images/p1") + " and its labels " + folder.resolve("labels/p1")
+                    + " have no spatial position (NIfTI: sform_code and qform_code are 0; DICOM: no position,"
                     + " orientation or pixel spacing). Save them with orientation and position, or, if you know that"
                     + " their voxel order is the same, match them with import --by-index. (ADG-631)");
         }

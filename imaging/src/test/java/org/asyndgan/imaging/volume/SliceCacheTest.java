@@ -51,12 +51,12 @@ class SliceCacheTest {
         SiteFolder site = SiteFolder.open(read(mercy));
 
         assertThat(site.name()).isEqualTo("mercy");
-        assertThat(site.pairs(Split.TRAIN))
+        assertThat(site.cases(Split.TRAIN))
                 .extracting(CaseFiles::patient)
                 .containsExactly(Optional.of("p_1"), Optional.of("p_1"), Optional.of("p_2"), Optional.of("p_2"));
-        assertThat(site.pairs(Split.TEST)).extracting(CaseFiles::patient).containsExactly(Optional.of("p_3"));
+        assertThat(site.cases(Split.TEST)).extracting(CaseFiles::patient).containsExactly(Optional.of("p_3"));
         assertThat(site.classNames()).isEqualTo(Map.of(0, "background", 1, "tumour"));
-        assertThat(site.leftAside().words()).isEmpty();
+        assertThat(site.skipped().description()).isEmpty();
     }
 
     @Test
@@ -80,7 +80,7 @@ class SliceCacheTest {
         DatasetFolder data = DatasetFolder.open(read(folder.resolve("data")));
 
         assertThat(data.sites()).extracting(SiteFolder::name).containsExactly("mercy", "north");
-        assertThat(data.sites()).extracting(site -> site.pairs().size()).containsExactly(4, 1);
+        assertThat(data.sites()).extracting(site -> site.cases().size()).containsExactly(4, 1);
         assertThat(read(folder.resolve("data/north"))).isEqualTo(folder.resolve("data/north"));
     }
 

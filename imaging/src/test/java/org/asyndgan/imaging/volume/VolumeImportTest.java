@@ -106,9 +106,8 @@ class VolumeImportTest {
             ImportReport said = new VolumeImport(PLAIN, folder.resolve("out")).take(folder.resolve("in"));
 
             assertThat(said.lines())
-                    .contains(
-                            "Warning: patients without a slice of 10 labelled pixels (--least-labelled), which were"
-                                    + " skipped: 1 (p2).");
+                    .contains("Warning: patients without a slice of 10 labelled pixels (--min-labelled), which were"
+                            + " skipped: 1 (p2).");
         }
 
         @Test
@@ -270,8 +269,9 @@ class VolumeImportTest {
             Path former = folder.resolve("out/.ours.import-1.former");
 
             assertThat(StagedFolder.removeFormer(former))
-                    .contains("The folder that was replaced could not be removed (No such file or folder) and remains at "
-                            + former + "; it is unused and can be deleted");
+                    .contains(
+                            "The folder that was replaced could not be removed (No such file or folder) and remains at "
+                                    + former + "; it is unused and can be deleted");
         }
 
         /** In a container, every import has the same process id. */
@@ -311,8 +311,9 @@ class VolumeImportTest {
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, out).take(folder.resolve("in")))
                     .isInstanceOf(CodedException.class)
-                    .hasMessage("The slices cannot be written to " + out.resolve("ours") + ": Not a directory. Free up"
-                            + " space or choose another folder with --out. No partial output was left behind. (ADG-637)");
+                    .hasMessage(
+                            "The slices cannot be written to " + out.resolve("ours") + ": Not a directory. Free up"
+                                    + " space or choose another folder with --out. No partial output was left behind. (ADG-637)");
         }
     }
 
@@ -334,11 +335,11 @@ class VolumeImportTest {
             assertThat(said.lines())
                     .containsExactly(
                             "2 of 3 slices written to " + folder.resolve("out/ours"),
-                            "Warning: patients without a slice of 10 labelled pixels (--least-labelled), which were"
+                            "Warning: patients without a slice of 10 labelled pixels (--min-labelled), which were"
                                     + " skipped: 1 (patient-2).");
             DatasetFolder read = DatasetFolder.open(folder.resolve("out"));
             assertThat(DatasetSummary.of(read).classes().toString()).isEqualTo("0, 4");
-            assertThat(read.sites().get(0).pairs(Split.TEST))
+            assertThat(read.sites().get(0).cases(Split.TEST))
                     .extracting(CaseFiles::patient)
                     .containsExactly(Optional.of("patient-3"));
         }
@@ -349,7 +350,8 @@ class VolumeImportTest {
 
             new VolumeImport(PLAIN, folder.resolve("out")).take(file);
 
-            assertThat(DatasetSummary.of(DatasetFolder.open(folder.resolve("out"))).classes())
+            assertThat(DatasetSummary.of(DatasetFolder.open(folder.resolve("out")))
+                            .classes())
                     .hasToString("0, 1");
             for (String kind : List.of("images", "labels")) {
                 try (var files = Files.list(folder.resolve("out/ours").resolve(kind))) {
@@ -427,10 +429,10 @@ class VolumeImportTest {
 
             assertThatThrownBy(() -> new VolumeImport(PLAIN, folder.resolve("out")).take(file))
                     .isInstanceOf(CodedException.class)
-                    .hasMessage(
-                            "File " + file + " does not have the expected layout: it has the groups [volumes], but neither"
-                                    + " train nor images and labels. Brain: train/SLICE/{t2, seg}; nuclei: images/NAME and"
-                                    + " labels/NAME. (ADG-632)");
+                    .hasMessage("File " + file
+                            + " does not have the expected layout: it has the groups [volumes], but neither"
+                            + " train nor images and labels. Brain: train/SLICE/{t2, seg}; nuclei: images/NAME and"
+                            + " labels/NAME. (ADG-632)");
         }
     }
 

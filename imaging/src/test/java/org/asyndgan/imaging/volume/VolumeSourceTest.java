@@ -191,8 +191,7 @@ class VolumeSourceTest {
 
             assertThat(read().slices()).isEqualTo(3);
             assertThat(findings.warnings())
-                    .containsExactly(
-                            "The slices of patient p1 are stretched: its voxels are 3.000 x 1.000 x 1.000 mm");
+                    .containsExactly("The slices of patient p1 are stretched: its voxels are 3.000 x 1.000 x 1.000 mm");
         }
 
         @Test
@@ -210,10 +209,9 @@ class VolumeSourceTest {
             NiftiWriter other = new NiftiWriter(2, 3, 3, eighteen).affine(sagittal);
             pair("p2", other, other);
 
-            refuses(
-                    "The slices of patient p1 are axial and those of patient p2 sagittal, but a site must use a single"
-                            + " plane. Import each plane from a separate folder. Only nearly isotropic volumes can be"
-                            + " resliced with --plane. (ADG-634)");
+            refuses("The slices of patient p1 are axial and those of patient p2 sagittal, but a site must use a single"
+                    + " plane. Import each plane from a separate folder. Only nearly isotropic volumes can be"
+                    + " resliced with --plane. (ADG-634)");
         }
 
         @Test

@@ -32,7 +32,7 @@ final class SiteStatistics {
     void changed(FoldRecord.MemberChange change, Instant at) {
         status = change.status();
         images = Optional.of(change.images());
-        privacy = privacy.or(() -> change.privacy().map(PrivacyStatement::words));
+        privacy = privacy.or(() -> change.privacy().map(PrivacyStatement::description));
         if (status == FoldRecord.Status.JOINED) {
             lastSeen = Optional.of(at);
         }

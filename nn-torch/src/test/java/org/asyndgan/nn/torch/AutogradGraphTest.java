@@ -97,7 +97,8 @@ class AutogradGraphTest {
         return new TestedLayer(
                 "convolution " + kernel + ", " + stride + ", " + padding + ", " + paddingMode,
                 8,
-                v -> new Conv2d(v, "a", new Geometry(CHANNELS, 4, kernel, stride, padding, paddingMode), true, WEIGHTS));
+                v -> new Conv2d(
+                        v, "a", new Geometry(CHANNELS, 4, kernel, stride, padding, paddingMode), true, WEIGHTS));
     }
 
     private static Stream<TestedLayer> joins() {

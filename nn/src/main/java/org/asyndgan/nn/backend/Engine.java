@@ -45,8 +45,7 @@ public final class Engine {
      */
     public static synchronized void use(String name, String device) {
         if (!device.equals(CPU) && !device.equals(CUDA)) {
-            throw refused("The device must be cpu or cuda, not " + device
-                    + "; set asyndgan.engine.device (--device).");
+            throw refused("The device must be cpu or cuda, not " + device + "; set asyndgan.engine.device (--device).");
         }
         if (name.equals(Nd4jBackend.NAME)) {
             requireCpu(device);

@@ -15,7 +15,8 @@ final class ColumnsAsChannelsWeight {
     private final float[] scratch;
     private long version = -1;
 
-    ColumnsAsChannelsWeight(Workspace workspace, ParameterVector parameters, Parameter weight, ColumnsAsChannels layout) {
+    ColumnsAsChannelsWeight(
+            Workspace workspace, ParameterVector parameters, Parameter weight, ColumnsAsChannels layout) {
         this.parameters = parameters;
         this.weight = weight;
         this.kernel = weight.shape().get(0);

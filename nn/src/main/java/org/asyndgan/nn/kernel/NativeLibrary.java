@@ -145,8 +145,8 @@ public final class NativeLibrary {
 
         private static void requireSupportedDevices(NativeOps ops) {
             for (int device = 0; device < ops.getAvailableDevices(); device++) {
-                Optional<String> error = deviceError(
-                        ops.getDeviceName(device), ops.getDeviceMajor(device), ops.getDeviceMinor(device));
+                Optional<String> error =
+                        deviceError(ops.getDeviceName(device), ops.getDeviceMajor(device), ops.getDeviceMinor(device));
                 if (error.isPresent()) {
                     throw new CodedException(ErrorCode.GPU_UNSUPPORTED, error.get(), null);
                 }

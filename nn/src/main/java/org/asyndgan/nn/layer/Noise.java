@@ -77,7 +77,8 @@ public record Noise(int maps, int number) implements Layer {
             int given = dx.channels() * dx.plane();
             int noiseSize = maps * dx.plane();
             for (int row = 0; row < dx.batch(); row++) {
-                System.arraycopy(output.gradient().values(), row * (given + noiseSize), dx.values(), row * given, given);
+                System.arraycopy(
+                        output.gradient().values(), row * (given + noiseSize), dx.values(), row * given, given);
             }
         }
 

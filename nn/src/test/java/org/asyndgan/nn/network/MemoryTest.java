@@ -77,9 +77,8 @@ class MemoryTest {
 
         // 3000 MiB and a quarter to spare are 3.7 GiB.
         assertThat(need.shortage(1000 * MEBIBYTE, 9000 * MEBIBYTE))
-                .contains(
-                        "Networks and images need 3000 MiB of heap, but this JVM may use 1000 MiB; raise the limit"
-                                + " with JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images");
+                .contains("Networks and images need 3000 MiB of heap, but this JVM may use 1000 MiB; raise the limit"
+                        + " with JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images");
     }
 
     @Test

@@ -128,7 +128,8 @@ class NetworkContractTest {
         void imagesTooSmallToMirror() {
             assertThatThrownBy(() -> generator.forward(FloatTensor.zeros(1, 2, 2, 16)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("A map of 2 × 16 pixels is too small for reflection padding of 3 pixels; use larger images");
+                    .hasMessage(
+                            "A map of 2 × 16 pixels is too small for reflection padding of 3 pixels; use larger images");
         }
 
         @Test

@@ -168,7 +168,8 @@ class LayerGradientTest {
     void aConvolutionWithSpectralNorm(int kernel, int stride, int padding) {
         check(
                 v -> Sequential.of(
-                        new SpectralConv2d(v, "a", Geometry.strided(CHANNELS, 4, kernel, stride, padding), WEIGHTS, 400),
+                        new SpectralConv2d(
+                                v, "a", Geometry.strided(CHANNELS, 4, kernel, stride, padding), WEIGHTS, 400),
                         new Pointwise(Activation.LEAKY_RELU)),
                 8,
                 6);

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 public interface ImageKind {
 
     /** The format's name in messages, such as "PNG, TIFF or JPEG". */
-    String words();
+    String description();
 
     /** Returns whether the file name indicates this format. */
     boolean matches(Path file);

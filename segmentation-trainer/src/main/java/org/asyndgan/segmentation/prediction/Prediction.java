@@ -65,12 +65,12 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
      * The result of a prediction.
      *
      * @param classes maps mask values to classes
-     * @param leftAside names of the skipped files
+     * @param skipped names of the skipped files
      */
-    public record WrittenMasks(ClassTable classes, List<String> leftAside) {
+    public record WrittenMasks(ClassTable classes, List<String> skipped) {
 
         public WrittenMasks {
-            leftAside = List.copyOf(leftAside);
+            skipped = List.copyOf(skipped);
         }
     }
 
@@ -139,7 +139,8 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         if (!Files.isDirectory(images)) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
-                    "Folder " + images + " does not exist. Pass a folder of " + kind.words() + " files to --predict.");
+                    "Folder " + images + " does not exist. Pass a folder of " + kind.description()
+                            + " files to --predict.");
         }
         try (Stream<Path> entries = Files.list(images)) {
             return entries.filter(entry -> !entry.getFileName().toString().startsWith("."))
@@ -154,7 +155,7 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         if (files.isEmpty()) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
-                    "Folder " + images + " contains no " + kind.words()
+                    "Folder " + images + " contains no " + kind.description()
                             + " files. Pass a folder of images to --predict.");
         }
     }

@@ -8,7 +8,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 public final class RasterImages implements ImageKind {
 
     @Override
-    public String words() {
+    public String description() {
         return "PNG, TIFF or JPEG";
     }
 

@@ -20,14 +20,14 @@ public record SegmenterProperties(
                                 + " All are test cases unless a manifest says otherwise.")
                 @Nullable
                 List<String> testFolders,
-        @Flag(
-                        "In folders without a manifest, test on every fifth case and train two more U-Nets on the rest,"
-                                + " without and with the synthetic data. These two networks may reveal real images.")
+        @Flag("In folders without a manifest, test on every fifth case and train two more U-Nets on the rest,"
+                        + " without and with the synthetic data. These two networks may reveal real images.")
                 @Bindable(defaultValue = "false")
                 boolean ownCases,
         @Flag(label = "RULE", value = "Remaps label values, such as 255=1. Use SITE:255=1 for a single site.") @Nullable
                 List<String> labelMap,
-        @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Nets. Default: random.") @Nullable
+        @Flag(label = "FILE", value = "Safetensors file with initial weights for the U-Nets. Default: random.")
+                @Nullable
                 String initialWeights) {
 
     static final String PREFIX = "asyndgan.segmenter";

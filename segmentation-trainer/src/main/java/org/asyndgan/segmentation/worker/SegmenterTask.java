@@ -110,7 +110,9 @@ final class SegmenterTask implements RunTask, AutoCloseable {
             Optional<List<SyntheticSample>> complete = collector.add(sample);
             telemetry.gathered(collector.gathered(), collector.expected());
             if (complete.isPresent()) {
-                synthetic = complete.get().stream().map(SyntheticSample::pair).toList();
+                synthetic = complete.get().stream()
+                        .map(SyntheticSample::toTrainingSample)
+                        .toList();
                 training.learnFrom(synthetic);
                 telemetry.training(synthetic.size(), training.steps());
             }

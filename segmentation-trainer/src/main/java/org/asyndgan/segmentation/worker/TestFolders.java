@@ -57,8 +57,9 @@ final class TestFolders {
             for (SiteFolder site : DatasetFolder.open(images, heldOut).sites()) {
                 site.require(Split.TEST, 1);
                 if (sites.put(site.name(), site.with(properties.mapping())) != null) {
-                    throw SettingsException.refused("--test contains a duplicate site " + site.name() + " in "
-                            + folders.get(i) + "; site names must be unique, so list each site once or rename a folder");
+                    throw SettingsException.refused(
+                            "--test contains a duplicate site " + site.name() + " in " + folders.get(i)
+                                    + "; site names must be unique, so list each site once or rename a folder");
                 }
             }
         }

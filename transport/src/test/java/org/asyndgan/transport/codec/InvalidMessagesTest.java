@@ -46,7 +46,8 @@ class InvalidMessagesTest {
         mask.refuses("labels.classes", 129, "the mask has size 16 and 129 classes, but the run requires 16 and 2");
         mask.refuses("labels.data", ByteBuffer.allocate(4), "there are 4 bytes for 256 elements");
         mask.refuses("labels.data", ByteBuffer.allocate(256).put(7, (byte) 2), "label 2 is out of range for 2 classes");
-        mask.refuses("labels.data", ByteBuffer.allocate(256).put(7, (byte) -1), "label 255 is out of range for 2 classes");
+        mask.refuses(
+                "labels.data", ByteBuffer.allocate(256).put(7, (byte) -1), "label 255 is out of range for 2 classes");
         for (String id : List.of(" ", "a\nb", "x".repeat(201))) {
             mask.refuses("id", id, "mask id is empty, not printable or longer than 200 characters");
         }
@@ -64,7 +65,10 @@ class InvalidMessagesTest {
         answer.refuses("gradient.generatedBy.epoch", 0, "epoch 0");
         answer.refuses("gradient.generatedBy.step", -1L, "step -1");
         answer.refuses("gradient.values.shape", List.of(1, 16, 16), "the tensor has 3 axes, not 4");
-        answer.refuses("gradient.values.shape", List.of(1, 1, 8, 32), "shape [1, 1, 8, 32], but the run requires [1, 1, 16, 16]");
+        answer.refuses(
+                "gradient.values.shape",
+                List.of(1, 1, 8, 32),
+                "shape [1, 1, 8, 32], but the run requires [1, 1, 16, 16]");
         answer.refuses("gradient.values.data", ByteBuffer.allocate(257), "there are 257 bytes for 256 elements");
         answer.refuses("gradient.values.factors", List.of(), "there are 0 factors for 1 maps");
         for (double factor : new double[] {-1, Double.NaN, Math.nextUp((double) Float.MAX_VALUE / 127)}) {

@@ -49,7 +49,8 @@ class TopicsTest {
     @Test
     void refuseNamesThatCouldCollide() {
         for (String name : List.of("b_c", "a.b", "", "-a", "Run 1", "a".repeat(61))) {
-            assertThatThrownBy(() -> new Topics(name, topics.run())).hasMessageContaining("not a valid federation name");
+            assertThatThrownBy(() -> new Topics(name, topics.run()))
+                    .hasMessageContaining("not a valid federation name");
             assertThatThrownBy(() -> topics.run().with("name", name)).isInstanceOf(IllegalArgumentException.class);
         }
         for (String name : List.of("centre", "mercy.r")) {

@@ -100,8 +100,7 @@ class ConversationIT {
         site.present(manifest(MERCY, "right"));
 
         for (var other : List.of(List.of(first, mask(MERCY, "m3", 0)), List.of(first, mask(MERCY, "m2", 1)))) {
-            assertThatThrownBy(() -> run.site(MERCY).share(other))
-                    .hasMessageContainingAll("mercy", "tiny", "ADG-128");
+            assertThatThrownBy(() -> run.site(MERCY).share(other)).hasMessageContainingAll("mercy", "tiny", "ADG-128");
         }
 
         site.present(manifest(MERCY, "right"));

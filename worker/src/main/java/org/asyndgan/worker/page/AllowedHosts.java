@@ -23,13 +23,14 @@ record AllowedHosts(HttpProperties http) {
     @Nullable
     HttpResponse<String> filter(HttpRequest<?> request) {
         String host = host(request);
-        return isAddress(host) || host.equals("localhost") || http.allowedHosts().contains(host)
+        return isAddress(host)
+                        || host.equals("localhost")
+                        || http.allowedHosts().contains(host)
                 ? null
                 : HttpResponse.<String>status(HttpStatus.FORBIDDEN)
                         .contentType(MediaType.TEXT_PLAIN_TYPE)
-                        .body(
-                                "This host name is not allowed. Use localhost or an IP address, or add the name to"
-                                        + " asyndgan.http.allowed-hosts.\n");
+                        .body("This host name is not allowed. Use localhost or an IP address, or add the name to"
+                                + " asyndgan.http.allowed-hosts.\n");
     }
 
     /** Returns the host in lower case, without the port. */

@@ -33,7 +33,8 @@ public record HttpProperties(
 
     public HttpProperties {
         if (linger.isNegative()) {
-            throw SettingsException.refused("Setting " + PREFIX + ".linger is " + linger + ", but must not be negative");
+            throw SettingsException.refused(
+                    "Setting " + PREFIX + ".linger is " + linger + ", but must not be negative");
         }
         allowedHosts = allowedHosts == null ? List.of() : List.copyOf(allowedHosts);
     }

@@ -12,8 +12,10 @@ import org.asyndgan.core.protocol.RunSettings;
 @Introspected
 @ConfigurationProperties(WorkerProperties.PREFIX)
 public record WorkerProperties(
-        @Flag(label = "NAME", value = "Name of the run. Required for the generator; other workers default to the"
-                + " latest run.")
+        @Flag(
+                        label = "NAME",
+                        value = "Name of the run. Required for the generator; other workers default to the"
+                                + " latest run.")
                 @Nullable
                 String run,
         @Flag(label = "DIR", value = "Folder for snapshots and results, with one subfolder per run.")
@@ -23,8 +25,7 @@ public record WorkerProperties(
                 @Bindable(defaultValue = "0")
                 @Min(0)
                 int threads,
-        @Flag("Exits when the parent process exits.") @Bindable(defaultValue = "false")
-                boolean exitWithParent) {
+        @Flag("Exits when the parent process exits.") @Bindable(defaultValue = "false") boolean exitWithParent) {
 
     public static final String DEFAULT_STATE = "state";
 

@@ -40,6 +40,7 @@ public final class Telemetry {
     Telemetry(Meters meters, WorkerHealth health) {
         this("", event -> {}, meters, health);
     }
+
     public Telemetry(String source, Consumer<RunEvent> outbox, Meters meters, WorkerHealth health) {
         this.source = source;
         this.outbox = outbox;
