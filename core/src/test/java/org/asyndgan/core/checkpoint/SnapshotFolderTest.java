@@ -97,7 +97,8 @@ class SnapshotFolderTest {
                     .as("byte %d", at)
                     .contains(isPadding ? 2L : 1L);
         }
-        assertThat(warnings).contains("snapshot-000000000002.safetensors", "checksum");
+        assertThat(warnings)
+                .anySatisfy(warning -> assertThat(warning).contains("snapshot-000000000002.safetensors", "checksum"));
     }
 
     @Test

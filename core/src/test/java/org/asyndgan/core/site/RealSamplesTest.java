@@ -74,7 +74,7 @@ class RealSamplesTest {
 
     @Test
     void cropsFollowFromTheSecret(@TempDir Path root) {
-        RunSettings run = TinySite.RUN.with(Map.of("image.size", 4, "image.fit", "CROP", "image.views", 4));
+        RunSettings run = TinySite.RUN.with(Map.of("image.loadSize", 16, "image.fit", "CROP", "image.views", 4));
         SiteDataset dataset = SiteDataset.load(
                 SiteFolder.open(TinySites.in(root, "mercy").get(0)), new ClassTable(List.of(0, 255)), run.dataset());
 
