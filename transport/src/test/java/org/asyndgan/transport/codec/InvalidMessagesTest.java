@@ -60,8 +60,8 @@ class InvalidMessagesTest {
 
         answer.refuses("sequence", -1L, "start at 0");
         answer.refuses("position", -1L, "position is -1, less than 0");
-        answer.refuses("refusal", "is odd", "either a gradient or a refusal");
-        answer.refuses("gradient", null, "either a gradient or a refusal");
+        answer.refuses("refusal", "is odd", "a gradient or a refusal");
+        answer.refuses("gradient", null, "a gradient or a refusal");
         answer.refuses("gradient.generatedBy.epoch", 0, "epoch 0");
         answer.refuses("gradient.generatedBy.step", -1L, "step -1");
         answer.refuses("gradient.values.shape", List.of(1, 16, 16), "the tensor has 3 axes, not 4");
@@ -90,8 +90,8 @@ class InvalidMessagesTest {
         batch.refuses("masks", List.of(), "but 0 masks");
         batch.refuses("masks", List.of(new MaskUseField("m", 8)), "Flip 8");
         batch.refuses("images.shape", Collections.nCopies(1000, 1), "the tensor has 1000 axes, not 4");
-        batch.refuses("images.shape", Collections.nCopies(4, 65_536), "the run [1, 1, 16, 16]");
-        batch.refuses("images.shape", List.of(-1, -1, 16, 16), "the run [1, 1, 16, 16]");
+        batch.refuses("images.shape", Collections.nCopies(4, 65_536), "requires [1, 1, 16, 16]");
+        batch.refuses("images.shape", List.of(-1, -1, 16, 16), "requires [1, 1, 16, 16]");
     }
 
     @Test
@@ -124,7 +124,7 @@ class InvalidMessagesTest {
                         null,
                         null));
 
-        sample.refuses("image.shape", List.of(1, 8, 32), "the run [1, 16, 16]");
+        sample.refuses("image.shape", List.of(1, 8, 32), "requires [1, 16, 16]");
         sample.refuses("index", 4, "Sample 4 is out of range for data set size 4");
         sample.refuses("sites", 0, "0 sites");
     }
