@@ -47,10 +47,10 @@ public final class SoakCommand implements Callable<Integer> {
             description = "Mean steps between kills (${DEFAULT-VALUE}). Use several thousand to detect memory leaks.")
     private long stepsPerKill = 10;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Seed of the runs and of the kills (${DEFAULT-VALUE}).")
+    @Option(names = "--seed", paramLabel = "N", description = "Seed for runs and kill schedule (${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--mode", paramLabel = "MODE", split = ",", description = "Mode to test: sync or async (both).")
+    @Option(names = "--mode", paramLabel = "MODE", split = ",", description = "Mode: sync or async. Default: both.")
     private List<FoldMode> modes = List.of(FoldMode.SYNC, FoldMode.ASYNC);
 
     @Option(names = "--runs", paramLabel = "DIR", description = "Parent of the output folder (${DEFAULT-VALUE}).")

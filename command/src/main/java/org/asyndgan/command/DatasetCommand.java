@@ -43,7 +43,7 @@ public final class DatasetCommand implements Callable<Integer> {
     @Option(names = "--kit", paramLabel = "DIR", description = "The segmentation trainer's kit.")
     private Path kit;
 
-    @Option(names = "--run", paramLabel = "NAME", description = "Name of the run (the latest run).")
+    @Option(names = "--run", paramLabel = "NAME", description = "Name of the run (default: latest).")
     private Optional<String> name = Optional.empty();
 
     @Mixin

@@ -49,7 +49,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
     @Mixin
     private final LocalRunOption local = new LocalRunOption();
 
-    @Option(names = "--run", paramLabel = "NAME", description = "Name of a run in the federation (the latest run).")
+    @Option(names = "--run", paramLabel = "NAME", description = "Name of a run in the federation (default: latest).")
     private String run;
 
     @Mixin

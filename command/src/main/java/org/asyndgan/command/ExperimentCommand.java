@@ -61,7 +61,7 @@ public final class ExperimentCommand implements Runnable {
             split = ",",
             description =
                     "Training sets to compare: real-all, real-SITE, syn-all (one GAN trained on the pooled images),"
-                            + " asyndgan, asyndgan+real-SITE. Use the word sites as SITE to select every site (all).")
+                            + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Option(
@@ -74,13 +74,13 @@ public final class ExperimentCommand implements Runnable {
             names = "--sites",
             paramLabel = "SITE",
             split = ",",
-            description = "Sites to train on (all with training data).")
+            description = "Sites to train on (default: all with training data).")
     private List<String> sites = List.of();
 
     @Option(names = "--tuning", description = "Evaluates on every fifth training patient, not on the test set.")
     private boolean tuning;
 
-    @Option(names = "--target", paramLabel = "N", split = ",", description = "Label values to score (all above 0).")
+    @Option(names = "--target", paramLabel = "N", split = ",", description = "Labels to score; default: all but 0.")
     private List<Integer> target = List.of();
 
     @Option(

@@ -63,7 +63,7 @@ public final class PrivacyCommand implements Runnable {
         @Option(
                 names = "--max-images",
                 paramLabel = "M",
-                description = "Maximum number of images per patient (the mean, rounded up).")
+                description = "Maximum number of images per patient (default: the mean, rounded up).")
         private Long maxImages;
 
         @Option(
@@ -173,7 +173,7 @@ public final class PrivacyCommand implements Runnable {
             sortOptions = false,
             description = "Prints the charges in a site's privacy ledger per run, and the total epsilon.",
             footerHeading = "%nExample:%n",
-            footer = "  ./asyndgan privacy ledger /var/lib/asyndgan/ledger")
+            footer = "  ./asyndgan privacy ledger /var/lib/asyndgan-ledger")
     static final class LedgerCommand implements Callable<Integer> {
 
         @Spec

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Sets up a federation for all of its runs: a CA, one kit per party, and their ACLs at the brokers.",
+            "Sets up a federation for all of its runs: a CA, one kit per party, and their ACLs on the brokers.",
             "The first call only creates files, which the brokers and the registry proxy need to start. Later calls"
                     + " reuse the sites, addresses and keys, and update the servers."
         },
@@ -65,7 +65,7 @@ public final class ProvisionCommand implements Callable<Integer> {
     @Option(names = "--admin-registry", paramLabel = "URL", description = "Registry URL for this call only.")
     private String adminRegistry;
 
-    @Option(names = "--hosts", split = ",", paramLabel = "HOST", description = "Additional broker or proxy names.")
+    @Option(names = "--hosts", split = ",", paramLabel = "HOST", description = "Extra broker or proxy host names.")
     private List<String> hosts;
 
     @Option(names = "--ca", paramLabel = "FILE", description = "Certificate of your own CA (PEM).")

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./asyndgan site --kit kits/mercy --data /data/mercy --image-size 128 --dry-run /tmp/leaves",
+            "  ./asyndgan site --kit kits/mercy --data /data/mercy --image-size 128 --dry-run /tmp/review",
             "  ./asyndgan site --kit kits/mercy --data /data/mercy --image-size 128"
         })
 public final class SiteCommand implements Callable<Integer> {

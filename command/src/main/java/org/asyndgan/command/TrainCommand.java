@@ -29,13 +29,13 @@ public final class TrainCommand implements Callable<Integer> {
     @Option(
             names = "--hours",
             paramLabel = "X",
-            description = "Time budget in hours; image size and steps are chosen to fit (up to 1).")
+            description = "Time budget in hours; image size and steps are chosen to fit (default: at most 1).")
     private Double hours;
 
     @Option(
             names = "--initial-weights",
             paramLabel = "FILE",
-            description = "Initial weights of the generator, from the export command (random).")
+            description = "Initial weights of the generator, from the export command (default: random).")
     private Path initialWeights;
 
     @Mixin

@@ -59,7 +59,7 @@ abstract class WorkerFlags implements IModelTransformer {
         return command;
     }
 
-    /** As {@link #arguments}, and directs the log to the screen and to {@code COMMAND.log} in the state folder. */
+    /** Like {@link #arguments}, but also logs to the console and to {@code COMMAND.log} in the state folder. */
     static WorkerArguments start(CommandSpec command) {
         WorkerArguments arguments = arguments(command);
         Object state = arguments

@@ -18,7 +18,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
-/** Runs a {@link Comparison} per seed, and updates {@code table.csv} and {@code report.html} as it goes. */
+/** Runs a {@link Comparison} per seed, and updates {@code table.csv} and {@code report.html} incrementally. */
 public final class Experiment {
 
     private final ExperimentSettings settings;

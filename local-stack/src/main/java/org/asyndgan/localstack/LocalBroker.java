@@ -53,7 +53,7 @@ public final class LocalBroker implements AutoCloseable {
         return new LocalBroker(folder, LoopbackPort.free(), Optional.empty());
     }
 
-    /** As {@link #open(Path, int)}, on a free port. */
+    /** Like {@link #open(Path, int)}, but picks a free port. */
     public static LocalBroker open(Path folder) {
         return open(folder, LoopbackPort.free());
     }

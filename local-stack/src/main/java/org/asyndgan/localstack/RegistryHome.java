@@ -12,7 +12,7 @@ import org.asyndgan.base.ErrorCode;
  * Locates the unpacked registry distribution.
  *
  * <p>The build unpacks it into {@code local-stack/target/registry}; an installation may have it as {@code registry}
- * next to its jar folder. The search goes upwards from the location of this class.
+ * next to its jar folder. The search proceeds upwards from the location of this class.
  */
 final class RegistryHome {
 

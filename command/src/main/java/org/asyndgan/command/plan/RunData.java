@@ -51,7 +51,7 @@ final class RunData {
                 Files.createDirectories(fresh.resolve(site.name()).resolve("images"));
                 Files.createDirectories(fresh.resolve(site.name()).resolve("labels"));
                 for (CaseFiles pair : site.cases()) {
-                    // A manifest may name an image in a folder inside images; labels are told apart by names alone.
+                    // A manifest may name an image in a subfolder of images/; labels are matched by file name only.
                     String name = Path.of(pair.name()).getFileName().toString();
                     String image = name + ending(pair.image());
                     sums.add(keep(pair.image(), fresh, site.name() + "/images/" + image, run));

@@ -59,7 +59,7 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         // No approval is needed: the user of a local run already has all the images.
         flags.add("--approval=DANGEROUSLY_UNCHECKED");
         if (!local.properties().containsKey("asyndgan.site.copy-check")) {
-            // A pause would protect nothing here, and nobody would resume it.
+            // A pause would protect nothing here, and no operator is present to resume.
             flags.add("--copy-check=REPORT");
         }
         if (local.hasDifferentialPrivacy() && !local.properties().containsKey("asyndgan.site.privacy-ledger")) {

@@ -67,7 +67,7 @@ public record PrivacyAudit(
     /** Scores images with the discriminator itself, which never leaves a site (LOGAN, Hayes et al. 2019). */
     static Attack byDiscriminator(AuditedSite site) {
         RunSettings run = site.run();
-        // Cross-entropy's sigmoid does not clip, so large logits keep their order whatever loss trained D.
+        // Cross-entropy's sigmoid does not clip, so large logits keep their order for any training loss.
         DiscriminatorLoss loss = run.discriminator()
                 .kind()
                 .loss(AdversarialLoss.CROSS_ENTROPY, site.masks().pixels());

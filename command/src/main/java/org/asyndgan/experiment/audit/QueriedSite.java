@@ -27,7 +27,7 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 
 /**
- * A site's real {@link SiteDiscriminator} as an attacker reaches it: images go in and gradients come out, in 8 bits both ways.
+ * An attacker's view of a real {@link SiteDiscriminator}: it takes 8-bit images and returns 8-bit gradients.
  *
  * <p>It favours the attacker in three ways. There is no copy check and no limit on answers. It accepts the target's mask even if
  * the target is held out, so that the same attack gives the null baseline. And the attacker may choose when the site trains on

@@ -22,7 +22,7 @@ import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 
-/** The attacks that try to reconstruct a site's images from their masks. Each is also run on held-out images, as a null baseline. */
+/** Attacks that reconstruct a site's images given their masks. Held-out images provide a null baseline. */
 final class ReconstructionAttacks {
 
     /** Larger steps end in adversarial patterns, which correlate less with the real image. */
@@ -109,8 +109,8 @@ final class ReconstructionAttacks {
     }
 
     /**
-     * The worst case of a passive centre: consecutive batches hold the same image, and the site trains on the target in between.
-     * The difference of the two answers is then the effect of that step. The differences of several such steps are summed.
+     * Best case for a passive centre: the site trains on the target between two batches with the same image.
+     * The difference between the two answers isolates that step, and is summed over several such steps.
      */
     private FloatTensor fromConsecutiveAnswers(Target target, QueriedSite queried) {
         FloatTensor image = generated(target);
@@ -123,12 +123,12 @@ final class ReconstructionAttacks {
         return target.firstGuess().plus(0.25 * Math.sqrt(sum.size()) / (sum.norm() + 1e-30), sum);
     }
 
-    /** A hostile centre makes the generator's image for the target's mask look ever more real to the discriminator. */
+    /** A hostile centre runs gradient ascent on D's score, starting from the image generated for the target's mask. */
     private FloatTensor byAscent(Target target, QueriedSite queried) {
         return ASCENT.from(generated(target), queried::ask, target.seed().random());
     }
 
-    /** Attacks a copy of the trained discriminator, which goes on learning at the lowest rate, as at the end of a run. */
+    /** Attacks a copy of the trained discriminator, which keeps training at the minimum rate, as late in a run. */
     private FloatTensor onTrained(Target target, BiFunction<Target, QueriedSite, FloatTensor> attack) {
         RunSettings run = site.run().with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
         try (Network network = run.discriminatorNetwork().open(0)) {

@@ -39,7 +39,7 @@ import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.Parameters;
 
 /**
- * The generator G as a deterministic state machine: a journal record goes in, the next weights come out.
+ * The generator G as a deterministic state machine: each journal record determines the next weights.
  *
  * <p>G generates an image ŷ = G(x) from a segmentation mask x. Site j has a loss L_j that measures how much ŷ differs
  * from its real images, and sends the per-pixel gradient ∂L_j/∂ŷ. G minimises Σ_j π_j E[L_j(G(x))] (docs/paper-map.md)

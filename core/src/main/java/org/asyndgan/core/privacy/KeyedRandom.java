@@ -12,7 +12,7 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * A keyed cryptographic random generator: repeatable with the secret, unpredictable without it.
  *
- * <p>Each purpose and step has a stream of its own: AES-256 in counter mode under the key HMAC-SHA256(secret, purpose,
+ * <p>Each purpose and step has its own stream: AES-256 in counter mode under the key HMAC-SHA256(secret, purpose,
  * step). Immutable.
  */
 public final class KeyedRandom {

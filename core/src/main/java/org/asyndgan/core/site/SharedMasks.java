@@ -69,7 +69,7 @@ public final class SharedMasks {
         }
     }
 
-    /** Returns the masks that a site shares in a run. The crops are secret, or a centre could pick a seed that isolates one image. */
+    /** Returns the masks that a site shares. Crops are secret, so that no run seed can isolate one image. */
     public static SharedMasks of(RunSettings run, SiteDataset dataset, MaskSource source, byte[] secret) {
         SiteId site = new SiteId(dataset.site());
         long seed = LocalSite.isSimulated(run, site, secret)

@@ -20,12 +20,12 @@ public enum AuditEvent {
     /** Like {@link #PAUSED}, but the running worker also exits. */
     SHUT_DOWN,
     RESUMED,
-    /** The site's state in a run has changed. The text is what the centre is told. */
+    /** The site's state in a run has changed. The text is the state as reported to the centre. */
     STATE,
     /** The details count the masks, answers and events that the site has sent in a run so far. */
     SENT,
     /** The run is finished, or no longer open to this site. */
     CLOSED,
-    /** Never written: stands for a line that cannot be parsed, such as one truncated by a power failure. */
+    /** Never written; represents a line that cannot be parsed, such as one truncated by a power failure. */
     UNREADABLE
 }

@@ -34,7 +34,7 @@ public record SiteDecisions(AuditLog log) {
      * Approves a run under the terms of its latest review.
      *
      * @param sha256 hash of the run file that the person has read
-     * @throws WorkerException ADG-436 if the site's latest run of this name has another hash or there is none, ADG-437
+     * @throws WorkerException ADG-436 if no run has this name or the latest one has a different hash, ADG-437
      *     if the site cannot join it, ADG-434 if the log cannot be written
      */
     public void approve(String run, String sha256, String by) {

@@ -32,7 +32,7 @@ final class RealImages {
         return new TrainingSample(scored.image(), masks.labels(scored.mask()));
     }
 
-    /** Returns the real sample behind a mask, in the orientation in which the mask was used. */
+    /** Returns the real sample that belongs to a mask, in the orientation in which the mask was used. */
     TrainingSample sample(MaskUse use) {
         return masks.sample(use);
     }

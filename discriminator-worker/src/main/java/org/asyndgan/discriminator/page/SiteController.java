@@ -163,7 +163,7 @@ record SiteController(
      * @param pause the entry that has paused the site; null if it is not paused
      * @param waitingFor what the worker is waiting for
      * @param bytesSent total over all Kafka clients of this process; null until they exist
-     * @param bytesReceived likewise
+     * @param bytesReceived total over all Kafka clients of this process; null until they exist
      */
     record SiteStatus(
             SiteView.Summary site,

@@ -32,7 +32,7 @@ public record SiteProperties(
         @Flag("Joins runs even if inspect reports warnings that make scores unreliable.")
                 @Bindable(defaultValue = "false")
                 boolean ignoreWarnings,
-        @Flag("Which masks to share. Morphed masks are mixed and warped, so that none belongs to a patient.")
+        @Flag("Which masks to share. Morphed masks are mixed from two cases and warped, but are not anonymous.")
                 @Bindable(defaultValue = "OWN")
                 MaskSource maskSource,
         @Flag("Also sends losses and scores of real images, and compute times.") @Bindable(defaultValue = "false")

@@ -265,7 +265,7 @@ final class SiteRuns implements RunSelector {
         return run.state.is(JOINED) ? run.target : run.state;
     }
 
-    /** Called before the loop publishes a state. An automatic pause applies to all runs until a person resumes. */
+    /** Called before the loop publishes a state. An automatic pause applies to all runs until manually resumed. */
     void changing(RunSettings settings, Participation next) {
         OpenRun run = runs.get(settings);
         if (next.is(PAUSED) && !next.equals(run.target)) {

@@ -17,7 +17,7 @@ public record GeneratorProperties(
                 List<String> sites,
         @Flag(label = "SITE", value = "Sites to exclude from the run for as long as this flag is set.") @Nullable
                 List<String> without,
-        @Flag(label = "FILE", value = "Initial weights, as written by export. Default: initialized from the seed.")
+        @Flag(label = "FILE", value = "Initial weights, as written by export. Default: initialised from the seed.")
                 @Nullable
                 String initialWeights) {
 

@@ -91,7 +91,7 @@ final class Manifest {
                                 + " The supported columns are file, site, split and patient, separated by commas.");
             }
             List<Row> rows = new ArrayList<>();
-            // hasNext() parses a record, so its first line is noted beforehand.
+            // hasNext() parses a record, so save its starting line number before the call.
             line = parser.getCurrentLineNumber() + 1;
             while (records.hasNext()) {
                 List<String> fields = records.next().toList();

@@ -11,7 +11,7 @@ import org.asyndgan.imaging.image.Resize;
 /** Computes a site's {@link OrientationEvidence} from greyscale thumbnails. */
 final class OrientationSurvey {
 
-    /** Thumbnail size: it resolves a head, but hardly a microscope's vignetting. */
+    /** Thumbnail size: large enough to resolve a head, but too small to show much of a microscope's vignetting. */
     private static final int SIDE = 16;
 
     private static final int MAX_THUMBNAILS = 512;

@@ -17,7 +17,7 @@ public final class Variety {
      * The ratio of synthetic to real diversity.
      *
      * @param real features of at least two images
-     * @param synthetic likewise
+     * @param synthetic features of at least two images
      * @return 0 if synthetic images are duplicates, about 1 if they vary like real ones; 1 if the real diversity is 0
      */
     public static double of(List<double[]> real, List<double[]> synthetic) {

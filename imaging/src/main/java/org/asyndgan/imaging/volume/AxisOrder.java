@@ -30,7 +30,7 @@ final class AxisOrder {
      * The permutation and flips that best align two sets of directions.
      *
      * @param these [3][3], non-zero directions
-     * @param those [3][3], likewise
+     * @param those [3][3], non-zero directions
      */
     static AxisOrder nearest(double[][] these, double[][] those) {
         int[] best = PERMUTATIONS.get(0);

@@ -9,12 +9,12 @@ import java.util.Optional;
  *
  * @param dimensions [8], the number of axes and their lengths
  * @param type the datatype code
- * @param offset of the first voxel in the file, bytes
- * @param slope of the scaling, as stored
- * @param intercept of the scaling, as stored
+ * @param offset file offset of the first voxel, in bytes
+ * @param slope the scaling slope, as stored
+ * @param intercept the scaling intercept, as stored
  * @param sliceAxis slice_dim of dim_info as 0 … 2, if set
  * @param sform the affine [3][4] of the sform, in mm, if there is one
- * @param qform the affine of the qform, likewise
+ * @param qform the affine [3][4] of the qform, in mm, if there is one
  * @param spacing [3], mm
  */
 @SuppressWarnings("ArrayRecordComponent") // passed through, never compared
@@ -32,7 +32,7 @@ record NiftiHeader(
     static final int LENGTH_1 = 348;
     static final int LENGTH_2 = 540;
 
-    /** A smaller a² is rounding error and counts as 0, as in nifti1_io.c. */
+    /** Smaller values of a² are rounding errors and are treated as 0, as in nifti1_io.c. */
     private static final double HALF_TURN = 1e-7;
 
     private static final int SLICE_DIM_SHIFT = 4;

@@ -21,7 +21,7 @@ final class RleDecoder {
      * @param bytes bytes per pixel: 1, 2 or 4
      * @throws IllegalArgumentException if the segments do not match the pixel count or depth
      * @throws java.nio.BufferUnderflowException if the frame is truncated
-     * @throws IndexOutOfBoundsException likewise
+     * @throws IndexOutOfBoundsException if the frame is truncated
      */
     static ByteBuffer decode(ByteBuffer frame, int pixels, int bytes) {
         ByteBuffer in = frame.duplicate().order(ByteOrder.LITTLE_ENDIAN);

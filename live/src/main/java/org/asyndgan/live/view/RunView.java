@@ -23,7 +23,7 @@ import org.asyndgan.worker.page.Series;
 /** The state of a run shown on the live page. A single thread adds each record once; any thread may read. */
 public final class RunView {
 
-    /** The page shows an alert if the run makes no step, or a site sends no answer, for this long. */
+    /** The page shows an alert if the run takes no step, or a site sends no answer, for this long. */
     static final Duration OVERDUE = Duration.ofMinutes(2);
 
     static final int MAX_SERIES = 4096;

@@ -10,7 +10,7 @@ final class TorchBackend implements Backend {
 
     static final String NAME = "torch";
 
-    /** Values, gradient and two moments. */
+    /** Vectors stored per network: the parameters, their gradient and Adam's two moments. */
     private static final int COPIES = 4;
 
     /** Temporary vectors of an upload or download: one on the host, one on the device. */

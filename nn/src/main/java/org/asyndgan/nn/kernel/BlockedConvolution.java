@@ -90,7 +90,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
     /** Whether this kernel is used for a shape. The rule is fixed, not auto-tuned, to keep runs reproducible. */
     static boolean fits(ConvolutionShape shape) {
-        // For fewer inputs oneDNN has only its reference code in this layout, which is a thousand times slower.
+        // With fewer inputs, oneDNN falls back to its reference code for this layout, which is 1000 times slower.
         return NativeLibrary.hasBlockedConvolutions() && shape.inputs() >= BLOCK;
     }
 

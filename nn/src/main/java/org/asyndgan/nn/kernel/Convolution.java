@@ -138,7 +138,7 @@ public final class Convolution {
         inputGradient.store(dx.values());
     }
 
-    /** Copies some elements of ∂L/∂x out. */
+    /** Copies a range of ∂L/∂x into {@code target}. */
     public void storeInputGradient(int position, float[] target, int from, int length) {
         inputGradient.store(position, target, from, length);
     }

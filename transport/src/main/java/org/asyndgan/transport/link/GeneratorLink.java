@@ -172,7 +172,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         long offset = record.offset();
         Function<String, Arrival> unreadable = reason -> new Arrival.Unreadable(site, input.source(), offset, reason);
         if (input.source() == Source.MANIFESTS && !site.slug().equals(record.key())) {
-            // Compaction keeps the latest record of each key, so this one would stay for ever.
+            // Compaction keeps the latest record of each key, so this one would never be deleted.
             return unreadable.apply("is in the topic of site " + site + ", but has a different key");
         }
         return switch (input.source()) {

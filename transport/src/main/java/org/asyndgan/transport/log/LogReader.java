@@ -73,7 +73,7 @@ public final class LogReader implements AutoCloseable {
         return new LogReader(broker, name, LONG_POLL_MILLIS);
     }
 
-    /** Creates a reader for {@link #scan} and {@link #at}; fetches return at once, so switching topics is fast. */
+    /** Creates a reader for {@link #scan} and {@link #at}; fetches return immediately, so switching topics is fast. */
     public static LogReader scanning(BrokerSettings broker, String name) {
         return new LogReader(broker, name, 0);
     }

@@ -97,7 +97,7 @@ public final class TopicProvisioner implements AutoCloseable {
                 }
             }
         });
-        // The controller answers before the brokers know a new topic.
+        // The controller responds before the brokers have the metadata of a new topic.
         long deadline = System.nanoTime() + broker.timeout().toNanos();
         while (!existing().containsAll(answers.keySet()) && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(PAUSE.toNanos());
