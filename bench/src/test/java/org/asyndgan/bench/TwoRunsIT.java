@@ -122,7 +122,7 @@ class TwoRunsIT {
                 ASYNDGAN,
                 "registry-proxy --kit federation/registry-proxy --registry http://127.0.0.1:8081/apis/ccompat/v7 --listen 10.77.0.1:8443");
         await(() -> registry.log().contains("listens")
-                && proxy.log().contains("listens")
+                && proxy.log().contains("Proxying")
                 && broker.log().contains("Kafka Server started"));
         run(ASYNDGAN, "provision --out federation");
     }

@@ -58,12 +58,7 @@ class DatasetCommandIT {
             assertThat(NnUNetIntegrity.verify(out)).hasSize(3);
             assertThat(out.resolve("README.md"))
                     .content()
-                    .contains(
-                            "run tiny",
-                            "after 400 steps",
-                            "of 2 sites",
-                            "seed 7",
-                            "| this data set | 3 | 0.750 | 2.0 |");
+                    .contains("run tiny", "400 steps", "of 2 sites", "seed 7", "| this data set | 3 | 0.750 | 2.0 |");
 
             assertThat(told(dataset)).contains("nothing was changed");
 

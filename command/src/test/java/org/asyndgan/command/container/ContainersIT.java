@@ -43,7 +43,7 @@ class ContainersIT {
             .withStartupTimeout(TIMEOUT);
 
     @Container
-    private static final GenericContainer<?> REGISTRY = new GenericContainer<>(Images.REGISTRY)
+    static final GenericContainer<?> REGISTRY = new GenericContainer<>(Images.REGISTRY)
             .dependsOn(KAFKA)
             .withNetwork(Network.SHARED)
             .withNetworkAliases("registry")

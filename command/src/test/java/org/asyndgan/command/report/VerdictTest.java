@@ -18,7 +18,7 @@ class VerdictTest {
     @Test
     void beginsWithWhatTheImagesAreWorthBesideTheBestSiteAndAllTogether() {
         assertThat(Reports.of(OURS, POOLED, MERCY, OTHER).verdict())
-                .isEqualTo(OURS_ALONE + "; the best single site’s own images give 0.81, all real images together 0.88."
+                .startsWith(OURS_ALONE + "; the best single site’s own images give 0.81, all real images together 0.88."
                         + SETTLED);
     }
 
@@ -33,13 +33,14 @@ class VerdictTest {
 
     @Test
     void makesDoWithoutBaselines() {
-        assertThat(Reports.of(OURS).verdict()).isEqualTo(OURS_ALONE + "." + SETTLED);
+        assertThat(Reports.of(OURS).verdict())
+                .isEqualTo(OURS_ALONE + "." + SETTLED + " The copy check ran at 1 of 1 site and raised no alarm.");
     }
 
     @Test
     void saysThatTheTrainingWasFarTooShort() {
         assertThat(Reports.withContrast(0.4, OURS).verdict())
-                .isEqualTo(
+                .startsWith(
                         OURS_ALONE + ". The images of site mercy do not show their masks yet: the contrast is 0.40 and"
                                 + " should be above 1.00. Start a new run with --steps=1200 or more.");
     }

@@ -13,6 +13,8 @@ import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -44,7 +46,8 @@ class RealReferencesTest {
         RealReferences partners = RealReferences.of(data, run);
 
         for (SiteFolder site : data.sites()) {
-            SharedMasks masks = SharedMasks.of(run, data.load(site, run), MaskSource.OWN, new byte[32]);
+            byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
+            SharedMasks masks = SharedMasks.of(run, data.load(site, run), MaskSource.OWN, secret);
             for (SharedMask mask : masks.all()) {
                 RealReferences.Partner partner = partners.nearest(mask.labels());
                 assertThat(partner.overlap()).isEqualTo(1);
