@@ -10,7 +10,7 @@ import org.apache.kafka.clients.admin.Admin;
  *
  * @param bootstrapServers comma-separated list of host:port
  * @param timeout time after which an unresponsive broker counts as unreachable
- * @param client additional properties forevery Kafka client, such as security.protocol and sasl.jaas.config; they may
+ * @param client additional properties for every Kafka client, such as security.protocol and sasl.jaas.config; they may
  *     hold secrets and are never printed
  */
 public record BrokerSettings(String bootstrapServers, Duration timeout, Map<String, String> client) {

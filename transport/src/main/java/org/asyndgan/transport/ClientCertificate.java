@@ -35,7 +35,7 @@ public record ClientCertificate(String file, Instant expiry) {
                 }
             }
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            // Kafka's client reports a store that it cannot read.
+            // The Kafka client reports an unreadable key store itself.
         }
         return Optional.empty();
     }

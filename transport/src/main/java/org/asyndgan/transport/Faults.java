@@ -37,7 +37,7 @@ public final class Faults {
 
     private Faults() {}
 
-    /** Calls a Kafka client, and translates its failure as {@link #of} does. */
+    /** Calls a Kafka client and translates any failure with {@link #of}. */
     public static <T> T call(Supplier<T> request, BrokerSettings broker, String doing) {
         try {
             return request.get();
@@ -46,7 +46,7 @@ public final class Faults {
         }
     }
 
-    /** Waits for a Kafka client's result, and translates its failure as {@link #of} does. */
+    /** Waits for a Kafka client's result and translates any failure with {@link #of}. */
     public static <T> T await(Future<T> result, BrokerSettings broker, String doing) {
         try {
             return result.get();

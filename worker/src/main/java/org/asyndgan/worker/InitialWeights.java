@@ -49,7 +49,7 @@ public final class InitialWeights {
         return new InitialWeights(state, setting, file, true);
     }
 
-    /** Like {@link #keptIn}, but never writes a copy. Used for replays. */
+    /** Returns the initial weights as {@link #keptIn} does, but never writes a copy. Used for replays. */
     public static InitialWeights lookedUpIn(Path state, String setting, String file) {
         return new InitialWeights(state, setting, file, false);
     }
@@ -96,7 +96,7 @@ public final class InitialWeights {
         return Optional.of(checksum);
     }
 
-    /** The origin of the weights that {@link #assignTo} assigns; empty if there is neither copy nor file. */
+    /** Returns the origin of the weights that {@link #assignTo} loads; empty if there is no copy and no file. */
     public Optional<WeightsOrigin> origin() {
         return Optional.of(state.resolve(COPY))
                 .filter(Files::exists)

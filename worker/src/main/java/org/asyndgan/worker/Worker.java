@@ -51,12 +51,12 @@ public final class Worker {
         return code.join();
     }
 
-    /** Like {@link #run}, but stops on the given signal instead of SIGTERM. */
+    /** Runs a worker as {@link #run} does, but stops on the given signal instead of SIGTERM. */
     public static int runUntil(StopSignal stop, String kind, WorkerArguments arguments, Object... beans) {
         try {
             Object[] all = Stream.concat(Stream.of(stop), Stream.of(beans)).toArray();
             return Settings.withBean(kind, arguments, Lifecycle.class, worker -> worker.work(kind), all);
-        } catch (Throwable e) { // Includes errors such as a missing native library.
+        } catch (Throwable e) { // This also catches errors, such as a missing native library.
             Failure failure = Failure.of(kind, e);
             (failure.isExplained() ? LOG.atDebug() : LOG.atError()).setCause(e).log("The worker failed");
             System.err.println(failure.message());

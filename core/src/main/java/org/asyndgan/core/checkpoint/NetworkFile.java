@@ -44,7 +44,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         of(network, run, parameters, more).writeTo(file);
     }
 
-    /** The content that {@link #write} writes. */
+    /** Returns the content that {@link #write} would write, without writing a file. */
     public static NetworkFile of(String network, RunSettings run, Parameters parameters, Map<String, String> more) {
         Map<String, String> metadata = new TreeMap<>(more);
         metadata.putAll(Map.of("format", "pt", NETWORK, network, RUN, run.toJson()));
@@ -60,10 +60,10 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
     }
 
     /**
-     * The origin that the file states, or {@link WeightsOrigin#UNKNOWN}.
+     * Returns the origin recorded in the file, or {@link WeightsOrigin#UNKNOWN}.
      *
-     * <p>It is also unknown if another program has changed the tensors and kept the metadata. The checksum detects such
-     * an accident, not a forgery.
+     * <p>The origin is also unknown if another program has changed the tensors and kept the metadata. The checksum
+     * detects such an accident, not a forgery.
      */
     public WeightsOrigin origin() {
         if (!metadata.containsKey(ORIGIN) || !checksum().equals(metadata.get(ORIGIN_CHECKSUM))) {

@@ -9,7 +9,7 @@ import org.asyndgan.nn.network.AdamState;
 /**
  * The state of a worker at one step.
  *
- * @param state a record that is stored as JSON: numbers, strings, enums, site ids, lists, maps and such records
+ * @param state a record that is stored as JSON: numbers, strings, enums, site ids, lists, maps and nested records
  * @param tensors lazily loaded vectors by name. A store calls each supplier twice and expects the same values. The
  *     suppliers of a stored snapshot read its file, so call them before the next snapshot is saved
  */
@@ -52,7 +52,7 @@ public record Snapshot<S>(S state, Map<String, Supplier<float[]>> tensors) {
     /**
      * The values of one tensor.
      *
-     * @throws SnapshotException ADG-305 if there is none of this name, ADG-302 if its file can no longer be read
+     * @throws SnapshotException ADG-305 if no tensor has this name, ADG-302 if its file can no longer be read
      */
     public float[] tensor(String name) {
         if (!tensors.containsKey(name)) {

@@ -81,7 +81,7 @@ public final class SnapshotFile {
     /**
      * Reads the state. Tensors are loaded on demand.
      *
-     * @param state {@code Object.class} accepts any type
+     * @param state the expected type of the state; {@code Object.class} accepts any type
      * @throws SnapshotException ADG-305 if the state has another type
      */
     public <S> Snapshot<S> read(Class<S> state) {

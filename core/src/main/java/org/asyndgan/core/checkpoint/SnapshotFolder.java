@@ -92,7 +92,7 @@ public final class SnapshotFolder implements SnapshotStore {
     }
 
     /**
-     * Checks that a worker can resume from this folder. Throws like {@link #latest} and writes nothing.
+     * Checks that a worker can resume from this folder. Writes nothing; fails in the same cases as {@link #latest}.
      *
      * @return whether there is a snapshot
      */

@@ -34,7 +34,7 @@ public final class SnapshotSchedule {
         return new SnapshotSchedule(SnapshotStore.NONE, () -> 0, new Observer() {});
     }
 
-    /** See {@link SnapshotStore#latest}. */
+    /** Reads the latest intact snapshot; see {@link SnapshotStore#latest}. */
     public <S> Optional<Snapshot<S>> latest(Class<S> state) {
         Optional<Snapshot<S>> latest = store.latest(state);
         latest.ifPresent(found -> beginInterval());
@@ -73,10 +73,10 @@ public final class SnapshotSchedule {
     /** Receives the outcome of each attempt. */
     public interface Observer {
 
-        /** A snapshot of this step is on disk. */
+        /** Called when a snapshot of this step has been written to disk. */
         default void snapshotted(long step) {}
 
-        /** A snapshot of this step could not be written; the worker continues. */
+        /** Called when a snapshot of this step could not be written. The worker continues. */
         default void snapshotFailed(long step, String why) {}
     }
 }

@@ -17,7 +17,7 @@ public interface SnapshotStore {
     };
 
     /**
-     * Writes a snapshot, replacing any of the same step. The snapshot is durable when this method returns.
+     * Writes a snapshot, replacing an existing one of the same step. The snapshot is durable when this method returns.
      *
      * @param step the sort key of snapshots, at least 0
      * @throws SnapshotException ADG-301 if it cannot be written; earlier ones are untouched
@@ -28,8 +28,8 @@ public interface SnapshotStore {
      * Reads the latest snapshot that is not damaged.
      *
      * @return empty if there is no snapshot at all
-     * @throws SnapshotException ADG-302 if all are damaged, ADG-305 if another version wrote it, ADG-306 if it belongs
-     *     to another training
+     * @throws SnapshotException ADG-302 if all snapshots are damaged, ADG-305 if another version wrote it, ADG-306 if
+     *     it belongs to a different training run
      */
     <S> Optional<Snapshot<S>> latest(Class<S> state);
 }

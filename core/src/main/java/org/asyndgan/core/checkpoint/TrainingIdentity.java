@@ -43,7 +43,7 @@ public record TrainingIdentity(RunSettings run, Map<String, String> entries) {
         return entries.get(ROLE);
     }
 
-    /** Phrases such as "engine was a and is now b"; empty if the identities are equal. */
+    /** Describes each difference, as in "engine was a and is now b"; empty if the identities are equal. */
     List<String> differences(TrainingIdentity saved) {
         Map<String, Object> now = all();
         Map<String, Object> before = saved.all();
@@ -56,7 +56,7 @@ public record TrainingIdentity(RunSettings run, Map<String, String> entries) {
                 .toList();
     }
 
-    /** Settings are compared by value, so a snapshot stays valid when a later version adds one with a default. */
+    /** Compares settings by value, so a snapshot stays valid if a later version adds a setting with a default. */
     private Map<String, Object> all() {
         Map<String, Object> all = new TreeMap<>(run.values());
         all.putAll(entries);

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * contrast between mask classes is therefore tested first, and the change between previews last.
  *
  * @param sentence the finding with its numbers
- * @param advice what to change; empty if nothing
+ * @param advice what to change; empty if no change is needed
  * @param brief the finding in two to four words
  * @param basis what was measured
  */
@@ -33,7 +33,7 @@ public record Convergence(State state, String sentence, String advice, String br
     private static final double MAX_SETTLED_CHANGE = 0.02;
     private static final int MIN_PREVIEWS = 5;
 
-    /** The finding. */
+    /** The outcome of the assessment. */
     public enum State {
         UNKNOWN("too early to say"),
         NOT_DRAWN("masks not visible yet"),
@@ -51,7 +51,7 @@ public record Convergence(State state, String sentence, String advice, String br
     /**
      * Assesses the convergence of a run.
      *
-     * @param scores by ascending step
+     * @param scores the preview scores, in ascending order of step
      * @param real contrast of real images by site; empty if it is not known
      * @param isFinished whether training has finished; advice is given only then
      * @param steps total steps of the run

@@ -45,7 +45,7 @@ public final class PreviewScores {
         return isComplete ? Optional.ofNullable(scores.get(step)) : Optional.empty();
     }
 
-    /** The scores by ascending step. The last one covers the probes that have arrived so far. */
+    /** Returns the scores in step order. The last score covers only the probes that have arrived so far. */
     public List<PreviewScore> all() {
         return List.copyOf(scores.values());
     }
@@ -74,7 +74,7 @@ public final class PreviewScores {
         return Math.sqrt(Arrays.stream(values).map(v -> v * v).sum());
     }
 
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // equals() is never called
     private record Measurement(
             long step, String site, double[] features, OptionalDouble change, OptionalDouble contrast) {}
 }

@@ -17,7 +17,7 @@ final class ActivationCache {
     private final Map<List<BatchId>, SavedPass> earlier = new HashMap<>();
     private List<BatchId> last = List.of();
 
-    /** With {@code keepsEarlier}, earlier passes stay cached when a new one starts, as far as memory allows. */
+    /** If {@code keepsEarlier} is true, earlier passes stay cached when a new one starts, if memory allows. */
     ActivationCache(Network network, boolean keepsEarlier) {
         this.network = network;
         this.keepsEarlier = keepsEarlier;
@@ -32,7 +32,7 @@ final class ActivationCache {
     }
 
     private void keepLast(SavedPass pass) {
-        // A regenerated batch replaces its older pass, and closed batches need no pass.
+        // Free the older pass of a regenerated batch, or this pass if its batches are already closed.
         SavedPass needless = last.isEmpty() ? pass : earlier.put(last, pass);
         if (needless != null) {
             needless.close();

@@ -17,13 +17,13 @@ public sealed interface Arrival {
         ANSWERS
     }
 
-    /** A manifest. */
+    /** A manifest received from a site. */
     record Presented(SiteId site, SiteManifest manifest, long offset) implements Arrival {}
 
-    /** A mask of the run's size and classes; any other is {@link Unreadable}. */
+    /** A mask with the run's size and classes. An invalid mask arrives as {@link Unreadable} instead. */
     record Shared(SiteId site, SharedMask mask, long offset) implements Arrival {}
 
-    /** A gradient or a refusal. */
+    /** A site's answer to a batch: a gradient or a refusal. */
     record Answered(SiteId site, SiteAnswer answer, long offset) implements Arrival {}
 
     /** An invalid record. {@code reason} is a phrase without a subject, such as "has no key". */

@@ -203,7 +203,7 @@ public final class CentralGenerator {
     /**
      * Generates images with the moving average of the weights, which improves quality. Does not affect training.
      *
-     * @param style the site whose images they should resemble
+     * @param style the site whose style the images should have
      * @param noise seed of each image's dropout
      * @return [B, C, H, W] in [-1, 1]
      */
@@ -230,7 +230,7 @@ public final class CentralGenerator {
         return state.members();
     }
 
-    /** π_j of each joined site; they sum to 1. */
+    /** Returns the share π_j of each joined site. The shares sum to 1. */
     public Map<SiteId, Double> shares() {
         return state.shares(run.weighting());
     }
@@ -298,7 +298,7 @@ public final class CentralGenerator {
      * The JSON part of a snapshot.
      *
      * @param earlierSteps the steps whose weights are still needed by open batches
-     * @param originOrNull {@link #origin}, for an export of the snapshot
+     * @param originOrNull the value of {@link #origin}, needed to export weights from the snapshot
      */
     record Saved(long journalPosition, RunState run, List<Long> earlierSteps, WeightsOrigin originOrNull) {}
 }

@@ -243,7 +243,7 @@ final class FoldPlanner {
         return statusOf(site) == Status.JOINED && hasAllMasks(site) ? Optional.of(change) : Optional.empty();
     }
 
-    /** A member's privacy can only get weaker: a later manifest does not protect earlier gradients. */
+    /** A member's privacy statement can only weaken, because a later manifest cannot protect earlier gradients. */
     private Optional<MemberChange> changeOf(SiteId site) {
         Member member = generator.members().get(site);
         var stated = manifests.containsKey(site) ? manifests.get(site).privacy() : member.privacy();
@@ -278,7 +278,7 @@ final class FoldPlanner {
                 && generator.masks().received(site) >= manifests.get(site).masks();
     }
 
-    /** The sites that are joined; before the first record, those that may still join. */
+    /** Returns the joined sites or, before the first record, the sites that may still join. */
     private List<SiteId> expected() {
         boolean hasBegun = !generator.members().isEmpty();
         return (hasBegun ? generator.members().keySet() : invited)
@@ -297,7 +297,7 @@ final class FoldPlanner {
                 && stateOf(site).mayTakePart();
     }
 
-    /** An explicit quorum is unaffected by paused sites. It shrinks only if too few sites can ever return. */
+    /** A configured quorum is not reduced for paused sites, only when too few sites are still able to take part. */
     private long quorum() {
         if (run.quorum() == 0) {
             return expected().size();
@@ -326,7 +326,7 @@ final class FoldPlanner {
         return folds;
     }
 
-    /** Fills the free slots of all joined sites. Over the size limit, sites with the fewest batches go first. */
+    /** Fills the free slots of all joined sites. If the size limit is hit, sites with fewer batches come first. */
     private List<BatchId> newBatches(RunState state, Set<BatchId> folded) {
         List<BatchId> batches = new ArrayList<>();
         for (SiteId site : state.members().keySet()) {
@@ -374,7 +374,7 @@ final class FoldPlanner {
         return Collections.unmodifiableMap(participations);
     }
 
-    /** Whether training is blocked until a site returns that the run is not waiting for. */
+    /** Whether too few sites are joined or awaiting approval for the next step to be taken. */
     boolean lacksSites() {
         boolean needsQuorum = generator.version().step() == 0 || (run.mode() == FoldMode.SYNC && run.deadline() == 0);
         long coming = invited.stream()

@@ -7,7 +7,7 @@ import org.asyndgan.core.protocol.SiteId;
 /** The generator's input. Records are decoded and delivered one at a time, in order within each topic. */
 public interface GeneratorInbox {
 
-    /** Delivers all existing revocations, manifests and masks. Called once, first, because a replay needs the masks. */
+    /** Delivers all existing revocations, manifests and masks. Call it once, before a replay, which needs the masks. */
     void gather(Consumer<Arrival> consumer);
 
     /**
@@ -23,6 +23,6 @@ public interface GeneratorInbox {
      */
     int poll(Consumer<Arrival> consumer);
 
-    /** Stops delivery from one topic, including prefetched records. May be called at any time, even by a consumer. */
+    /** Stops delivery from one topic, including prefetched records. Safe to call at any time, even from a callback. */
     void mute(SiteId site, Arrival.Source source);
 }

@@ -16,23 +16,23 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
 
     GeneratorObserver NONE = new GeneratorObserver() {};
 
-    /** Recovery has replayed a journal record. Throwing here aborts the recovery before anything is written. */
+    /** Called for each replayed journal record. Throwing here aborts the recovery before anything is written. */
     default void replayed(FoldRecord record) {}
 
-    /** Recovery is complete, after {@code replayed} journal records. */
+    /** Called when recovery is complete; {@code replayed} is the number of journal records replayed. */
     default void started(CentralGenerator generator, long replayed) {}
 
-    /** A record was committed. The reports are those of the gradients that it folds. */
+    /** Called after a record is committed, with the site reports of the gradients that it folds. */
     default void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {}
 
     default void previewed(List<Preview> previews) {}
 
-    /** A site's record became a dead letter. */
+    /** Called when a site's record is rejected and written as a dead letter. */
     default void rejected(SiteId site, Rejection why) {}
 
-    /** A new generator epoch started because the log could not be replayed. Steps after {@code version} are lost. */
+    /** Called when a failed replay forces a new generator epoch. Steps after {@code version} are lost. */
     default void newEpoch(GeneratorVersion version, String why) {}
 
-    /** All samples up to this one are published. Throwing here aborts publishing, which can be repeated. */
+    /** Called once all samples up to {@code latest} are published. Throwing aborts publishing; it can be retried. */
     default void samplesPublished(SyntheticSample latest) {}
 }

@@ -6,7 +6,7 @@ import org.asyndgan.core.checkpoint.SnapshotFile;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.WeightsOrigin;
 
-/** The state in a generator's snapshot that an export of its weights needs. */
+/** The part of a generator's snapshot that is needed to export its weights. */
 public record GeneratorSnapshot(long step, Set<SiteId> sites, Optional<WeightsOrigin> origin) {
 
     public static GeneratorSnapshot read(SnapshotFile file) {

@@ -30,10 +30,10 @@ public final class MaskLibrary {
     private static final int MAX_MASKS = 200_000;
     private static final long MAX_PIXELS = 1 << 30;
 
-    /** By site and offset. */
+    /** All received masks, by site and offset. */
     private final Map<SiteId, TreeMap<Long, SharedMask>> received = new HashMap<>();
 
-    /** By site and id. */
+    /** The masks used for training, by site and mask id. */
     private final Map<SiteId, TreeMap<String, LabelMap>> inUse = new HashMap<>();
 
     private final Map<SiteId, Set<String>> receivedIds = new HashMap<>();
@@ -66,7 +66,7 @@ public final class MaskLibrary {
         }
     }
 
-    /** Number of different ids that a site has shared. */
+    /** Returns the number of distinct mask ids that a site has shared. */
     int received(SiteId site) {
         return receivedIds.getOrDefault(site, Set.of()).size();
     }
@@ -79,7 +79,7 @@ public final class MaskLibrary {
     /**
      * Restricts a site to the masks before an offset, ignoring later ones. For duplicate ids the last mask wins.
      *
-     * @throws CodedException ADG-304 if the topic no longer has them
+     * @throws CodedException ADG-304 if the topic no longer holds these masks
      */
     void freeze(SiteId site, long end) {
         TreeMap<Long, SharedMask> all = received.getOrDefault(site, new TreeMap<>());
@@ -95,7 +95,7 @@ public final class MaskLibrary {
         inUse.put(site, byId);
     }
 
-    /** Number of masks that a member has joined with. */
+    /** Returns the number of masks that a member had shared when it joined. */
     public int count(SiteId site) {
         return inUse.get(site).size();
     }

@@ -20,7 +20,7 @@ import org.asyndgan.core.protocol.SiteId;
  */
 final class MedianNormClipper {
 
-    /** Window of each site's median. */
+    /** Number of recent norms over which each site's median is taken. */
     private static final int WINDOW = 15;
 
     private static final int MIN_SITES = 3;

@@ -14,13 +14,13 @@ import org.asyndgan.core.protocol.PrivacyStatement;
  * A site that has joined a run.
  *
  * @param images n_j, real images at the site
- * @param morphed true if it has joined with morphed masks
- * @param copyCheck the combination of all statuses that it has reported in this run
+ * @param morphed true if the site joined with morphed masks
+ * @param copyCheck the combination of all copy check statuses that the site has reported in this run
  * @param privacyOrNull {@link #privacy} in nullable form, for JSON
- * @param masksEnd offset after its last mask in use
+ * @param masksEnd offset after the site's last mask that is used for training
  * @param since step at which it first joined
  * @param nextSequence number of its next batch
- * @param open its unanswered batches, as a map from sequence number to the step that generated the batch
+ * @param open the site's unanswered batches, as a map from sequence number to the step that generated the batch
  */
 public record Member(
         Status status,
@@ -51,7 +51,7 @@ public record Member(
                 before.map(Member::open).orElseGet(TreeMap::new));
     }
 
-    /** The weakest differential privacy that it has stated in this run. */
+    /** Returns the weakest differential privacy guarantee that the site has declared in this run. */
     Optional<PrivacyStatement> privacy() {
         return Optional.ofNullable(privacyOrNull);
     }

@@ -12,7 +12,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 
 /**
- * Accounts forevery answer of a run, using only the retained part of its log.
+ * Accounts for every answer of a run, using only the retained part of its log.
  *
  * @param answers answers that the generator has read
  * @param refused answers dropped, each with its reason in the journal

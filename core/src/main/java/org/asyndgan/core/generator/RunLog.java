@@ -28,7 +28,7 @@ public interface RunLog {
     void remaining(Consumer<FoldRecord> records);
 
     /**
-     * Reads one gradient that the journal names.
+     * Reads one gradient that the journal references.
      *
      * @throws LogLostException if retention has deleted it
      */

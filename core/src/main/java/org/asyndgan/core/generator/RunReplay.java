@@ -14,8 +14,8 @@ import org.asyndgan.core.protocol.LogLostException;
 /**
  * Recomputes a run from its log and compares the weights of each step with the journal's checksum.
  *
- * <p>The replay starts at step 0. If the log no longer reaches back that far, or the generator epoch changed, it starts
- * at the oldest snapshot from which the log is complete.
+ * <p>The replay starts at step 0. If the log no longer contains the first steps, or the generator epoch changed, it
+ * starts at the oldest snapshot from which the log is complete.
  */
 public final class RunReplay {
 
@@ -34,7 +34,7 @@ public final class RunReplay {
     /**
      * Replays the run to the end of its journal.
      *
-     * @param fromSnapshot whether to start at the oldest snapshot even if the log reaches further back
+     * @param fromSnapshot whether to start at the oldest snapshot even if the log contains earlier steps
      * @throws LogLostException if the log is incomplete both from step 0 and from every snapshot
      */
     public Result replay(SnapshotFolder snapshots, boolean fromSnapshot) {
@@ -79,7 +79,7 @@ public final class RunReplay {
      * @param records number of journal records replayed
      * @param recorded checksum of the last weights in the journal
      * @param replayed checksum of the last weights in the replay
-     * @param parted first step whose weights differ
+     * @param parted the first step at which the replayed weights differ from the journal
      */
     public record Result(long from, long to, long records, long recorded, long replayed, Optional<Long> parted) {
 

@@ -68,7 +68,7 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
         return members.containsKey(site) && members.get(site).status() == status;
     }
 
-    /** π_j of each joined site; they sum to 1. */
+    /** Returns the share π_j of each joined site. The shares sum to 1. */
     Map<SiteId, Double> shares(SiteWeighting weighting) {
         Map<SiteId, Integer> images = new TreeMap<>();
         members.forEach((site, member) -> images.put(site, member.images()));

@@ -21,7 +21,7 @@ public record SiteCode(Seed seed, int channels) {
         }
     }
 
-    /** The generator's input channels for K classes: the mask and its product with each code element. */
+    /** Returns the generator's input channel count: K for the mask, plus K for each element of the site code. */
     public static int inputs(int classes, int channels) {
         return classes * (1 + channels);
     }

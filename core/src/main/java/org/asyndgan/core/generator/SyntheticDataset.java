@@ -78,7 +78,7 @@ final class SyntheticDataset {
 
     /** Uses each mask once per round: first in its own site's style, then in the style of each other site. */
     private List<Chunk> chunksOf(SiteId site, int quota) {
-        // Passes differ in size, and a network keeps buffers for four sizes. Together they must fit one full pass.
+        // A network caches buffers for four pass sizes. Use a quarter of the rows so that they total one full pass.
         int rows = Math.max(1, run.rowsPerPass() / 4);
         List<List<MaskUse>> rounds = partition(masks.choose(new BatchId(site, 0), quota), masks.count(site));
         List<Chunk> chunks = new ArrayList<>();

@@ -37,7 +37,7 @@ final class TopicBudgets {
         this.observer = observer;
     }
 
-    /** Counts a manifest, a mask or an unusable answer against the budget. */
+    /** Counts a manifest, a mask or an unusable answer against the topic's budget. */
     void count(SiteId site, Source source, long offset) {
         int max = source == Source.MASKS ? maxMasks : MAX_RECORDS;
         if (records.merge(new SiteTopic(site, source), 1, Integer::sum) > max) {
@@ -57,7 +57,7 @@ final class TopicBudgets {
         }
     }
 
-    /** Writes a dead letter, unless the topic has caused too many. */
+    /** Writes a dead letter, unless the topic has already caused too many of them. */
     void reject(SiteId site, Source source, long offset, Rejection why) {
         if (deadLetters.merge(new SiteTopic(site, source), 1, Integer::sum) <= MAX_DEAD_LETTERS
                 || why.kind() == Rejection.Kind.OVER_BUDGET) {

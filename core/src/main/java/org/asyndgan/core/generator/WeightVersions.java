@@ -30,7 +30,7 @@ final class WeightVersions {
         return byStep.get(step);
     }
 
-    /** Frees all versions except these and the current one. */
+    /** Frees all versions except those of the given steps and the current one. */
     void keep(Set<Long> steps) {
         StoredVector current = current();
         byStep.entrySet().removeIf(version -> {

@@ -41,7 +41,7 @@ public final class MemoryLog {
     private final MemoryTopic<SyntheticSample> samples = new MemoryTopic<>();
     private final Map<SiteId, SiteTopics> sites = new TreeMap<>();
 
-    /** {@code writer} runs each write of a step, an answer or samples, and may throw to simulate a crash. */
+    /** Creates a log. {@code writer} runs each write of a step, answer or samples and may throw to simulate a crash. */
     public MemoryLog(Executor writer) {
         this.writer = writer;
     }

@@ -16,7 +16,7 @@ public final class GaussianNoise {
 
     private GaussianNoise() {}
 
-    /** Fills {@code length} elements from {@code from} on; the same stream gives the same numbers. */
+    /** Fills {@code length} elements starting at index {@code from}. The same stream gives the same values. */
     public static void fill(RandomGenerator stream, double[] target, int from, int length) {
         for (int i = 0; i < length; i += 2) {
             double radius = Math.sqrt(-2 * Math.log(((stream.nextLong() >>> BITS) + 1) * UNIT));

@@ -37,7 +37,7 @@ public final class KeyedRandom {
     }
 
     /**
-     * A new stream for a purpose and a history. The stream is not thread-safe.
+     * Returns a new stream for a purpose and a history. The stream is not thread-safe.
      *
      * @param history distinguishes this use of the purpose from all others
      */

@@ -2,7 +2,7 @@ package org.asyndgan.core.privacy;
 
 import java.util.List;
 
-/** A line of a ledger. */
+/** One entry of a privacy ledger, stored as one line. */
 sealed interface LedgerEntry {
 
     /** The fields of the line, starting with the entry type. Fields contain no tabs or line breaks. */
@@ -11,7 +11,7 @@ sealed interface LedgerEntry {
     /**
      * The first entry of a ledger.
      *
-     * @param unit what is protected, {@code image} or {@code patient}
+     * @param unit the unit of privacy, {@code image} or {@code patient}
      */
     record Begun(String unit) implements LedgerEntry {
         @Override

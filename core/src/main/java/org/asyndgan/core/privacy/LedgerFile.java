@@ -43,7 +43,7 @@ final class LedgerFile implements AutoCloseable {
         return Files.exists(folder.resolve(NAME));
     }
 
-    /** Reads a ledger without locking it. Must not be called if this process has it open, or the lock is lost. */
+    /** Reads a ledger without locking it. If this process has the ledger open, calling this releases its lock. */
     static List<LedgerEntry> read(Path folder) {
         Path path = folder.resolve(NAME);
         try {
@@ -169,7 +169,7 @@ final class LedgerFile implements AutoCloseable {
                 why);
     }
 
-    /** Appends an entry atomically. It survives a process crash, but not a power failure until {@link #force}. */
+    /** Appends an entry atomically. It survives a process crash, and after {@link #force} also a power failure. */
     void add(LedgerEntry entry) {
         String text = String.join("\t", entry.fields());
         String next = hash(hash, text);
@@ -211,7 +211,7 @@ final class LedgerFile implements AutoCloseable {
         }
     }
 
-    /** The inode number, which differs in a copy; empty if the file system has none. */
+    /** Returns the file's inode number, which identifies copies; empty if the file system has no inodes. */
     String place() {
         try {
             return isUnix() ? String.valueOf(Files.getAttribute(path, "unix:ino")) : "";

@@ -35,7 +35,7 @@ public final class LedgerState {
     /**
      * Reads a folder's ledger, which another process may be writing to.
      *
-     * @throws LedgerException ADG-422 if there is none, or it was changed
+     * @throws LedgerException ADG-422 if the ledger is missing or was modified
      */
     public static LedgerState read(Path folder) {
         LedgerState state = new LedgerState();
@@ -70,7 +70,7 @@ public final class LedgerState {
         }
     }
 
-    /** What is protected: {@code image} or {@code patient}. */
+    /** Returns the unit of privacy: {@code image} or {@code patient}. */
     public String unit() {
         return unit;
     }
@@ -95,7 +95,7 @@ public final class LedgerState {
                 .sum();
     }
 
-    /** Number of reserved steps that have no entry of their own. */
+    /** Returns the number of reserved steps that were neither recorded individually nor refunded. */
     public long unnamed() {
         return unnamed;
     }
@@ -138,7 +138,7 @@ public final class LedgerState {
         return key;
     }
 
-    /** The steps with the same parameters that were charged to one run. */
+    /** A number of steps with identical parameters, charged to one run. */
     public record Charge(String run, SubsampledGaussian step, long steps) {}
 
     private record Line(String run, SubsampledGaussian step) {}

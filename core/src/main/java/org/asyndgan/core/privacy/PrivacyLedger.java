@@ -41,7 +41,7 @@ public final class PrivacyLedger implements AutoCloseable {
     /**
      * Opens or creates the ledger in a folder with an exclusive lock.
      *
-     * @param unit what is protected, {@code image} or {@code patient}
+     * @param unit the unit of privacy, {@code image} or {@code patient}
      * @param secret the source of the noise
      * @throws LedgerException ADG-422 if the ledger is unusable, was modified, has another unit or is a copy
      */
@@ -63,7 +63,7 @@ public final class PrivacyLedger implements AutoCloseable {
     /**
      * Accepts a copied or restored ledger as the original. Use it only if the original is lost.
      *
-     * @throws LedgerException ADG-422 if it cannot be used or was changed
+     * @throws LedgerException ADG-422 if the ledger is unusable or was modified
      */
     public static void adopt(Path folder) {
         try (LedgerFile file = LedgerFile.open(folder, new ArrayList<>())) {
@@ -145,7 +145,7 @@ public final class PrivacyLedger implements AutoCloseable {
      *
      * @param history history of the last of these steps
      * @param steps steps taken up to the snapshot; a power failure may lose a step's entry, but never its charge
-     * @throws LedgerException ADG-421 if one was not: the ledger is older than the snapshot
+     * @throws LedgerException ADG-421 if a step was not charged, which means that the ledger is older than the snapshot
      */
     public void requireCharged(String run, byte[] history, long steps) {
         if (state.stepsOf(run) < steps) {
@@ -157,7 +157,7 @@ public final class PrivacyLedger implements AutoCloseable {
     /**
      * Checks that an answered step was charged.
      *
-     * @throws LedgerException ADG-421 if not: the ledger is older than the answers, or the step has changed
+     * @throws LedgerException ADG-421 if it was not, because the ledger is outdated or the step has changed
      */
     public void requireCharged(byte[] history) {
         String mark = mark(history);
@@ -194,7 +194,7 @@ public final class PrivacyLedger implements AutoCloseable {
         state.add(entry);
     }
 
-    /** What has been charged so far. */
+    /** Returns the totals charged so far. */
     public LedgerState state() {
         return state;
     }

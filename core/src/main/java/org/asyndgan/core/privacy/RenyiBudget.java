@@ -19,7 +19,7 @@ public final class RenyiBudget {
     private static final int MIN_ORDER = 2;
     private static final int MAX_ORDER = 256;
 
-    /** log k! */
+    /** The value at index k is log(k!). */
     private static final double[] LOG_FACTORIAL = logFactorials();
 
     public static final RenyiBudget NONE = new RenyiBudget(new double[MAX_ORDER - MIN_ORDER + 1]);
@@ -84,8 +84,8 @@ public final class RenyiBudget {
     }
 
     /**
-     * The ε for this δ by the improved conversion, ε = ρ(α) + log((α-1)/α) - (log δ + log α)/(α-1), at its best order
-     * (Balle, Barthe, Gaboardi, Hsu and Sato 2020, arXiv:1905.09982, theorem 21).
+     * Returns ε for the given δ, using the improved conversion, ε = ρ(α) + log((α-1)/α) - (log δ + log α)/(α-1),
+     * minimised over α (Balle, Barthe, Gaboardi, Hsu and Sato 2020, arXiv:1905.09982, theorem 21).
      *
      * @param delta in (0, 1)
      */
@@ -94,7 +94,7 @@ public final class RenyiBudget {
     }
 
     /**
-     * The ε for this δ by the classic conversion, ε = ρ(α) - log δ/(α-1), at its best order (Mironov 2017,
+     * Returns ε for the given δ, using the classic conversion, ε = ρ(α) - log δ/(α-1), minimised over α (Mironov 2017,
      * arXiv:1702.07476, proposition 3); never less than {@link #epsilon}.
      *
      * @param delta in (0, 1)

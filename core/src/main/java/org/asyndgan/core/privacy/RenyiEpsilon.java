@@ -1,7 +1,7 @@
 package org.asyndgan.core.privacy;
 
 /**
- * The ε that Rényi accounting finds for a δ.
+ * The ε computed by Rényi accounting for a given δ.
  *
  * @param value ε, at least 0
  * @param order the order α at which it is attained

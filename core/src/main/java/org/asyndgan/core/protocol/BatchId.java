@@ -3,9 +3,9 @@ package org.asyndgan.core.protocol;
 import java.util.Comparator;
 
 /**
- * One batch of one site.
+ * Identifies a batch by its site and sequence number.
  *
- * @param sequence the site's batch number; generator epoch n counts from (n - 1) · 2³², so none is reused
+ * @param sequence the site's batch number; generator epoch n counts from (n - 1) · 2³², so numbers are never reused
  */
 public record BatchId(SiteId site, long sequence) implements Comparable<BatchId> {
 
@@ -19,7 +19,7 @@ public record BatchId(SiteId site, long sequence) implements Comparable<BatchId>
         }
     }
 
-    /** By site, then by sequence. */
+    /** Orders by site, then by sequence number. */
     @Override
     public int compareTo(BatchId other) {
         return ORDER.compare(this, other);

@@ -6,13 +6,13 @@ public enum CopyCheckStatus {
     /** Every answered batch was checked, and none raised an alarm. */
     NO_ALARM,
 
-    /** The check is off, by the site's setting or because the site has differential privacy. */
+    /** The check is disabled, either by the site's setting or because the site uses differential privacy. */
     OFF,
 
     /** A batch has raised an alarm. */
     ALARM;
 
-    /** Combines two statuses: {@code ALARM} takes precedence over {@code OFF}, and that over {@code NO_ALARM}. */
+    /** Combines two statuses. The order of precedence is {@code ALARM}, {@code OFF}, {@code NO_ALARM}. */
     public CopyCheckStatus and(CopyCheckStatus other) {
         return compareTo(other) >= 0 ? this : other;
     }

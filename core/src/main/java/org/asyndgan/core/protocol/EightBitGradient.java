@@ -14,7 +14,7 @@ import org.asyndgan.nn.kernel.CounterRandom;
  * @param levels one per element, row-major: 128 is 0, 255 is the maximum magnitude, and 0 marks a non-finite value
  * @param factors the quantisation step of each image and channel, in units of the gradient
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
+@SuppressWarnings("ArrayRecordComponent") // equals() is never called
 public record EightBitGradient(byte[] levels, double[] factors) {
 
     /** Quantisation levels on each side of 0. */
@@ -25,7 +25,7 @@ public record EightBitGradient(byte[] levels, double[] factors) {
 
     private static final int ZERO = 128;
 
-    /** One below the lowest level. */
+    /** The byte that marks a non-finite value; it is one below the lowest quantisation level. */
     private static final int NOT_FINITE = 0;
 
     /** Quantises a gradient of shape [B, C, H, W]. */

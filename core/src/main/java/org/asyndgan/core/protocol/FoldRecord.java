@@ -11,12 +11,12 @@ import java.util.TreeMap;
  * generator's next state, during training and replay.
  *
  * @param made version after the record; the step is incremented if anything was folded
- * @param folds in the order of backpropagation
+ * @param folds the applied gradients, in the order of backpropagation
  * @param drops batches that are closed without a gradient
  * @param members sites whose status, copy check or privacy statement changes
- * @param batches generated with the new weights, in order
+ * @param batches the batches generated with the new weights, in order
  * @param positions next offset to read in the gradient topic of each site for which it has changed
- * @param checksum of the weights after the step, {@link org.asyndgan.nn.backend.StoredVector#checksum}
+ * @param checksum the checksum of the weights after the step; see {@link org.asyndgan.nn.backend.StoredVector#checksum}
  */
 public record FoldRecord(
         GeneratorVersion made,
@@ -43,9 +43,9 @@ public record FoldRecord(
      * A gradient that is applied in this step.
      *
      * @param generatedAt step of the weights that generated the batch
-     * @param staleness steps that the generator has taken since
+     * @param staleness steps that the generator has taken since the batch was generated
      * @param weight factor of the gradient: π_j / √(1 + staleness), or less if its norm is clipped
-     * @param offset of the gradient in its site's topic
+     * @param offset the offset of the gradient in its site's topic
      * @param norm Euclidean norm of the gradient before weighting
      */
     public record Fold(BatchId batch, long generatedAt, long staleness, double weight, long offset, double norm) {}
@@ -53,7 +53,7 @@ public record FoldRecord(
     /**
      * One batch that is closed without a gradient.
      *
-     * @param offset of the answer in its site's topic; -1 if none arrived
+     * @param offset the offset of the answer in its site's topic; -1 if none arrived
      */
     public record Drop(BatchId batch, long offset, Rejection why) {}
 
@@ -61,9 +61,9 @@ public record FoldRecord(
      * A site's new status, copy check or privacy statement.
      *
      * @param images n_j, real images at the site
-     * @param morphed true if it has joined with morphed masks
-     * @param copyCheck all statuses that it has reported in this run, {@linkplain CopyCheckStatus#and combined}
-     * @param privacy the weakest differential privacy that it has stated in this run; empty if it ever stated none
+     * @param morphed true if the site joined with morphed masks
+     * @param copyCheck all statuses that the site has reported in this run, {@linkplain CopyCheckStatus#and combined}
+     * @param privacy the weakest guarantee that the site has declared in this run; empty if it ever joined without one
      * @param masksEnd offset after the last mask in use, in the site's mask topic
      */
     public record MemberChange(
@@ -77,11 +77,11 @@ public record FoldRecord(
 
     /** Status of a site. */
     public enum Status {
-        /** Receives batches and has a share π of the objective. */
+        /** The site receives batches and has a share π of the objective. */
         JOINED,
-        /** Has paused or left, or was excluded by the centre. It may rejoin. */
+        /** The site has paused, left, or been excluded by the centre. It may rejoin. */
         LEFT,
-        /** Sent too many faulty records and is excluded for the rest of the run. */
+        /** The site sent too many faulty records and is excluded for the rest of the run. */
         SUSPENDED
     }
 }

@@ -19,7 +19,7 @@ public record GeneratorVersion(int epoch, long step) {
         }
     }
 
-    /** Steps from an earlier version of the same epoch to this one; negative if it is later. */
+    /** Returns the steps from {@code earlier} (of the same epoch) to this version; negative if that one is later. */
     public long stepsSince(GeneratorVersion earlier) {
         return step - earlier.step;
     }

@@ -3,8 +3,8 @@ package org.asyndgan.core.protocol;
 /**
  * The mask and orientation used for one synthetic image.
  *
- * @param mask id under which its site published it
- * @param flip element of the dihedral group of the square applied to it, 0 (none) … 7
+ * @param mask the id under which the site published the mask
+ * @param flip element of the dihedral group of the square applied to the mask, 0 (none) … 7
  */
 public record MaskUse(String mask, int flip) {
 

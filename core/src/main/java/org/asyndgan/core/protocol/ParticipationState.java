@@ -18,10 +18,10 @@ public enum ParticipationState {
     /** The run is outside the site's policy, does not fit its data, or was declined by someone at the site. */
     DECLINED,
 
-    /** The site has shared its masks and answers batches. This is the only state in which it does. */
+    /** The site has shared its masks and answers batches. It answers batches in no other state. */
     JOINED,
 
-    /** The site takes part in no run until someone there resumes it. */
+    /** The site takes part in no run until an operator resumes it. */
     PAUSED,
 
     /** The site's privacy budget allows no further answer in this run. */
@@ -30,7 +30,7 @@ public enum ParticipationState {
     /** The site has abandoned the run after an error that would recur. */
     FAILED,
 
-    /** The site works on another run, or was shut down on its page. */
+    /** The site is working on another run, or was shut down from its web page. */
     LEFT;
 
     /** The states that may follow this one. A state with successors may also be repeated with another reason. */
@@ -50,7 +50,7 @@ public enum ParticipationState {
         return successors().isEmpty();
     }
 
-    /** Whether the site is expected to take part later without a change of its decision, settings or files. */
+    /** Whether the site may still take part without any change to its decision, settings or files. */
     public boolean mayTakePart() {
         return this != DECLINED && !isTerminal();
     }

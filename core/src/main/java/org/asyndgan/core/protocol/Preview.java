@@ -26,7 +26,7 @@ public record Preview(GeneratorVersion generatedBy, int probe, SiteId site, Labe
         }
     }
 
-    /** The record's key: the latest record of a probe and step is kept. */
+    /** Returns the record key, which identifies the probe and the step. */
     public String key() {
         return probe + "@" + generatedBy.step();
     }

@@ -9,9 +9,9 @@ import java.util.Optional;
  *
  * <p>Adjacency is zero-out: one unit's contribution is replaced by zero. Masks and the number of units are public.
  *
- * @param unit what is protected, {@code image} or {@code patient}
+ * @param unit the unit of privacy, {@code image} or {@code patient}
  * @param units number of units at the site, at least 1
- * @param epsilon the site's limit on ε over all runs on its images; infinite if it has set none
+ * @param epsilon the site's limit on ε over all runs on its images; infinite if there is no limit
  * @param delta δ, in (0, 1)
  * @param noise σ, the noise multiplier (standard deviation divided by the clipping norm)
  * @param rate q, sampling probability per unit and step, in (0, 1]
@@ -32,13 +32,13 @@ public record PrivacyStatement(
         }
     }
 
-    /** The bound that holds under both statements; empty if either is. A per-patient bound also holds per image. */
+    /** Returns the weaker bound, or empty if either is empty. A per-patient bound also holds per image. */
     public static Optional<PrivacyStatement> weaker(Optional<PrivacyStatement> one, Optional<PrivacyStatement> other) {
         return one.flatMap(a -> other.map(b -> a.epsilon > b.epsilon ? a.covering(b) : b.covering(a)));
     }
 
     /**
-     * The bound for a result of two runs; empty if a run has none, or if δ reaches 1.
+     * Returns the bound for training in two consecutive runs; empty if either run has no bound or δ reaches 1.
      *
      * <p>ε and δ add up (basic composition). The larger bound would suffice if each patient were in one ledger for both
      * runs, but only the sites know that. The sum holds in either case.
@@ -73,7 +73,7 @@ public record PrivacyStatement(
         return bound() + String.format(Locale.ROOT, ", %.2f spent", spent);
     }
 
-    /** Like {@link #description}, without the spent ε. */
+    /** Returns the same text as {@link #description}, but without the spent ε. */
     public String bound() {
         String bound = Double.isInfinite(epsilon) ? "no bound on epsilon" : "epsilon " + trimmed(epsilon);
         return bound + " at delta " + delta + " by " + unit + " (" + ADJACENCY + ")";

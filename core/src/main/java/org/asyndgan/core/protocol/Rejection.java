@@ -12,7 +12,7 @@ public record Rejection(Kind kind, String reason) {
 
     /** Categories of rejection, few enough to serve as a metric label. */
     public enum Kind {
-        /** A category from a later version. */
+        /** A category introduced by a later version of this software. */
         UNKNOWN,
         /** The gradient is more than {@code max-staleness} steps late. */
         STALE,
@@ -24,11 +24,11 @@ public record Rejection(Kind kind, String reason) {
         REFUSED,
         /** The site has left or is suspended. */
         MEMBERSHIP,
-        /** The content contradicts the run: shape, version, mask id, norm, a value that is not finite. */
+        /** The content is invalid for the run: a wrong shape, version, mask id or norm, or a non-finite value. */
         FAULTY,
         /** The record cannot be decoded or is not a valid message for this run. */
         INVALID,
-        /** The site has written more to a topic than the generator reads. */
+        /** The site has exceeded the number of records that the generator reads from a topic. */
         OVER_BUDGET;
 
         /** The name used in metrics, events and messages, such as {@code not_open}. */

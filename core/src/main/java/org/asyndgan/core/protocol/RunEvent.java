@@ -9,8 +9,8 @@ import java.util.TreeMap;
  * A monitoring event for dashboards. It does not affect training.
  *
  * @param source {@code generator}, {@code segmenter} or {@code site/NAME}
- * @param at wall clock of the source
- * @param type such as {@code stepped}; the telemetry class of each worker lists its own
+ * @param at wall-clock time at the source
+ * @param type the event type, such as {@code stepped}; the telemetry class of each worker lists its types
  * @param step the generator step that the event belongs to
  * @param values numbers by name, such as {@code adversarialLoss.mercy}
  */

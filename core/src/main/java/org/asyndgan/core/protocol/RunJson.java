@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Converts {@link RunSettings} to and from JSON, strictly: the text may come from another organisation. */
+/** Converts {@link RunSettings} to and from JSON. Parsing is strict, because the text may be untrusted. */
 final class RunJson {
 
     private static final int MAX_CHARACTERS = 16_384;

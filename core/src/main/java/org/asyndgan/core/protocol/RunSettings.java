@@ -75,8 +75,8 @@ public record RunSettings(
     /**
      * Parses a run file. Missing settings take their default values.
      *
-     * @throws IllegalArgumentException if it is not a JSON object of at most 16,384 characters, or as
-     *     {@link #with(Map)}
+     * @throws IllegalArgumentException if the text is not a JSON object of at most 16,384 characters, or if
+     *     {@link #with(Map)} rejects its values
      */
     public static RunSettings fromJson(String json) {
         return DEFAULT.with(valuesIn(json));
@@ -132,7 +132,7 @@ public record RunSettings(
         return new LearningRate(segmentation.learningRate(), 0, 0.9);
     }
 
-    /** Images per generator forward pass: up to 32 and up to 32 × 64 × 64 pixels, but at least one batch. */
+    /** Returns the images per generator forward pass: at most 32 (and 32 × 64 × 64 pixels), but at least one batch. */
     public int rowsPerPass() {
         return Math.max(batchSize, Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (image.size() * image.size())));
     }

@@ -8,9 +8,9 @@ import org.asyndgan.base.ErrorCode;
  *
  * @param sites number of sites that the generator was trained with, at least 1
  * @param morphed true if all sites shared morphed masks
- * @param sitesWithoutAlarm whose copy check was on throughout the run and raised no alarm
- * @param sitesWithAlarm whose copy check raised an alarm; at the remaining sites it was off for all or part of the run
- * @param privacy the bound for all of the generator's training, including its initial weights; empty if none
+ * @param sitesWithoutAlarm number of sites whose copy check was on throughout the run and raised no alarm
+ * @param sitesWithAlarm number of sites whose check raised an alarm; the remaining sites had it off at some point
+ * @param privacy the bound for all of the generator's training, including its initial weights; empty if absent
  * @param initialWeights provenance of the initial weights; empty if they were random
  */
 public record SampleOrigin(

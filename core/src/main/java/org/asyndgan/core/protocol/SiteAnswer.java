@@ -1,6 +1,6 @@
 package org.asyndgan.core.protocol;
 
-/** A site's one answer to a batch. It closes that batch and all earlier ones of the site. */
+/** A site's single answer to a batch. It closes that batch and all of the site's earlier batches. */
 public sealed interface SiteAnswer permits SiteGradient, SiteRefusal {
 
     BatchId batch();

@@ -5,7 +5,7 @@ import org.asyndgan.base.FloatTensor;
 /**
  * A site's answer to one {@link SyntheticBatch}.
  *
- * @param generatedBy the weights that generated it
+ * @param generatedBy the weights that generated the batch
  * @param gradient ∂L_j/∂ŷ, with the loss averaged over B and the patches; shape [B, C, H, W]
  */
 public record SiteGradient(BatchId batch, GeneratorVersion generatedBy, FloatTensor gradient, SiteReport report)

@@ -5,7 +5,7 @@ import org.asyndgan.imaging.dataset.SiteName;
 /**
  * The name of a site, such as {@code st-mary}: part of topic names and record keys.
  *
- * @param slug lower-case letters, digits, '-' and '_', at most 60, starting with a letter or digit
+ * @param slug lower-case letters, digits, '-' and '_', at most 60 characters, starting with a letter or digit
  */
 public record SiteId(String slug) implements Comparable<SiteId> {
 

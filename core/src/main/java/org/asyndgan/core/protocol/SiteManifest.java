@@ -5,10 +5,10 @@ import java.util.Optional;
 /**
  * A site's state in a run and, once it has joined, a summary of its data. A joining site sends it after its masks.
  *
- * @param session random, new at each start of the site's worker
+ * @param session a random id, regenerated whenever the site's worker starts
  * @param images n_j, real training images at the site; 1 … {@code masks}, or 0 in a {@link #stateOnly} manifest
  * @param morphed true if no shared mask is a patient's own
- * @param copyCheck its status since the site last joined
+ * @param copyCheck the status of the copy check since the site last joined
  * @param privacy the differential privacy of its discriminator, if any
  */
 public record SiteManifest(
@@ -29,7 +29,7 @@ public record SiteManifest(
         }
     }
 
-    /** A manifest without information on the site's data or settings. A site sends nothing else before approval. */
+    /** Creates a manifest that omits the site's data and settings. Before approval, a site sends only this kind. */
     public static SiteManifest stateOnly(SiteId site, String session, Participation participation) {
         return new SiteManifest(site, session, participation, 0, 0, false, CopyCheckStatus.OFF, Optional.empty());
     }

@@ -5,9 +5,9 @@ import java.util.TreeMap;
 
 /** The weighting of sites: the mixture weights π in the paper's objective. */
 public enum SiteWeighting {
-    /** π_j = n_j / N, the share of real images: the paper's mixture. */
+    /** π_j = n_j / N, the site's share of all real images, as in the paper. */
     IMAGES,
-    /** π_j = 1 / number of sites: the reference code's choice. */
+    /** π_j = 1 / number of sites, as in the paper's reference implementation. */
     EQUAL;
 
     /**

@@ -35,7 +35,7 @@ public record WeightsOrigin(
         return new WeightsOrigin(true, 1, sites, steps, morphed, privacy.orElse(null));
     }
 
-    /** The origin of these weights after further training. Privacy bounds add up: {@link PrivacyStatement#composed}. */
+    /** Returns the origin after further training. Privacy bounds add up; see {@link PrivacyStatement#composed}. */
     public WeightsOrigin then(WeightsOrigin later) {
         return new WeightsOrigin(
                 complete && later.complete,

@@ -16,7 +16,7 @@ public final class AveragedPrediction {
     private final Network network;
     private final List<Dihedral> flips;
 
-    /** Averages over the given flips: at least one, and none with a transposition. */
+    /** Creates a predictor that averages over the given flips. At least one is required, and none may transpose. */
     public AveragedPrediction(Network network, List<Dihedral> flips) {
         this.network = network;
         this.flips = List.copyOf(flips);

@@ -7,7 +7,7 @@ final class Intensities {
 
     private Intensities() {}
 
-    /** Gamma correction. */
+    /** Applies gamma correction. */
     static void raise(float[] values, double gamma) {
         for (int i = 0; i < values.length; i++) {
             double unit = Math.max(0, (values[i] + 1) / 2);

@@ -14,9 +14,9 @@ import org.asyndgan.imaging.image.Warp;
 /**
  * Random geometric and intensity augmentation of a sample. Each kind has a magnitude and a probability.
  *
- * <p>The kinds, probabilities and order follow nnU-Net (Isensee et al. 2021). A shift is added, because whole images
- * are not randomly cropped like its patches. Geometric transforms form one {@link Warp} of image and labels; the others
- * leave the labels unchanged.
+ * <p>The kinds, probabilities and order follow nnU-Net (Isensee et al. 2021). A shift is added, because whole images,
+ * unlike nnU-Net's patches, are not randomly cropped. Geometric transforms form one {@link Warp} of image and labels;
+ * the others leave the labels unchanged.
  *
  * @param changes the transforms by kind; absent kinds are never applied
  */
@@ -36,7 +36,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
             Kind.BLUR, new Change(1, 0.2),
             Kind.LOW_RESOLUTION, new Change(2, 0.15)));
 
-    /** Shift and gamma only. Beat {@link #STANDARD} on real images at 14,400 samples (docs/experiments.md). */
+    /** Shift and gamma only. Outperformed {@link #STANDARD} on real images at 14,400 samples (docs/experiments.md). */
     public static final SampleAugmentation LIGHT =
             new SampleAugmentation(Map.of(Kind.SHIFT, new Change(0.08, 0.5), Kind.GAMMA, new Change(0.25, 1)));
 

@@ -20,7 +20,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
  *
  * @param trainingBySite {@code image.views} patches per training image, quantised to 8 bits like synthetic images
  * @param validation samples for model selection; empty unless a manifest lists some
- * @param trainingHash changes with the training images; never published
+ * @param trainingHash a hash of the training images; never published
  */
 public record SegmentationData(
         Map<String, List<TrainingSample>> trainingBySite,

@@ -96,7 +96,7 @@ public final class SegmentationTraining implements AutoCloseable {
         samples = List.copyOf(all);
     }
 
-    /** The paper's "AsynDGAN + real": repeats real samples to make up about half the data. One list may be empty. */
+    /** Sets up the paper's "AsynDGAN + real": real samples are repeated to about half the data. A list may be empty. */
     public void learnFrom(List<TrainingSample> synthetic, List<TrainingSample> real) {
         List<TrainingSample> all = new ArrayList<>(synthetic);
         int repeats = real.isEmpty() ? 0 : Math.max(1, Math.round((float) synthetic.size() / real.size()));
@@ -180,7 +180,7 @@ public final class SegmentationTraining implements AutoCloseable {
         return step >= run.segmentation().steps();
     }
 
-    /** Mean Dice in [0, 1] on the validation samples, if the last step has scored them. */
+    /** Returns the mean validation Dice in [0, 1]; empty unless the last step ran a validation. */
     public OptionalDouble validationDice() {
         return validationDice;
     }

@@ -26,7 +26,7 @@ public final class TiledPrediction {
     /**
      * The most likely class of every pixel.
      *
-     * @param image [C, H, W], H and W at least the windows' side
+     * @param image [C, H, W], where H and W are at least the window size
      */
     public LabelMap of(FloatTensor image) {
         int height = image.dim(1);

@@ -14,23 +14,23 @@ import org.asyndgan.imaging.metric.SegmentationScore;
 /**
  * The score of one U-Net on the {@linkplain TestSet test samples}.
  *
- * @param name its training data: {@link #ASYNDGAN}, {@link #REAL_ALL}, or {@link #REAL} or {@link #BOTH} and a site
+ * @param name the training data: {@link #ASYNDGAN}, {@link #REAL_ALL}, {@link #REAL} + site, or {@link #BOTH} + site
  * @param pairs number of training samples
- * @param score on all test samples
- * @param sites on the test samples of each site, by name
+ * @param score the score on all test samples
+ * @param sites the score on each site's test samples, by site name
  */
 public record UNetScore(String name, int pairs, SegmentationScore score, Map<String, SegmentationScore> sites) {
 
-    /** Synthetic images alone. */
+    /** The name of the U-Net trained on synthetic images only. */
     public static final String ASYNDGAN = "asyndgan";
 
-    /** The pooled real images of all sites: the upper bound. */
+    /** The name of the U-Net trained on the pooled real images of all sites, which is the upper bound. */
     public static final String REAL_ALL = "real-all";
 
-    /** Prefix: the real images of one site. */
+    /** The name prefix of a U-Net trained on the real images of one site. */
     public static final String REAL = "real-";
 
-    /** Prefix: synthetic images and the real ones of one site. */
+    /** The name prefix of a U-Net trained on synthetic images and one site's real images. */
     public static final String BOTH = ASYNDGAN + "+" + REAL;
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
@@ -48,7 +48,7 @@ public record UNetScore(String name, int pairs, SegmentationScore score, Map<Str
         AtomicFile.write(file, fresh -> Files.write(fresh, JSON.writeValueAsBytes(this)));
     }
 
-    /** Mean over the classes, in [0, 1]. */
+    /** Returns the Dice score averaged over the classes, in [0, 1]. */
     public double dice() {
         return score.dice();
     }

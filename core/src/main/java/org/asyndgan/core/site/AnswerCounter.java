@@ -62,13 +62,13 @@ public final class AnswerCounter {
         return count;
     }
 
-    /** Returns whether a different gradient was already sent under this number, so that the log has been changed. */
+    /** Whether a different gradient was already sent under this number, which means that the log was modified. */
     boolean conflictsWith(SiteGradient answer) {
         long number = answer.report().discriminatorSteps();
         return number < count || (number == count && answer.gradient().hashCode() != lastHash);
     }
 
-    /** Counts a gradient before it is sent, unless it repeats the latest one, which may not have arrived. */
+    /** Counts a gradient before it is sent. Resending the latest gradient, which may have been lost, is not counted. */
     void add(SiteGradient answer) {
         long number = answer.report().discriminatorSteps();
         int hash = answer.gradient().hashCode();

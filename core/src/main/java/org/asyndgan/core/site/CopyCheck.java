@@ -22,8 +22,8 @@ import org.asyndgan.imaging.image.Dihedral;
  *
  * <p>Every synthetic image is compared with every real view by its {@link ImageSketch}, under the run's symmetries and
  * mirroring, and shifted by up to 3/64 of its side. The closest views, and the view that belongs to the image's own
- * mask, are then compared by their correlation beyond the mask ({@link ImageDetail}). Nothing is sampled, so there is
- * no gap that the centre could predict.
+ * mask, are then compared by correlating the detail that the mask does not explain ({@link ImageDetail}). Nothing is
+ * sampled, so there is no gap that the centre could predict.
  *
  * <p>Thresholds are calibrated on r, the correlation that one in ten real images reaches with its nearest neighbour
  * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2 or above. An honest generator
@@ -52,7 +52,7 @@ public final class CopyCheck {
     private static final int UNNAMED_GROUPS = 8;
     private static final int CANDIDATES = 3;
 
-    /** Other views are candidates only above this fraction of the similarity to the view of the image's own mask. */
+    /** Another view is a candidate only if its similarity exceeds this fraction of that of the image's own view. */
     private static final double RIVAL = 0.8;
 
     /** Number of poses tried per candidate; sketches often confuse a nearly symmetric image with its mirror image. */
@@ -61,7 +61,7 @@ public final class CopyCheck {
     /** Each cache entry takes about 60 kB. */
     private static final int CACHED_DETAILS = 256;
 
-    /** Shifts of the sketches along each axis; {@link ImageDetail} searches the pixels between and beside them. */
+    /** Shifts applied to the sketches along each axis. {@link ImageDetail} then searches the adjacent pixel offsets. */
     private static final List<Integer> SHIFTS = List.of(0, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
 
     private final Mode mode;
@@ -72,7 +72,7 @@ public final class CopyCheck {
     private final double copyThreshold;
     private final double resemblanceThreshold;
 
-    /** Number of similar images per mask. Counts are halved after every n checked images, for n masks. */
+    /** Number of similar images per mask. With n masks, the counts are halved after every n checked images. */
     private final Map<String, Integer> resemblances = new HashMap<>();
 
     private long images;
@@ -86,7 +86,7 @@ public final class CopyCheck {
         this.masks = masks;
         List<List<String>> ids = masks.idsOfCases();
         for (int image = 0; image < ids.size(); image++) {
-            // Neighbouring files are often slices of one patient, so unnamed images are grouped in file order.
+            // Neighbouring files are often slices of one patient, so without patient ids group them in file order.
             String patient = patients.isEmpty()
                     ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
                     : patients.get(image);
@@ -107,7 +107,7 @@ public final class CopyCheck {
     /**
      * Indexes the real images and derives the thresholds from them, in time and memory linear in the number of masks.
      *
-     * @param patients the patient of each training image, in the order of the data set; empty if they are not named
+     * @param patients the patient of each training image, in data set order; empty if the patients are unknown
      * @return empty if the mode is {@link Mode#OFF}
      */
     public static Optional<CopyCheck> of(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
@@ -169,12 +169,12 @@ public final class CopyCheck {
         return alarms == 0 ? CopyCheckStatus.NO_ALARM : CopyCheckStatus.ALARM;
     }
 
-    /** What this instance has checked so far. */
+    /** Returns the results of all checks that this instance has made so far. */
     public Summary summary() {
         return new Summary(images, alarms, closest, copyThreshold);
     }
 
-    /** Correlates an image with the view of its own mask and with the nearest other views of similar closeness. */
+    /** Correlates an image with the view of its own mask and with the closest competing views. */
     private List<Match> matches(GreyGrid image, List<View> among, String ownMask) {
         List<Pose> poses = poses(image);
         List<Candidate> candidates = among.stream()
@@ -258,7 +258,7 @@ public final class CopyCheck {
      * A real image that is being copied. None of this may leave the site.
      *
      * @param image index among the site's training images
-     * @param correlation beyond the mask, from {@code threshold} to 1
+     * @param correlation the correlation of the detail that the mask does not explain, from {@code threshold} to 1
      */
     public record Alarm(Kind kind, int image, double correlation, double threshold) {}
 
@@ -268,7 +268,7 @@ public final class CopyCheck {
      * @param images synthetic images checked
      * @param alarms batches that raised an alarm
      * @param closest highest correlation of a synthetic image with a real one, in [0, 1]
-     * @param threshold correlation from which a single image is a copy
+     * @param threshold correlation at or above which a single image counts as a copy
      */
     public record Summary(long images, long alarms, double closest, double threshold) {}
 

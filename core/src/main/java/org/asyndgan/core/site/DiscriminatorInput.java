@@ -47,12 +47,12 @@ public final class DiscriminatorInput {
         return new DiscriminatorInput(run, changed, changes);
     }
 
-    /** x, one-hot, [B, K, H, W]. */
+    /** Returns the one-hot masks x, with shape [B, K, H, W]. */
     public FloatTensor masks() {
         return masks;
     }
 
-    /** Masks and images, [B, K + C, H, W]; for a segmenting D only the images, [B, C, H, W]. */
+    /** Returns D's input: masks and images, [B, K + C, H, W], or only images, [B, C, H, W], if D is a segmenter. */
     public FloatTensor tensor() {
         return tensor;
     }

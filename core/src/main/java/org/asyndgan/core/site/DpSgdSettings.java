@@ -18,7 +18,7 @@ import org.asyndgan.core.protocol.PrivacyStatement;
  * @param expected expected number of units per step, B; the noisy sum is divided by this constant
  * @param noise σ, standard deviation of the noise; each unit's gradient is clipped to norm 1
  * @param epsilon the budget of all runs on these images
- * @param delta δ of that budget
+ * @param delta the δ of the budget
  */
 public record DpSgdSettings(
         String unit, List<List<Integer>> units, int expected, double noise, double epsilon, double delta) {

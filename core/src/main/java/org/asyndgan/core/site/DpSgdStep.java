@@ -37,7 +37,7 @@ final class DpSgdStep {
     private static final int GRID = 1024;
     private static final int CHUNK = 1 << 14;
 
-    /** Cost of one Gaussian sample, in elements of a simple loop. */
+    /** Approximate cost of one Gaussian sample, measured in iterations of a simple loop. */
     private static final long WORK_OF_NOISE = 100;
 
     private final RunSettings run;

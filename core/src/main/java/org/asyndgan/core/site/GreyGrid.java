@@ -13,7 +13,7 @@ final class GreyGrid {
 
     private static final int PADDED = SIDE + 2 * MAX_SHIFT;
 
-    /** The pixels, padded by replicating the edge {@link #MAX_SHIFT} times. */
+    /** The pixels, padded on each side with {@link #MAX_SHIFT} copies of the edge pixel. */
     private final float[] padded = new float[PADDED * PADDED];
 
     private GreyGrid(float[] pixels) {
@@ -46,12 +46,12 @@ final class GreyGrid {
         return new GreyGrid(pixels);
     }
 
-    /** The nearest valid row or column. */
+    /** Clamps a row or column index to the grid. */
     static int inside(int index) {
         return Math.max(0, Math.min(SIDE - 1, index));
     }
 
-    /** The image, first {@link #shifted} and then flipped or rotated. */
+    /** Returns the image after applying {@link #shifted} and then the flip or rotation. */
     GreyGrid posed(int top, int left, Dihedral symmetry) {
         return new GreyGrid(symmetry.of(FloatTensor.adopt(shifted(top, left), 1, SIDE, SIDE))
                 .toArray());

@@ -18,30 +18,30 @@ import org.asyndgan.imaging.image.LabelMap;
  */
 final class ImageDetail {
 
-    /** Pixels that are farther from a border share one region. */
+    /** All pixels farther than this from a class border share one region. */
     private static final int MAX_DEPTH = 7;
 
     /** Border pixels are grouped by how many of their 8 neighbours are in other classes, the rest by depth. */
     private static final int REGIONS_PER_BORDER = 8 + MAX_DEPTH + 1;
 
-    /** Detail with a lower root mean square, a tenth of a grey level, is rounding noise. */
+    /** Detail whose root mean square is below this value (a tenth of a grey level) is treated as rounding noise. */
     private static final double MIN_DETAIL = 0.1 / 127.5;
 
-    /** Pixels along the image's edge that have no weight, because a shifted copy lacks them. */
+    /** Width of the margin that is ignored, because a shifted copy does not contain those pixels. */
     private static final int BORDER = 3;
 
     private final short[] regions;
     private final int[] regionSizes;
 
-    /** The halved and high-pass filtered image, including what the mask shows; other images are aligned with it. */
+    /** The half-size, high-pass filtered image, with the mask's structure retained. Used to align other images. */
     private final float[] edges;
 
-    /** The filter's response to the regions' means, of norm 1 or 0. */
+    /** The filter's response to the region means, normalised to unit length unless it is zero. */
     private final float[] maskResponse;
 
     private final float[] weights = new float[SIDE * SIDE];
 
-    /** The weighted detail, of norm 1; 0 if the image shows nothing beyond its mask. */
+    /** The weighted detail, normalised to unit length; zero if the mask explains the whole image. */
     private final float[] detail;
 
     ImageDetail(TrainingSample real) {
@@ -66,7 +66,7 @@ final class ImageDetail {
         detail = normalised(product(weights, unweighted));
     }
 
-    /** The absolute correlation beyond the mask, in [0, 1], for the best pose and shift of up to one pixel. */
+    /** Returns the absolute correlation of the detail, in [0, 1], maximised over poses and one-pixel shifts. */
     double correlation(List<GreyGrid> poses) {
         float[] aligned = {};
         double best = -1;
@@ -113,7 +113,7 @@ final class ImageDetail {
         return minus(new float[vector.length], norm < 1e-3 ? 0 : (float) (-1 / norm), vector);
     }
 
-    /** a − factor · b. */
+    /** Returns a − factor · b. */
     private static float[] minus(float[] a, float factor, float[] b) {
         float[] difference = new float[a.length];
         for (int i = 0; i < a.length; i++) {

@@ -12,10 +12,10 @@ final class ImageSketch {
     private static final int SIDE = GreyGrid.SIDE / 4;
     private static final int WORDS = SIDE * SIDE / Long.SIZE;
 
-    /** Cells within this fraction of the root mean square contrast count as flat. */
+    /** A cell counts as flat if its contrast is at most this fraction of the root mean square contrast. */
     private static final double DEAD_ZONE = 0.25;
 
-    /** Bit sets: first the cells that differ from their surroundings, then those that are brighter. */
+    /** Two bit sets: the cells that differ from their surroundings, followed by the cells that are brighter. */
     private final long[] bits = new long[2 * WORDS];
 
     private final float inverseNorm;
@@ -40,7 +40,7 @@ final class ImageSketch {
         return FloatTensor.adopt(GreyGrid.highPass(means, SIDE), 1, SIDE, SIDE);
     }
 
-    /** The absolute cosine of the two sketches as vectors of -1, 0 and 1; in [0, 1]. */
+    /** Returns the absolute cosine similarity, in [0, 1], treating both sketches as vectors of -1, 0 and 1. */
     float similarity(ImageSketch other) {
         int dot = 0;
         for (int word = 0; word < WORDS; word++) {

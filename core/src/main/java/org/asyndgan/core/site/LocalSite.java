@@ -60,7 +60,7 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
     /**
      * Derives a run's secret random generator. A site never joins two runs of the same name, so streams never repeat.
      *
-     * <p>A simulated site has no real secret. Its generator depends only on the seed, so results are reproducible.
+     * <p>A simulated site has no real secret. Its random numbers depend only on the seed, for reproducibility.
      */
     private static KeyedRandom keyedRandomOf(RunSettings run, SiteId site, byte[] secret) {
         String identity = isSimulated(run, site, secret) ? "" : run.name() + " " + run.seed();
@@ -74,7 +74,7 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
         return secret;
     }
 
-    /** Returns whether a secret is the public one of {@link #secretOf}. */
+    /** Returns whether a secret is the publicly computable one that {@link #secretOf} derives. */
     static boolean isSimulated(RunSettings run, SiteId site, byte[] secret) {
         return Arrays.equals(secret, secretOf(run.seed(), site));
     }

@@ -21,7 +21,7 @@ public interface PrivacyAccount {
      * Checks that a step from before a restart was charged.
      *
      * @param steps the step's number, from 1
-     * @throws RuntimeException if it was not: the account is older than the site's state
+     * @throws RuntimeException if the step was not charged, which means that the account is older than the site's state
      */
     void requirePaid(InputHashChain history, long steps);
 

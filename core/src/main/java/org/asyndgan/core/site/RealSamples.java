@@ -19,7 +19,7 @@ public interface RealSamples {
     List<TrainingSample> at(long step);
 
     /**
-     * Selects {@code batchSize} samples per step, uniformly and without replacement while any are left.
+     * Selects {@code batchSize} samples per step, uniformly and without replacement until all have been used.
      *
      * @param keyedRandom the site's secret generator for this run, so that no one else can predict the selection
      */
@@ -39,7 +39,7 @@ public interface RealSamples {
         };
     }
 
-    /** Returns a mask's real sample in a random one of the run's orientations, augmented if enabled. */
+    /** Returns a mask's real sample in a random orientation that the run allows, augmented if enabled. */
     static TrainingSample augmented(RunSettings run, SharedMasks masks, String mask, SplittableRandom random) {
         TrainingSample sample = masks.sample(
                 new MaskUse(mask, run.image().symmetry().sample(random).element()));

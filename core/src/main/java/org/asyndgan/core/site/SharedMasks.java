@@ -47,7 +47,7 @@ public final class SharedMasks {
     /**
      * Assigns an id to each view of the training cases.
      *
-     * @param dataset without augmentation of its own: each use chooses its symmetry
+     * @param dataset the data set, without augmentation, because each use of a mask chooses its own orientation
      * @param source the kind of masks; morphed masks have different ids
      * @param secret known to this site alone, at least 16 bytes
      * @param viewsPerCase masks shared per training case: 1 for whole images, more for cropped patches
@@ -69,7 +69,7 @@ public final class SharedMasks {
         }
     }
 
-    /** Returns the masks that a site shares. Crops are secret, so that no run seed can isolate one image. */
+    /** Returns the masks that a site shares. Crop positions are secret, so no run seed can single out an image. */
     public static SharedMasks of(RunSettings run, SiteDataset dataset, MaskSource source, byte[] secret) {
         SiteId site = new SiteId(dataset.site());
         long seed = LocalSite.isSimulated(run, site, secret)
@@ -112,7 +112,7 @@ public final class SharedMasks {
         return new SiteManifest(site, session, participation, images(), count(), morph.isPresent(), copyCheck, privacy);
     }
 
-    /** A hash of the masks' ids and of all real samples, in hexadecimal. It stays at the site. */
+    /** Returns a hexadecimal hash of the mask ids and all real samples. The hash never leaves the site. */
     public String fingerprint() {
         return id(dataset.fingerprint(), String.join("", ids()).getBytes(StandardCharsets.US_ASCII), count());
     }

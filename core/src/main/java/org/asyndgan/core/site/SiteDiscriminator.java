@@ -46,7 +46,7 @@ public final class SiteDiscriminator {
     /** The minimum learning rate, regardless of the run file, so that D keeps changing while it is queried. */
     public static final double MIN_LEARNING_RATE = 1e-4;
 
-    /** Allows for batches that are open at the end of a run, and for steps that a generator has lost. */
+    /** Extra answers allowed for batches still open at the end of a run, and for steps that the generator lost. */
     private static final int SPARE_ANSWERS = 64;
 
     private final RunSettings run;
@@ -71,8 +71,8 @@ public final class SiteDiscriminator {
     /**
      * Creates a discriminator from its parts; see {@link LocalSite}.
      *
-     * @param network with its initial weights; takes a {@link DiscriminatorInput}
-     * @param account charged per step under differential privacy, which ignores {@code realSamples} and {@code warmUp}
+     * @param network the network with its initial weights; its input is a {@link DiscriminatorInput}
+     * @param account enables differential privacy, in which case {@code realSamples} and {@code warmUp} are ignored
      */
     public SiteDiscriminator(
             RunSettings run,
@@ -156,7 +156,7 @@ public final class SiteDiscriminator {
         warmUp();
     }
 
-    /** Precomputes the real half of the next step while waiting for a batch. Not with DP-SGD, which charges first. */
+    /** Precomputes the real half of the next step while idle. Skipped under DP-SGD, which must charge a step first. */
     void learnAhead() {
         if (privacy.isEmpty() && ahead.isEmpty() && steps > 0) {
             ahead = Optional.of(learnReal());
@@ -217,14 +217,14 @@ public final class SiteDiscriminator {
     /**
      * Charges the answer to a batch to the privacy budget, if there is one.
      *
-     * @param wasAnswered true if it was answered before a restart: then it must have been charged already
+     * @param wasAnswered true if the batch was answered before a restart, and so must already be charged
      * @return false if the budget does not allow the answer
      */
     boolean pay(SyntheticBatch batch, boolean wasAnswered) {
         return privacy.isEmpty() || faultOf(batch).isPresent() || privacy.get().pay(batch, wasAnswered);
     }
 
-    /** The site's differential privacy and how much of it is spent; empty if it has none. */
+    /** Returns the site's privacy guarantee and spent budget; empty if it does not use differential privacy. */
     public Optional<PrivacyStatement> privacy() {
         return privacy.map(DpSgdStep::statement);
     }

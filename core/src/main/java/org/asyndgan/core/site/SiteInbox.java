@@ -30,7 +30,7 @@ public interface SiteInbox {
     /**
      * Retention has deleted batches before they were read.
      *
-     * @param offset the last one that was deleted
+     * @param offset the offset of the last deleted batch
      */
     record Missed(long offset) implements Delivery {}
 }

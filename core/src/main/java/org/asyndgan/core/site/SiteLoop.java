@@ -39,7 +39,7 @@ public final class SiteLoop {
     /** The next offset to read. */
     private long position;
 
-    /** The position up to which the log held answers at start-up. */
+    /** The batches before this position had already been answered at start-up. */
     private long answered;
 
     private long replayed;
@@ -47,7 +47,7 @@ public final class SiteLoop {
     /**
      * Creates a loop; call {@link #recover} before polling.
      *
-     * @param session random, new at each start of the worker
+     * @param session a random id, regenerated whenever the worker starts
      * @param sendsRealScores whether losses and scores of real images, and computing times, leave the site
      * @param nanoTime monotonic clock, used only to measure computing times
      * @throws IllegalArgumentException if real scores or the copy check are combined with differential privacy
@@ -132,7 +132,7 @@ public final class SiteLoop {
      * Pauses if a new batch raises an alarm, unless alarms are only reported.
      *
      * <p>The batch is then refused, so that it cannot pause the site again. The pause is published first, so that a
-     * crash cannot lose it, and the snapshot keeps a replay from training on the batch.
+     * crash cannot lose it, and the snapshot prevents a replay from training on the batch.
      */
     private boolean passesCopyCheck(SiteInbox.Received received) {
         if (copyCheck.isEmpty() || !discriminator.accepts(received.batch())) {
@@ -167,7 +167,7 @@ public final class SiteLoop {
         long start = nanoTime.getAsLong();
         SiteAnswer answer = answerOrLeave(received.batch());
         if (answer instanceof SiteGradient gradient && (!wasAnswered || discriminator.answers() >= sent.count())) {
-            // With DP-SGD the ledger charges for a different history, so there is nothing to prevent.
+            // DP-SGD needs no such check, because the ledger charges again for a step with a different history.
             if (discriminator.privacy().isEmpty() && sent.conflictsWith(gradient)) {
                 observer.rewound(sent.count());
                 discriminator.skipTo(sent.count());
@@ -190,7 +190,7 @@ public final class SiteLoop {
         }
     }
 
-    /** Answers a batch. If D diverges or hits its limit, reports failure without saving, so the run can continue. */
+    /** Answers a batch. If D diverges or hits its limit, the site fails without saving and the run continues. */
     private SiteAnswer answerOrLeave(SyntheticBatch batch) {
         try {
             return discriminator.answer(batch);
@@ -228,7 +228,7 @@ public final class SiteLoop {
     /**
      * Saves the state and asks the generator to continue without this site. Nothing is answered until {@link #rejoin}.
      *
-     * @param next any state except JOINED. The site's worker keeps PAUSED until an operator resumes it
+     * @param next any state except JOINED. The site's worker stays PAUSED until an operator resumes it
      */
     public void leave(Participation next) {
         snapshot();

@@ -8,8 +8,8 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 
 /**
- * The local training of a discriminator before its first answer, so that no queried weights depend on only a few
- * images.
+ * The local training of a discriminator before its first answer, so that the generator never queries weights that were
+ * trained on only a few images.
  *
  * <p>Distorted copies of the real images stand in for synthetic ones. They resemble the output of an untrained
  * generator: each pixel is moved towards the mean of its class, each channel is shifted, and noise is added.
@@ -19,7 +19,7 @@ import org.asyndgan.imaging.image.EightBit;
  */
 public record WarmUp(int steps, LongFunction<RandomGenerator> random) {
 
-    /** The number of steps at every site without differential privacy. */
+    /** The number of warm-up steps at a site that does not use differential privacy. */
     public static final int STEPS = 200;
 
     /** No warm-up. Used with differential privacy, where only steps that add noise may read real images. */

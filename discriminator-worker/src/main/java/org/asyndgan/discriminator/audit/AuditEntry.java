@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param at UTC, in ISO 8601
  * @param by {@value #WORKER}, or the name that a person entered and the interface they used
  * @param sha256 hash of the run file
- * @param runFile the text that {@code sha256} is the hash of
+ * @param runFile the text of the run file whose hash is {@code sha256}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuditEntry(

@@ -5,8 +5,8 @@ public enum AuditEvent {
     /** The worker has started; the details are its settings and its policy. */
     STARTED,
     /**
-     * The worker has reviewed a run. The text says what would leave the site, and the details are the terms that an approval
-     * is bound to. For a run that the site cannot join the text says why, and there are no details.
+     * The worker has reviewed a run. The text says what would leave the site, and the details are the terms that an
+     * approval is bound to. If the site cannot join the run, the text gives the reason and the details are empty.
      */
     SEEN,
     /** A person has approved a run under the terms in the details. */
@@ -17,7 +17,7 @@ public enum AuditEvent {
     DECLINED,
     /** The site takes part in no run until {@link #RESUMED}. */
     PAUSED,
-    /** Like {@link #PAUSED}, but the running worker also exits. */
+    /** Has the same effect as {@link #PAUSED}, and also makes the running worker exit. */
     SHUT_DOWN,
     RESUMED,
     /** The site's state in a run has changed. The text is the state as reported to the centre. */

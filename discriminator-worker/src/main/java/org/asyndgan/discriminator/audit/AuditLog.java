@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * An append-only file of JSON lines, one {@link AuditEntry} per line.
  *
- * <p>Several processes may append: each entry is one synchronous write in append mode. Every query first reads what has been
- * appended since the last one. Thread-safe. All methods throw {@link WorkerException} ADG-434 if the file cannot be read.
+ * <p>Several processes may append: each entry is one synchronous write in append mode. Every query first reads any
+ * newly appended entries. Thread-safe. All methods throw {@link WorkerException} ADG-434 if the file cannot be read.
  */
 public final class AuditLog {
 
@@ -111,7 +111,7 @@ public final class AuditLog {
     /**
      * Appends an entry that must take effect even on a full disk, such as a pause.
      *
-     * @return false if it could not be written; it is then logged, and kept only in memory
+     * @return false if the entry could not be written, in which case it is logged and kept only in memory
      */
     public synchronized boolean appendOrRemember(AuditEntry entry) {
         try {
@@ -137,7 +137,7 @@ public final class AuditLog {
         return entries.size();
     }
 
-    /** The latest entry that matches. */
+    /** Returns the latest entry that matches the predicate. */
     public synchronized Optional<AuditEntry> latest(Predicate<AuditEntry> matches) {
         refresh();
         for (int i = entries.size() - 1; i >= 0; i--) {

@@ -20,8 +20,8 @@ import org.asyndgan.worker.WorkerException;
 /**
  * Approvals and pauses of a site, read from its audit log and written to it. Thread-safe.
  *
- * <p>An approval is bound to the SHA-256 of the run file and to its <i>terms</i>: the site's own settings and a fingerprint of
- * its data at the time of the review. If any of them changes, the run needs a new approval.
+ * <p>An approval is bound to the SHA-256 of the run file and to its <i>terms</i>: the site's own settings and a
+ * fingerprint of its data at the time of the review. If any of them changes, the run needs a new approval.
  */
 public record SiteDecisions(AuditLog log) {
 
@@ -94,7 +94,7 @@ public record SiteDecisions(AuditLog log) {
                 .isPresent();
     }
 
-    /** A decline applies to every run file of that name, so that a centre cannot deflect it by swapping the file. */
+    /** A decline applies to every run file of that name, so that a centre cannot bypass it by swapping the file. */
     private Optional<AuditEntry> decision(String sha256) {
         String run = latest(sha256, AuditEvent.SEEN).map(AuditEntry::run).orElse("");
         return log.latest(entry -> entry.type() == AuditEvent.DECLINED
@@ -102,20 +102,20 @@ public record SiteDecisions(AuditLog log) {
                 : entry.type() == AuditEvent.APPROVED && entry.sha256().equals(sha256));
     }
 
-    /** The entry that has paused or shut down the site, unless it was resumed since. */
+    /** Returns the entry that paused or shut down the site; empty if the site has been resumed since. */
     public Optional<AuditEntry> pause() {
         return latest("", AuditEvent.PAUSED, AuditEvent.SHUT_DOWN, AuditEvent.RESUMED)
                 .filter(entry -> entry.type() != AuditEvent.RESUMED);
     }
 
-    /** The latest entry of one of these types about a run file; about no run if the hash is empty. */
+    /** Returns the latest entry of these types for a run file. An empty hash matches entries without a run. */
     public Optional<AuditEntry> latest(String sha256, AuditEvent... types) {
         Set<AuditEvent> wanted = Set.of(types);
         return log.latest(
                 entry -> wanted.contains(entry.type()) && entry.sha256().equals(sha256));
     }
 
-    /** The latest review of each run name, the latest first. */
+    /** Returns the latest review for each run name, most recent first. */
     public List<RunReview> reviews() {
         Map<String, AuditEntry> seen = new LinkedHashMap<>();
         List<AuditEntry> entries = new ArrayList<>(log.entries());

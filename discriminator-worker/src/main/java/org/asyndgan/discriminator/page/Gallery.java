@@ -26,7 +26,7 @@ final class Gallery {
     private Optional<Kept> latest = Optional.empty();
     private long spacing = 1;
 
-    /** Adds a batch. Above {@value #MAX_COUNT} single images, drops every other one and halves the sampling rate. */
+    /** Adds a batch. When more than {@value #MAX_COUNT} images are kept, drops half and halves the sampling rate. */
     void offer(SyntheticBatch batch, long number, Instant at) {
         latest = Optional.of(
                 kept(batch, number, at, IntStream.range(0, batch.size()).boxed().toList()));

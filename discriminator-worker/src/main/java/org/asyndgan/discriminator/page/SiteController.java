@@ -56,7 +56,7 @@ record SiteController(
         return FILES.of(name);
     }
 
-    /** Returns everything except series and images. */
+    /** Returns the site's status, without chart series and images. */
     @Get("/api/site")
     SiteStatus site() {
         return new SiteStatus(
@@ -100,7 +100,7 @@ record SiteController(
         return drawing.png(sample.labels(), sample.image().dim(0), EightBit.encode(sample.image()));
     }
 
-    /** The runs that the site has seen, and its audit log without run files and without superseded counts. */
+    /** Returns the runs that the site has seen and its audit log, omitting run files and superseded counts. */
     @Get("/api/audit")
     Audit audit() {
         List<AuditEntry> entries = new ArrayList<>(decisions.log().entries());
@@ -116,7 +116,7 @@ record SiteController(
                         .toList());
     }
 
-    /** Applies take-part, pause or leave. Returns 507 if a pause took effect but could not be saved. */
+    /** Handles the choices take-part, pause and leave. Returns 507 if a pause took effect but could not be saved. */
     @Post("/api/participation/{choice}")
     HttpStatus choose(@PathVariable String choice, @QueryValue(defaultValue = "") String by) {
         return switch (choice) {

@@ -151,7 +151,7 @@ public final class SiteView {
             String settings,
             Map<String, Object> runSettings) {}
 
-    /** Everything except charts and images. Unknown values are null; times are epoch milliseconds. */
+    /** The page's data, except for charts and images. Unknown values are null; times are epoch milliseconds. */
     record Summary(
             Facts facts,
             long now,

@@ -25,7 +25,7 @@ public final class DiscriminatorWorker {
     /**
      * Writes everything that the site would publish on joining a run to a folder, without connecting.
      *
-     * @param arguments their run flags, applied to the defaults, describe the run
+     * @param arguments the worker's arguments; their run flags are applied to the defaults to define the run
      * @param folder must be missing or empty
      * @return a summary for the person who approves runs
      * @throws WorkerException ADG-424 if the folder is not empty or cannot be written

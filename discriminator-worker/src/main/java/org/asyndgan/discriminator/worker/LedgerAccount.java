@@ -41,7 +41,7 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
     }
 
     /**
-     * Computes the minimum noise that keeps a run within the remaining budget. A resumed run keeps its noise.
+     * Computes the minimum noise that keeps a run within the remaining budget. A resumed run keeps its noise level.
      *
      * <p>It plans for all steps even in async mode, because a site cannot know what share of them it will answer.
      *

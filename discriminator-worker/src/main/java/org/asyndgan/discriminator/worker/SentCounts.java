@@ -31,7 +31,7 @@ final class SentCounts {
         this.recorded = atStart;
     }
 
-    /** Appends the totals if they have changed. {@code events} counts from the creation of this object. */
+    /** Appends the totals if they changed. {@code events} is the number of events since this object was created. */
     void record(long events) {
         Map<String, String> totals = Map.of(
                 "masks",

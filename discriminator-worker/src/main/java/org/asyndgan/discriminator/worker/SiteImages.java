@@ -72,7 +72,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
         return folder;
     }
 
-    /** Loads the images, or throws a {@link CodedException}. Another run's images occupy {@code heldBytes}. */
+    /** Loads the images or throws a {@link CodedException}. {@code heldBytes} is the heap used by another run. */
     static SiteImages read(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
         SiteFolder folder = list(properties, state);
@@ -119,7 +119,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
                 null);
     }
 
-    /** Counts each image as one patient if any patient id is missing. */
+    /** Returns the number of patients. If any patient id is missing, each image counts as one patient. */
     long patientCount() {
         return patients.isEmpty()
                 ? dataset.trainSize()

@@ -23,18 +23,18 @@ import org.asyndgan.worker.setting.Settings;
  */
 final class SitePolicy {
 
-    /** In the syntax of {@code --allow}. docs/hospital.md lists them with their reasons. */
+    /** The default rules, in the syntax of {@code --allow}. docs/hospital.md gives the reason for each. */
     static final List<String> DEFAULT_RULES = List.of(
-            // Each step is a query, and more steps let the networks memorise.
+            // Each step queries the discriminator, and more steps make memorisation more likely.
             "steps=1..50000",
             "batchSize=1..16",
             // At a low rate the discriminator barely changes between queries; at a high rate it overfits the last
             // image.
             "discriminator.learningRate=0.0001..0.002",
             "discriminator.width=1..64",
-            // Not PATCH: it takes the mask as input, and so can memorise the image of a mask.
+            // PATCH is excluded: it takes the mask as input, so it can memorise the image that belongs to a mask.
             "discriminator.kind=SEGMENTING/SEGMENTING_PATCH/CLASSWISE/CLASSWISE_PATCH",
-            // Not HINGE: its gradient is zero beyond the margin, which lets a centre freeze the discriminator.
+            // HINGE is excluded: its gradient is zero beyond the margin, so a centre could freeze the discriminator.
             "loss=CROSS_ENTROPY/LEAST_SQUARES",
             "image.size=32..256",
             "image.views=1..32");

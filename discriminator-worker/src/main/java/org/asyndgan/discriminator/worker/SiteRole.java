@@ -156,7 +156,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         }
     }
 
-    /** Only logs most failures: a run whose topics were deleted must not stop the work on another run. */
+    /** Most failures are only logged, because a run whose topics were deleted must not stop work on another run. */
     @Override
     public void publish(RunSettings run, Participation participation, boolean onlyIfFirst) {
         try (SiteLink topics = new SiteLink(link, run, properties.site())) {

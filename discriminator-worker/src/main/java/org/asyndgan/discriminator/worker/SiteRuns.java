@@ -30,11 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the site's {@link Participation} in every open run, and selects the run to work on: the latest that is approved.
+ * Holds the site's {@link Participation} in every open run and selects the latest approved run to work on.
  *
- * <p>{@link #target} derives each state from the run's review and the decisions in the audit log. Every change is written to
- * the audit log, and then published: by the site's loop for the run that it works on, otherwise by a state-only manifest.
- * Not thread-safe.
+ * <p>{@link #target} derives each state from the run's review and the decisions in the audit log. Every change is
+ * written to the audit log, and then published: by the site's loop for the run that it works on, otherwise by a
+ * state-only manifest. Not thread-safe.
  */
 final class SiteRuns implements RunSelector {
 
@@ -57,7 +57,7 @@ final class SiteRuns implements RunSelector {
     private final Optional<AuditEntry> pauseAtStart;
     private final Map<RunSettings, OpenRun> runs = new LinkedHashMap<>();
 
-    /** The run whose task is open. The task must end as soon as the site's state in that run is not JOINED. */
+    /** The run whose task is open. The task must end as soon as the site's state in that run is no longer JOINED. */
     private Optional<RunSettings> active = Optional.empty();
 
     /** The inputs and the result of the last selection; empty if it must be recomputed. */
@@ -93,7 +93,7 @@ final class SiteRuns implements RunSelector {
 
     private void closeAllBut(List<RunSettings> open) {
         Set<String> hashes = open.stream().map(SiteDecisions::sha256).collect(Collectors.toSet());
-        // The worker no longer lists a run in a terminal state, although it may be open.
+        // A run in a terminal state is missing from the worker's list, but may still be open.
         runs.values().stream().filter(OpenRun::isTerminal).forEach(run -> hashes.add(run.sha256));
         for (AuditEntry seen : log.entries()) {
             if (seen.type() == AuditEvent.SEEN && !hashes.contains(seen.sha256()) && !isClosed(seen.sha256())) {
@@ -140,7 +140,7 @@ final class SiteRuns implements RunSelector {
         return selected;
     }
 
-    /** Publishes only a first manifest, because a later one would fence another worker that serves this run. */
+    /** Publishes a manifest only if the run has none, to avoid fencing another worker that serves this run. */
     private void ignore(OpenRun run) {
         if (run.published == null) {
             run.published = new Participation(LEFT, "the site's worker was started for another run");
@@ -265,7 +265,7 @@ final class SiteRuns implements RunSelector {
         return run.state.is(JOINED) ? run.target : run.state;
     }
 
-    /** Called before the loop publishes a state. An automatic pause applies to all runs until manually resumed. */
+    /** Called before the loop publishes a state. An automatic pause applies to all runs until an operator resumes. */
     void changing(RunSettings settings, Participation next) {
         OpenRun run = runs.get(settings);
         if (next.is(PAUSED) && !next.equals(run.target)) {
@@ -289,7 +289,7 @@ final class SiteRuns implements RunSelector {
         }
     }
 
-    /** Called on every connection, because a manifest may have been lost with the previous one. */
+    /** Called after each reconnection, because a manifest may have been lost with the previous connection. */
     void reconnected() {
         runs.values().forEach(run -> run.published = null);
         selection = Optional.empty();
@@ -317,14 +317,14 @@ final class SiteRuns implements RunSelector {
         /** Checks a run against the site's policy, data, memory and budget. */
         Review review(RunSettings run);
 
-        /** Publishes a state-only manifest; if {@code onlyIfFirst}, only into a run in which the site has none yet. */
+        /** Publishes a state-only manifest. With {@code onlyIfFirst}, does nothing if the site has already sent one. */
         void publish(RunSettings run, Participation participation, boolean onlyIfFirst);
     }
 
     sealed interface Review {}
 
     /**
-     * The site can join.
+     * The review result for a run that the site can join.
      *
      * @param summary describes the data that would leave the site
      * @param terms what an approval is bound to besides the run file; not empty
@@ -332,7 +332,7 @@ final class SiteRuns implements RunSelector {
     record Offer(String summary, Map<String, String> terms) implements Review {}
 
     /**
-     * The site cannot join.
+     * The review result for a run that the site cannot join.
      *
      * @param message for the site's own logs; contains no patient file names
      */
@@ -340,7 +340,7 @@ final class SiteRuns implements RunSelector {
 
     private record Selection(List<RunSettings> open, int entries, Optional<RunSettings> selected) {}
 
-    /** Fields are null until they are known. */
+    /** The site's view of one open run. Each field is null until its value is known. */
     private static final class OpenRun {
 
         final RunSettings settings;

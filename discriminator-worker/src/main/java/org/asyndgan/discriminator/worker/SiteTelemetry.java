@@ -68,7 +68,7 @@ final class SiteTelemetry implements SiteObserver {
     private final Consumer<CopyCheck.Alarm> onAlarm;
     private long answers;
 
-    /** Creates the telemetry. {@code onSent} receives the number of published events at each snapshot and at the end. */
+    /** Creates the telemetry. {@code onSent} receives the published event count at each snapshot and at the end. */
     SiteTelemetry(
             SiteProperties properties,
             Telemetry telemetry,
@@ -130,7 +130,7 @@ final class SiteTelemetry implements SiteObserver {
         view.refused();
     }
 
-    /** Only the code is published, and only the site's page names the image. */
+    /** Publishes only the error code. The name of the image appears only on the site's page. */
     @Override
     public void copyAlarm(CopyCheck.Alarm alarm) {
         onAlarm.accept(alarm);
@@ -195,7 +195,7 @@ final class SiteTelemetry implements SiteObserver {
         retired(LedgerAccount.spent(privacy.get().orElseThrow()));
     }
 
-    /** Only the code is published: the message may name the site's folders. */
+    /** Publishes only the error code, because the message may name the site's folders. */
     void retired(CodedException why) {
         event(RETIRED)
                 .with("code", why.code())

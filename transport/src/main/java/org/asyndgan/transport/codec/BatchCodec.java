@@ -10,7 +10,7 @@ import org.asyndgan.schemas.MaskUseField;
 
 record BatchCodec(PixelCodec pixels, SiteId site) implements Codec<SyntheticBatch, BatchMessage> {
 
-    /** Sites choose their mask ids, so the longest must fit: up to 3 bytes per character, the length and the flip. */
+    /** Upper bound per mask, since sites choose the ids: 3 bytes per character, plus the length and the flip. */
     private static final int MASK_USE_BYTES = 3 * Fields.MAX_NAME + 3;
 
     @Override

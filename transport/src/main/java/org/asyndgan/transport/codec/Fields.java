@@ -20,7 +20,7 @@ final class Fields {
 
     private Fields() {}
 
-    @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
+    @SuppressWarnings("AnnotateFormatMethod") // Error Prone's FormatMethod annotation is not on the class path.
     static void require(boolean holds, String format, Object... arguments) {
         if (!holds) {
             throw new IllegalArgumentException(String.format(Locale.ROOT, format, arguments));

@@ -28,7 +28,7 @@ final class RecordBounds {
      * Checks the lengths in a value.
      *
      * @param schema the writer's schema
-     * @param offset of the first byte of the value
+     * @param offset the index of the first byte of the value
      * @throws IOException if the value is truncated or has trailing bytes
      * @throws AvroRuntimeException if it does not fit the schema
      */

@@ -119,13 +119,13 @@ public final class SchemaRegistry implements AutoCloseable {
         ask(action, () -> client.updateCompatibility(subject, COMPATIBILITY));
     }
 
-    /** The bytes of {@link #write} with the topic's key, ready to be sent. */
+    /** Builds a producer record from the topic's key and the bytes that {@link #write} returns. */
     public <T> ProducerRecord<String, byte[]> record(Topic<T> topic, T value) {
         return new ProducerRecord<>(
                 topic.name(), topic.partition().partition(), topic.key(value).orElse(null), write(topic, value));
     }
 
-    /** Serialises a value. Fails with ADG-105 for an unregistered schema and ADG-122 above {@link Topic#maxBytes}. */
+    /** Serialises a value. Fails with ADG-105 if the schema is unregistered, ADG-122 above {@link Topic#maxBytes}. */
     public <T> byte[] write(Topic<T> topic, T value) {
         byte[] bytes = serialise(topic.kind(), topic.encode(value));
         if (bytes.length > topic.maxBytes()) {
@@ -190,7 +190,7 @@ public final class SchemaRegistry implements AutoCloseable {
         try {
             client.close();
         } catch (IOException ignored) {
-            // The connection is not used again.
+            // The failure is harmless, because the connection is not used again.
         }
     }
 

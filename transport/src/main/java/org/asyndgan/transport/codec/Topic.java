@@ -17,7 +17,7 @@ public final class Topic<T> {
     private final Optional<SiteId> site;
     private final Codec<T, SpecificRecord> codec;
 
-    @SuppressWarnings("unchecked") // Topics matches each kind with the codec of its message.
+    @SuppressWarnings("unchecked") // Topics pairs each kind with the matching codec, so the cast is safe.
     Topic(String name, TopicKind kind, Optional<SiteId> site, Codec<T, ?> codec) {
         this.name = name;
         this.kind = kind;

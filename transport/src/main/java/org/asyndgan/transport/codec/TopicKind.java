@@ -39,7 +39,7 @@ public enum TopicKind {
     /** Generator and sites to operators: rejected records. */
     DEAD(DeadLetterMessage.getClassSchema(), Retention.RECENT);
 
-    @SuppressWarnings("ImmutableEnumChecker") // Nobody changes the schema of a generated class.
+    @SuppressWarnings("ImmutableEnumChecker") // The schema of a generated class is never modified.
     private final Schema schema;
 
     private final Retention retention;

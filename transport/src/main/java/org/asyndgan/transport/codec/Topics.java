@@ -25,7 +25,7 @@ import org.asyndgan.imaging.dataset.SiteName;
  */
 public record Topics(String federation, RunSettings run) {
 
-    /** Replaces S in the centre's event and dead-letter topics. */
+    /** The name used in place of a site in the centre's event and dead-letter topics. */
     public static final String CENTRE = SiteName.CENTRE;
 
     public Topics {
@@ -45,7 +45,7 @@ public record Topics(String federation, RunSettings run) {
         return new Topic<>(TopicKind.RUNS.stem(federation), TopicKind.RUNS, Optional.empty(), new RunCodec());
     }
 
-    /** A value revokes the site of its key; a tombstone admits it again. */
+    /** Returns the revocation topic. A record revokes the site named by its key; a tombstone readmits that site. */
     public static Topic<SiteId> revoked(String federation) {
         return new Topic<>(
                 TopicKind.REVOKED.stem(federation), TopicKind.REVOKED, Optional.empty(), new RevocationCodec());
@@ -110,7 +110,7 @@ public record Topics(String federation, RunSettings run) {
         return all;
     }
 
-    /** The sites that have a topic of this run among these names, sorted. */
+    /** Returns the sorted sites for which the given topic names include a topic of this run. */
     public List<SiteId> sitesAmong(Collection<String> names) {
         return names.stream()
                 .map(name -> name.split("\\.", -1))

@@ -60,7 +60,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
     private final LogReader inbox;
     private final JournalReader journal;
 
-    /** Connects for all current and former sites of the run, as passed to {@link RunAdmin#open}. */
+    /** Connects to the topics of all current and former sites of the run, as passed to {@link RunAdmin#open}. */
     public GeneratorLink(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
         this.topics = link.topics(run);
         this.revoked = Topics.revoked(link.federation());
@@ -88,7 +88,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         }
     }
 
-    /** The topics whose loss ends a run. */
+    /** Returns the topics without which a run cannot continue. */
     static List<Topic<?>> essentialTopics(Topics topics, Collection<SiteId> sites) {
         List<Topic<?>> all = new ArrayList<>(List.of(topics.journal()));
         sites.forEach(site -> all.addAll(SiteLink.essentialTopics(topics, site)));
@@ -172,7 +172,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         long offset = record.offset();
         Function<String, Arrival> unreadable = reason -> new Arrival.Unreadable(site, input.source(), offset, reason);
         if (input.source() == Source.MANIFESTS && !site.slug().equals(record.key())) {
-            // Compaction keeps the latest record of each key, so this one would never be deleted.
+            // Reject other keys: compaction keeps the latest record per key, so such records would never be deleted.
             return unreadable.apply("is in the topic of site " + site + ", but has a different key");
         }
         return switch (input.source()) {

@@ -34,7 +34,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
     private final Resources resources = new Resources();
     private final SchemaRegistry registry;
 
-    /** A separate reader, because consumers of journal records read the sites' topics during the scan. */
+    /** The journal has its own reader, because callbacks read the sites' topics while the journal is being scanned. */
     private final LogReader journal;
 
     private final LogReader sites;
@@ -66,7 +66,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
                     found + " The state folder belongs to another cluster, or the topic was truncated. Use the right"
                             + " folder, or remove its latest snapshots.");
         }
-        // Every position except 0 is that of a transaction marker, whose deletion loses no data.
+        // Every position except 0 points to a transaction marker, so deleting that offset loses no data.
         if (start > (position == 0 ? 0 : position + 1)) {
             throw new LogLostException(ErrorCode.RECORDS_LOST, found);
         }

@@ -49,7 +49,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
     private final LogReader scanner;
     private final LogReader inbox;
 
-    /** Ordered by first manifest, so that a late manifest from an older worker does not fence a newer one. */
+    /** Session ids in order of first manifest, so that an older worker's late manifest cannot fence a newer worker. */
     private final List<String> sessions = new ArrayList<>();
 
     private String ownSession = "";
@@ -71,7 +71,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         }
     }
 
-    /** A site's topics whose loss ends a run. */
+    /** Returns the site's topics without which a run cannot continue. */
     static List<Topic<?>> essentialTopics(Topics topics, SiteId site) {
         return List.of(topics.sites(site), topics.masks(site), topics.synthetic(site), topics.gradients(site));
     }
@@ -174,7 +174,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
                         || scanner.at(topic, gap.next()).isPresent());
     }
 
-    /** Sends an answer. A refusal first writes a dead letter, which a crash can thus duplicate but not lose. */
+    /** Sends an answer. For a refusal, the dead letter is written first, so a crash may duplicate but never lose it. */
     @Override
     public void answer(SiteAnswer answer, long position) {
         if (answer instanceof SiteRefusal refusal) {

@@ -142,7 +142,7 @@ public final class LogReader implements AutoCloseable {
     public Optional<ConsumerRecord<String, byte[]>> poll(Duration wait, Consumer<Gap> gaps) {
         Optional<ConsumerRecord<String, byte[]>> other = Optional.empty();
         if (streak >= MAX_STREAK && followed.size() > 1 && followed.contains(lastRead)) {
-            // Kafka drains all that it has fetched of one topic first, which may be a million records.
+            // Kafka returns all fetched records of one topic before any other, which may be a million records.
             Set<TopicPartition> busy = new HashSet<>(Set.of(lastRead));
             streak = 0;
             consumer.pause(busy);
@@ -168,9 +168,9 @@ public final class LogReader implements AutoCloseable {
     }
 
     /**
-     * The record at an offset below the topic's end; empty if it is deleted, aborted or a transaction's marker.
+     * Returns the record at an offset below the topic's end; empty if it is deleted, aborted or a transaction marker.
      *
-     * <p>What was fetched of other topics is kept for later calls.
+     * <p>Records already fetched from other topics are kept for later calls.
      */
     public Optional<ConsumerRecord<String, byte[]>> at(Topic<?> topic, long offset) {
         if (!followed.contains(topic.partition()) || position(topic) != offset) {
@@ -183,7 +183,7 @@ public final class LogReader implements AutoCloseable {
         return read.stream().filter(record -> record.offset() == offset).findFirst();
     }
 
-    /** Reads the only followed topic at least up to an existing offset. Deleted records are skipped. */
+    /** Reads the topic, which must be the only one followed, at least up to {@code end}. Skips deleted records. */
     public void readUpTo(Topic<?> topic, long end, Consumer<ConsumerRecord<String, byte[]>> consumer) {
         long advancedAt = System.nanoTime();
         long last = -1;

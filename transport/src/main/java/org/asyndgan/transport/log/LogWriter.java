@@ -68,7 +68,7 @@ public final class LogWriter implements AutoCloseable {
         write(records, () -> {});
     }
 
-    /** Writes records, running {@code check} every second until the broker responds. It may throw to abort. */
+    /** Writes records, running {@code check} every second until the broker responds. The check may throw to abort. */
     public void write(Stream<ProducerRecord<String, byte[]>> records, Runnable check) {
         Faults.call(() -> send(producer, records, check), broker, "writing records");
     }

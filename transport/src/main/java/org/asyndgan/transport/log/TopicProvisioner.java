@@ -49,7 +49,7 @@ public final class TopicProvisioner implements AutoCloseable {
     }
 
     /**
-     * Creates the topics that are missing, and checks all.
+     * Creates the missing topics and validates the configuration of all given topics.
      *
      * @throws TransportException ADG-107 if an existing topic is configured incompatibly
      */

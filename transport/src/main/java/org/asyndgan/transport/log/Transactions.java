@@ -41,7 +41,7 @@ public final class Transactions implements AutoCloseable {
     private static final int TRANSACTION_MILLIS = 240_000;
     private static final int COMMIT_MILLIS = 60_000;
 
-    /** A transaction is rejected until the previous one's markers are written, far sooner than Kafka's 100 ms. */
+    /** A new transaction is rejected until the previous markers are written, which takes far less than 100 ms. */
     private static final int RETRY_MILLIS = 2;
 
     private final BrokerSettings broker;
@@ -147,7 +147,7 @@ public final class Transactions implements AutoCloseable {
     /**
      * Writes records in one transaction.
      *
-     * @param check runs every second while the broker has not stored them; it may throw to end the wait
+     * @param check runs every second until the broker has stored the records; it may throw to abort
      * @return the offset of each record
      * @throws TransportException if the outcome is unknown; the next owner of the id can read it from the topics
      */
@@ -159,8 +159,8 @@ public final class Transactions implements AutoCloseable {
         hasFailed = true;
         try {
             producer.beginTransaction();
-            // All records are stored first: Kafka's producer 4.3.1 can leave an unsent one out of a commit that
-            // succeeds.
+            // Wait for all records before committing: the Kafka 4.3.1 producer can omit an unsent record from a
+            // successful commit.
             List<Long> offsets = LogWriter.send(producer, records.stream(), check);
             producer.commitTransaction();
             hasFailed = false;

@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/** Serves a page's static files by name: its own and the shared ones, and nothing else. Immutable. */
+/** Serves a page's own static files and the shared ones by name. No other file is accessible. Immutable. */
 public final class PageFiles {
 
     private static final String UPLOT = "vendor/uplot-1.6.32/";

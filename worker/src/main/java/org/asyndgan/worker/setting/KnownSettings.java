@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * The names of all settings. Any other name is an error, because a misspelt privacy setting would silently do nothing.
  *
  * <p>They are the components of all {@code @ConfigurationProperties} records on the class path, so workers of different
- * kinds can share a file or an environment. Each setting has one spelling as a key and one as a variable.
+ * kinds can share a file or an environment. Each setting has one property key and one environment variable.
  */
 final class KnownSettings {
 
@@ -35,7 +35,7 @@ final class KnownSettings {
     static final List<RecordComponent> COMPONENTS = discover();
     private static final KnownSettings KEYS = new KnownSettings(name -> name);
 
-    // The additional names are read directly, not through a record.
+    // The two additional properties are read directly instead of being bound to a record.
     private static final KnownSettings SYSTEM_PROPERTIES =
             new KnownSettings(name -> name, "asyndgan.engine.libtorch-cuda", "asyndgan.registry.home");
     private static final KnownSettings VARIABLES =
@@ -112,7 +112,7 @@ final class KnownSettings {
         return Stream.concat(types.keySet().stream(), mapPrefixes.stream().map(prefix -> prefix + "*"))
                 .min(Comparator.comparingInt(known -> {
                     String candidate = withoutRoot(known);
-                    // Compare a map's prefix without the entry key; the penalty lets only close matches win.
+                    // For a map setting, compare only the prefix. Tripling the distance lets only close matches win.
                     int length = candidate.length() - 1;
                     return known.endsWith("*") && given.length() > length
                             ? 3 * distance(given.substring(0, length), candidate.substring(0, length))

@@ -81,7 +81,7 @@ public final class Settings {
         return bind(WorkerArguments.of(flags), type);
     }
 
-    /** Converts settings to other values; an {@link IllegalArgumentException} becomes ADG-503, which names the prefix. */
+    /** Applies a mapping to settings. An {@link IllegalArgumentException} becomes ADG-503, naming the prefix. */
     public static <T> T mapped(String prefix, Supplier<T> mapping) {
         try {
             return mapping.get();
@@ -122,7 +122,7 @@ public final class Settings {
         return type == double.class || type == Double.class ? "a number" : "an integer";
     }
 
-    /** Micronaut converts an empty placeholder to no value, any unknown word to false, and a list to its first element. */
+    /** Micronaut reads an empty placeholder as no value, an unknown word as false, and a list as its first item. */
     private static void requireExact(RecordComponent setting, Object value) {
         Class<?> type = setting.getType();
         if (value.toString().isBlank()) {

@@ -86,12 +86,12 @@ public final class EventType {
         return measuring(Meters::time, meter, field, labels);
     }
 
-    /** See {@link WorkerHealth#did}. */
+    /** Reports progress to the health endpoint; see {@link WorkerHealth#did}. */
     public EventType health(String did, String waitingFor) {
         return with((event, meters, health) -> health.did(event.fill(did), event.fill(waitingFor)));
     }
 
-    /** See {@link WorkerHealth#problem}. */
+    /** Reports a problem to the health endpoint; see {@link WorkerHealth#problem}. */
     public EventType problem(String about, String what) {
         return with((event, meters, health) -> health.problem(event.fill(about), event.fill(what)));
     }

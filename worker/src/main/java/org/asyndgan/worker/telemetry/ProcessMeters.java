@@ -61,7 +61,7 @@ final class ProcessMeters implements MeterBinder {
                 values.add(((Number) beans.getAttribute(client, attribute)).doubleValue());
             }
         } catch (JMException e) {
-            // A client is being closed; the next scrape is complete again.
+            // A client is being closed. Skip it; the next scrape will be complete.
         }
         return values.build().filter(Double::isFinite);
     }

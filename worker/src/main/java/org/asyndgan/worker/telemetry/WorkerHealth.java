@@ -22,7 +22,7 @@ public final class WorkerHealth implements HealthIndicator {
     /**
      * Records progress. A waiting worker counts as healthy.
      *
-     * @param what such as {@code step 120 of 2000}
+     * @param what the completed action, such as {@code step 120 of 2000}
      * @param next what the worker is waiting for, such as {@code gradients of mercy}
      */
     public synchronized void did(String what, String next) {
