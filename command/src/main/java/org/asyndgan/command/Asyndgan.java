@@ -61,7 +61,7 @@ public final class Asyndgan implements Runnable {
         System.exit(run(arguments));
     }
 
-    /** Also reports the JVM errors that have a remedy, which picocli does not catch. */
+    /** Runs the command, and reports the linkage and out-of-memory errors that picocli does not catch. */
     private static int run(String... arguments) {
         try {
             return commandLine(arguments).execute(arguments);
@@ -78,7 +78,7 @@ public final class Asyndgan implements Runnable {
         return commandLine(new String[0]);
     }
 
-    /** Builds only the subcommand that the arguments name, if any: building all of them slows the start. */
+    /** Builds only the subcommand that the arguments name, if any, because building them all slows start-up. */
     static CommandLine commandLine(String... arguments) {
         CommandLine root = new CommandLine(new Asyndgan());
         List<Class<?>> named = COMMANDS.stream()
@@ -91,7 +91,7 @@ public final class Asyndgan implements Runnable {
         return complete(root);
     }
 
-    /** Gives another root command the same common options and error handling. */
+    /** Builds a command line for another root command, with the same common options and error handling. */
     public static CommandLine commandLine(Runnable root) {
         return complete(new CommandLine(root));
     }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan privacy audit}. */
+/** {@code asyndgan privacy audit}: runs privacy attacks against a finished run. */
 @Command(
         name = "audit",
         mixinStandardHelpOptions = true,

@@ -30,7 +30,7 @@ public final class ClusterOptions {
     @Option(names = "--config", paramLabel = "FILE", description = "An application.yml to use instead of a kit.")
     private Path config;
 
-    /** The connection settings. Flags override the kit, which may be null. */
+    /** Returns the connection settings. Flags override the values in the kit, which may be null. */
     public LinkSettings link(Path kit) {
         Map<String, Object> settings = new TreeMap<>(kit == null ? Map.of() : Kit.settings(kit));
         put(settings, "federation", federation);

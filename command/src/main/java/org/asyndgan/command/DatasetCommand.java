@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan dataset}: the synthetic data set of a federation as files. */
+/** {@code asyndgan dataset}: writes a federation's synthetic data set to files. */
 @Command(
         name = "dataset",
         mixinStandardHelpOptions = true,

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan dead-letters}: the records of a run that were rejected, and why. */
+/** {@code asyndgan dead-letters}: lists the rejected records of a run and why they were rejected. */
 @Command(
         name = "dead-letters",
         mixinStandardHelpOptions = true,

@@ -9,7 +9,7 @@ import org.asyndgan.command.plan.RunFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code asyndgan demo}: the whole pipeline on the sample images. */
+/** {@code asyndgan demo}: runs the whole pipeline on the sample images. */
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,

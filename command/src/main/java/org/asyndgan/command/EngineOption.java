@@ -34,7 +34,7 @@ public final class EngineOption {
                         .description("Device of the torch engine: cpu or cuda (cpu).")
                         .converters(text -> chosen(Engine.DEVICE, text, DEVICES))
                         .build());
-        // A subcommand with an alias is listed twice.
+        // A subcommand with an alias is listed twice, so remove duplicates.
         Set.copyOf(command.getSubcommands().values()).forEach(EngineOption::addTo);
         return command;
     }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code asyndgan experiment}: the paper's comparison on a folder of real images. */
+/** {@code asyndgan experiment}: runs the paper's comparison on a folder of real images. */
 @Command(
         name = "experiment",
         mixinStandardHelpOptions = true,

@@ -11,7 +11,7 @@ import org.asyndgan.nn.backend.Engine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code asyndgan gaussians}: the paper's first experiment. */
+/** {@code asyndgan gaussians}: runs the paper's first experiment, which learns a mixture of Gaussians. */
 @Command(
         name = "gaussians",
         mixinStandardHelpOptions = true,

@@ -65,7 +65,7 @@ final class LocalOptions {
     /**
      * Starts or resumes a run and returns the exit code.
      *
-     * @param given run settings by path, including the name; {@link RunPlan} chooses some of the others
+     * @param given run settings by path, including the name; {@link RunPlan} chooses defaults for some of the rest
      */
     int execute(Map<String, Object> given, Path data, OptionalDouble hours) {
         LogFile.anywhere();
@@ -97,7 +97,7 @@ final class LocalOptions {
             screen.show(data.inspection(), warnings.areIgnored());
             RunSettings run = RunFlags.checked(plan.settle(requested, data, screen::note));
             if (plan.given().contains("image.labels")) {
-                // Fails on a label value that the run does not have.
+                // Loading fails if the data contains a label value that the run does not define.
                 data.folder().sites().forEach(site -> data.load(site, run));
             }
             RunMemory memory = RunMemory.of(run, data.sites().size());

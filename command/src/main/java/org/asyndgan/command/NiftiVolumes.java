@@ -10,14 +10,14 @@ import org.asyndgan.imaging.volume.UnlabelledVolume;
 import org.asyndgan.segmentation.prediction.ImageKind;
 import org.asyndgan.segmentation.prediction.Segmenter;
 
-/** NIfTI volumes, sliced as by {@code asyndgan import}. Each mask is a volume on the same grid. */
+/** Handles NIfTI volumes, slicing them like {@code asyndgan import}. Each mask has the grid of its volume. */
 final class NiftiVolumes implements ImageKind {
 
     boolean areIn(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.anyMatch(this::matches);
         } catch (IOException | UncheckedIOException e) {
-            // Prediction reports the unreadable folder.
+            // An unreadable folder is reported later, during prediction.
             return false;
         }
     }

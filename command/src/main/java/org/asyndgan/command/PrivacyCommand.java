@@ -151,7 +151,7 @@ public final class PrivacyCommand implements Runnable {
             }
         }
 
-        /** Group privacy: a patient's k images together have k times the epsilon. */
+        /** Warns about group privacy: the k images of one patient together have k times the epsilon. */
         private void warn(PrintWriter out) {
             long together = maxImages == null ? (images + patients - 1) / patients : maxImages;
             out.printf(

@@ -55,13 +55,13 @@ public final class RunFlags {
         this.withoutFlag = Set.of(withoutFlag);
     }
 
-    /** Shows a text instead of the default in the help, for settings that the command chooses automatically. */
+    /** Shows {@code text} in the help in place of the default value of the given settings. */
     public RunFlags showing(String text, String... paths) {
         List.of(paths).forEach(path -> shownDefaults.put(path, text));
         return this;
     }
 
-    /** The flag of the setting with this path. */
+    /** Returns the flag for the setting at the given path. */
     public static String flag(String path) {
         String words = path.replaceAll("\\.|(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
         return path.equals("name") ? "--run" : "--" + words;
@@ -76,22 +76,22 @@ public final class RunFlags {
         return checked(over(defaults));
     }
 
-    /** Returns settings that workers can train with, or throws {@link IllegalArgumentException}. */
+    /** Returns the settings if workers can train with them, or throws {@link IllegalArgumentException}. */
     public static RunSettings checked(RunSettings run) {
         run.requireNetworksFit();
         SampleAugmentation.validate(run.segmentation().augmentation());
         return run;
     }
 
-    /** Applies the user's overrides to other settings, without checking that the networks fit the images. */
+    /** Applies the user's overrides to {@code base}, without checking that the networks fit the images. */
     public RunSettings over(RunSettings base) {
         return base.with(given());
     }
 
     /**
-     * Returns the overrides from preset, file and flags by path, for {@link RunSettings#with(Map)}.
+     * Returns the overrides from the preset, run file and flags, keyed by path, for {@link RunSettings#with(Map)}.
      *
-     * @throws IllegalArgumentException if the preset is unknown or the file unreadable
+     * @throws IllegalArgumentException if the preset is unknown or the file is unreadable
      */
     public Map<String, Object> given() {
         Map<String, Object> given = new LinkedHashMap<>();
@@ -144,7 +144,7 @@ public final class RunFlags {
     }
 
     private OptionSpec option(String path, RecordComponent setting) {
-        // Boxed, so that the value is null where the flag was not given.
+        // Boxed, so that the value is null if the flag was not given.
         Class<?> type = MethodType.methodType(setting.getType()).wrap().returnType();
         OptionSpec.Builder option = OptionSpec.builder(flag(path))
                 .type(type)

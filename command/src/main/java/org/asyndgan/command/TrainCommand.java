@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code asyndgan train}: the whole pipeline on this machine, on the user's images. */
+/** {@code asyndgan train}: runs the whole pipeline on this machine with the user's images. */
 @Command(
         name = "train",
         mixinStandardHelpOptions = true,

@@ -42,7 +42,7 @@ abstract class WorkerFlags implements IModelTransformer {
         records.addAll(List.of(WorkerProperties.class, LinkProperties.class, HttpProperties.class));
     }
 
-    /** Returns the flags for run settings, if any. By default they are requirements that a run must meet. */
+    /** Returns the flags for run settings, if any. By default, a run must match every flag that is set. */
     Optional<RunFlags> runFlags() {
         String[] paths = RunSettings.DEFAULT.values().keySet().toArray(String[]::new);
         return Optional.of(new RunFlags(RunSettings.DEFAULT, "name").showing("if set, runs must match", paths));
@@ -59,7 +59,7 @@ abstract class WorkerFlags implements IModelTransformer {
         return command;
     }
 
-    /** Like {@link #arguments}, but also logs to the console and to {@code COMMAND.log} in the state folder. */
+    /** Returns the {@link #arguments} and starts logging to the console and the state folder's {@code COMMAND.log}. */
     static WorkerArguments start(CommandSpec command) {
         WorkerArguments arguments = arguments(command);
         Object state = arguments

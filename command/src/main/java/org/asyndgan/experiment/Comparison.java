@@ -118,7 +118,7 @@ public final class Comparison {
         return new UNetScore(all.name(), all.pairs(), all.score().of(target), sites);
     }
 
-    /** Pictures of test images in which the target covers more than 1 %. */
+    /** Renders the segmentations of test images in which the target covers more than 1 % of the pixels. */
     private List<String> segmentations(SegmentationTraining uNet) {
         Set<Integer> target = settings.targetClasses();
         List<TrainingSample> showing = real.test().values().stream()
@@ -169,7 +169,7 @@ public final class Comparison {
         }
     }
 
-    /** Creates the pooled GAN, whose discriminator sees as many images per step as all of AsynDGAN's together. */
+    /** Creates the pooled GAN, whose discriminator sees as many images per step as all AsynDGAN sites combined. */
     private InProcessTraining pooledGan() {
         List<SiteDataset> sites =
                 settings.siteFolders().stream().map(this::load).toList();
@@ -247,7 +247,7 @@ public final class Comparison {
     /**
      * The result of one GAN, with {@linkplain Picture pictures} of some masks and images.
      *
-     * @param distance kernel distance to the real training samples, on {@link RandomFeatures}
+     * @param distance the kernel distance to the real training samples, computed on {@link RandomFeatures}
      */
     record GanResult(List<Curve> losses, double distance, List<String> masks, List<String> images) {
 

@@ -65,7 +65,7 @@ public final class Experiment {
      * Computes the results that are not in the folder yet, seed by seed.
      *
      * @return all scores in the folder for these seeds, including those of other sets
-     * @throws CodedException ADG-610 before anything is trained if memory is short, ADG-624 as {@link ResultFolder}
+     * @throws CodedException ADG-610 before training if memory is short, ADG-624 if {@link ResultFolder} I/O fails
      */
     public ScoreTable run(List<TrainingSet> sets, ExperimentObserver observer) {
         for (long seed : seeds) {

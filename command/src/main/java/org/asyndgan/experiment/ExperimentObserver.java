@@ -12,8 +12,8 @@ public interface ExperimentObserver {
     /**
      * Reports progress within the stage; may be called at every step.
      *
-     * @param unit of the work, such as {@code steps}
-     * @param details such as the losses; may be empty
+     * @param unit the unit of work, such as {@code steps}
+     * @param details extra text, such as the losses; may be empty
      */
     void progress(String unit, long done, long total, String details);
 }

@@ -19,7 +19,7 @@ import org.asyndgan.nn.backend.Engine;
  * Everything that the results of an experiment depend on.
  *
  * @param run run settings that include the labels and channels of the data
- * @param data the data set; the test cases of all sites are used, even of sites that do not train
+ * @param data the data set; the test cases of all sites are used, including sites that do not train
  * @param sites the sites to train on; empty for all that have training cases
  * @param target label values to score; empty for all except the background
  * @param minObjectSize minimum object size in pixels for the object-level metrics
@@ -88,7 +88,7 @@ public record ExperimentSettings(
         return target.stream().map(run.image().labels()::indexOf).collect(Collectors.toSet());
     }
 
-    /** The settings as text by name, with the engine and the size of the data, without the seed. */
+    /** Returns the settings as text, keyed by name. Includes the engine and the data size, but not the seed. */
     public Map<String, String> describe() {
         Map<String, String> all = new TreeMap<>();
         run.values().forEach((path, value) -> all.put(path, value.toString()));

@@ -11,7 +11,7 @@ import org.knowm.xchart.Histogram;
 /**
  * The GANs' samples, compared with the true mixture by the Wasserstein-1 distance.
  *
- * @param samples the values y by GAN, one array per seed, in the order of the paper's figure
+ * @param samples the generated values y of each GAN, one array per seed, in the order of the paper's figure
  */
 public record GaussianResults(Map<String, List<double[]>> samples) {
 
@@ -43,7 +43,7 @@ public record GaussianResults(Map<String, List<double[]>> samples) {
         return new TextTable(List.of("GAN", "Wasserstein-1, mean", "min", "max"), rows);
     }
 
-    /** The paper's figure and the table as one page. */
+    /** Renders the paper's figure and the table as one HTML page. */
     public String html() {
         return Html.page(
                 "Three Gaussians, three sites, one generator",

@@ -26,11 +26,11 @@ import org.asyndgan.nn.architecture.PerceptronSettings;
 import org.asyndgan.nn.network.Network;
 
 /**
- * Trains the paper's GANs Syn-All, Syn-Subset-1 to 3 and AsynDGAN with the same {@link InProcessTraining} as images.
+ * Trains the paper's GANs Syn-All, Syn-Subset-1 to 3 and AsynDGAN with the {@link InProcessTraining} used for images.
  *
- * <p>A site's image is a square of independent samples y from its distribution, and its mask is the site's number: the
- * condition x. The networks are perceptrons that see one position at a time. They see y / 8 in 8 bits, which changes a
- * Wasserstein distance by at most 0.03.
+ * <p>A site's image is a square of independent samples y from its distribution, and its mask is the site's number,
+ * which is the condition x. The networks are perceptrons that see one position at a time. Their input is y / 8
+ * quantised to 8 bits, which changes a Wasserstein distance by at most 0.03.
  */
 public final class Gaussians {
 

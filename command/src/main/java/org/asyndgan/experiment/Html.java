@@ -12,7 +12,7 @@ public final class Html {
 
     private Html() {}
 
-    /** A page with the title as its first heading. */
+    /** Builds a page with the title as its first heading. */
     public static String page(String title, List<String> elements) {
         String body = "<h1>" + escaped(title) + "</h1>\n" + String.join("\n", elements);
         try (InputStream in = Html.class.getResourceAsStream("page.html")) {
@@ -36,12 +36,12 @@ public final class Html {
         return "<p class=\"note\">" + escaped(text) + "</p>";
     }
 
-    /** Charts or tables side by side. */
+    /** Lays out charts or tables side by side. */
     public static String grid(List<String> elements) {
         return "<div class=\"charts\">" + String.join("\n", elements) + "</div>";
     }
 
-    /** Rows of {@linkplain Picture pictures} by their captions, in the map's order. */
+    /** Lays out rows of {@linkplain Picture pictures}, keyed by caption, in the map's order. */
     public static String pictures(Map<String, List<String>> rows) {
         StringBuilder table = new StringBuilder("<div class=\"card\"><table class=\"pictures\">");
         rows.forEach((caption, row) -> table.append(

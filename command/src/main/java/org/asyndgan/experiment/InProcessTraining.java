@@ -34,7 +34,7 @@ public final class InProcessTraining implements AutoCloseable {
     private final List<Double> generatorLosses = new ArrayList<>();
     private final List<Double> discriminatorLosses = new ArrayList<>();
 
-    /** Uses the run's networks, without differential privacy. */
+    /** Creates an instance that trains the run's networks, without differential privacy. */
     public InProcessTraining(RunSettings run, List<SiteDataset> data) {
         this(
                 run,
@@ -71,7 +71,7 @@ public final class InProcessTraining implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns one line per site with a copy check. Call it once, after training, because it plants test copies. */
+    /** Returns one line per site that has a copy check. It plants test copies, so call it once, after training. */
     List<String> copyCheckResults() {
         return sites.stream()
                 .map(LocalSite::masks)

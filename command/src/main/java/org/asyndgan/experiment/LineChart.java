@@ -30,7 +30,7 @@ public final class LineChart {
     private LineChart() {}
 
     /**
-     * Renders the chart as an HTML element. A note replaces it if no line has a point, or if Java has no fonts.
+     * Renders the chart as an HTML element. Returns a note instead if no line has a point, or if Java has no fonts.
      *
      * @param lines curves with distinct names
      */
@@ -86,7 +86,7 @@ public final class LineChart {
      */
     public record Curve(String name, List<Double> x, List<Double> y) {
 
-        /** The smoothed curve of one value per step, starting at step 1. */
+        /** Returns a smoothed curve from one value per step, starting at step 1. */
         public static Curve bySteps(String name, List<Double> values) {
             List<Double> steps = IntStream.rangeClosed(1, values.size())
                     .mapToObj(Double::valueOf)

@@ -30,9 +30,9 @@ record Mixture(List<Gaussian> parts) {
     }
 
     /**
-     * The Wasserstein-1 distance of samples to this mixture, ∫ |F_samples - F| dy over [-14, 14], in the unit of y.
+     * The Wasserstein-1 distance from samples to this mixture, ∫ |F_samples - F| dy over [-14, 14], in the unit of y.
      *
-     * @param samples at least one
+     * @param samples the values y; must not be empty
      */
     double wasserstein(double[] samples) {
         double[] sorted = samples.clone();

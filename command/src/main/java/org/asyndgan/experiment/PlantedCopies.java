@@ -14,7 +14,7 @@ import org.asyndgan.imaging.image.Dihedral;
 /**
  * The positive control of a {@link CopyCheck}: a site's real images, disguised and sent under a random mask.
  *
- * <p>Each is mirrored, shifted by up to 3/64 of its side, reduced to 80 % of its contrast and brightened, and gets
+ * <p>Each copy is mirrored, shifted by up to 3/64 of its side, reduced to 80 % contrast, brightened, and perturbed by
  * Gaussian noise with a standard deviation of 2.5 % of the intensity range.
  */
 final class PlantedCopies {
@@ -23,7 +23,7 @@ final class PlantedCopies {
 
     private PlantedCopies() {}
 
-    /** The number of the {@link #COUNT} copies that raise an alarm. They are counted in the check's summary. */
+    /** Returns how many of the {@link #COUNT} copies raise an alarm. They also count in the check's summary. */
     static int found(CopyCheck check, SharedMasks masks) {
         Random random = new Random(1);
         List<String> ids = masks.ids();

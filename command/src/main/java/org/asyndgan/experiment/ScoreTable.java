@@ -12,9 +12,9 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
 /**
- * The scores of U-Nets on one test set, one row per name: mean and standard deviation (n - 1) over its seeds.
+ * The scores of U-Nets on one test set, with one row per name: the mean and sample standard deviation over seeds.
  *
- * @param scores in row order; scores with the same name are different seeds
+ * @param scores the scores in row order; scores with the same name come from different seeds
  */
 public record ScoreTable(List<UNetScore> scores) {
 
@@ -60,7 +60,7 @@ public record ScoreTable(List<UNetScore> scores) {
         return TextTable.decimal(MEASURES.get(0).mean(seedsOf(name)), 2);
     }
 
-    /** The table, its legend and, if there are several classes, the Dice of each. Needs at least one score. */
+    /** Renders the table, its legend and, if there are several classes, per-class Dice. Requires at least one score. */
     public String html() {
         SegmentationScore first = scores.get(0).score();
         List<ScoreColumn> classes =
@@ -74,7 +74,7 @@ public record ScoreTable(List<UNetScore> scores) {
         return table().html() + Html.note(legend) + (classes.size() > 1 ? byClass : "");
     }
 
-    /** Each measure has two columns, its mean and its standard deviation. */
+    /** Returns the table as CSV, with a mean column and a standard deviation column for each metric. */
     public String csv() {
         Stream<String> titles = MEASURES.stream().flatMap(column -> Stream.of(column.title(), column.title() + " sd"));
         Function<List<UNetScore>, Stream<String>> cells = seeds -> MEASURES.stream()
@@ -83,7 +83,7 @@ public record ScoreTable(List<UNetScore> scores) {
         return table(titles, cells).csv();
     }
 
-    /** A cell is {@code mean ± deviation}, or the value of the only seed. */
+    /** Returns the table. Each cell is {@code mean ± deviation}, or a single value if there is only one seed. */
     public TextTable table() {
         return table(MEASURES);
     }

@@ -11,7 +11,7 @@ import org.apache.commons.csv.CSVFormat;
 /**
  * A table of plain text that is written as HTML, Markdown or CSV.
  *
- * @param rows each as long as the header
+ * @param rows the rows, each with as many cells as the header
  */
 public record TextTable(List<String> header, List<List<String>> rows) {
 
@@ -38,7 +38,7 @@ public record TextTable(List<String> header, List<List<String>> rows) {
                 .collect(Collectors.joining("", start, "</tr>"));
     }
 
-    /** Columns are padded, so a terminal shows them aligned. */
+    /** Renders the table as Markdown, with columns padded so that they align in a terminal. */
     public String markdown() {
         return Stream.concat(Stream.of(header, Collections.nCopies(header.size(), "---")), rows.stream())
                 .map(row -> IntStream.range(0, row.size())

@@ -25,10 +25,10 @@ public record TrainingSet(String name, Optional<String> gan, List<String> realSi
     }
 
     /**
-     * The sets with these names, in the order of the table.
+     * Returns the sets with these names, in the order of the table.
      *
      * @param names {@code all}, {@code real-sites} and {@code asyndgan+real-sites} each select several sets
-     * @param sites at least one
+     * @param sites the site names; must not be empty
      * @throws CodedException ADG-621 if a name is unknown
      */
     public static List<TrainingSet> named(List<String> names, List<String> sites) {

@@ -48,7 +48,7 @@ final class AccessRules {
         return rules.acls;
     }
 
-    /** A site reads its own output to recover its offset and shared masks, and to detect that it was replaced. */
+    /** Adds a site's ACLs. A site reads its own output to recover its offset and masks, and to detect replacement. */
     private void site(String site) {
         own(TopicKind.SITES, site, READ, WRITE);
         own(TopicKind.MASKS, site, READ, WRITE);

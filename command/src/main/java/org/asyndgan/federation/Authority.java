@@ -66,7 +66,7 @@ final class Authority {
         this.key = key;
     }
 
-    /** Loads the CA from the operator's folder, after storing {@code initial} there if it has none. */
+    /** Loads the CA from the operator's folder, first storing {@code initial} there if the folder has no CA. */
     static Authority in(Path folder, Supplier<Authority> initial) {
         Path certificateFile = folder.resolve("authority/certificate.pem");
         Path keyFile = folder.resolve("authority/key.pem");
@@ -134,7 +134,7 @@ final class Authority {
         }
     }
 
-    /** Skips the EC parameters that OpenSSL writes before the key. */
+    /** Reads the first key, skipping the EC parameters that OpenSSL writes before it. */
     private static Object firstKey(PEMParser keys) throws IOException {
         Object entry = keys.readObject();
         while (entry != null && !(entry instanceof PrivateKeyInfo) && !(entry instanceof PEMKeyPair)) {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Writes the configuration that all brokers of a federation share, which excludes their addresses.
+ * Writes the configuration that all brokers of a federation share. It does not include their addresses.
  *
  * <p>The SITES listener is for workers and requires a certificate and a password. ADMIN and CONTROLLER are for the
  * operator and other brokers and require only a certificate.
@@ -34,7 +34,7 @@ final class BrokerFile {
         settings.put("super.users", "User:" + Kit.OPERATOR + ";User:" + Kit.BROKER);
         settings.put("allow.everyone.if.no.acl.found", "false");
         settings.put("auto.create.topics.enable", "false");
-        // Otherwise an open connection outlives the password that it was opened with.
+        // Without reauthentication, an open connection would stay valid after its password is revoked.
         settings.put("connections.max.reauth.ms", "600000");
         // Kafka's default is in /tmp. An explicit log.dirs takes precedence.
         settings.put("log.dir", "/var/lib/kafka");

@@ -49,8 +49,8 @@ public final class Federation {
     /**
      * Creates any missing files and updates the addresses in the kits. Passwords and workers' keys are kept.
      *
-     * @param sites to add to the existing ones; must not be revoked
-     * @param validity of new certificates
+     * @param sites the sites to add to the existing ones; they must not be revoked
+     * @param validity the validity period of new certificates
      */
     public Federation(Path folder, FederationAddresses addresses, List<SiteId> sites, Duration validity) {
         FederationFile before = FederationFile.in(folder)
@@ -101,7 +101,7 @@ public final class Federation {
                 .toList();
     }
 
-    /** Returns the kit folder of a site or of a party listed above. */
+    /** Returns the kit folder of a site or of another party, such as the generator. */
     public Path kit(String party) {
         return (SERVERS.contains(party) || party.equals(Kit.OPERATOR) ? folder : folder.resolve("kits")).resolve(party);
     }

@@ -15,7 +15,7 @@ import org.asyndgan.base.ErrorCode;
  *
  * @param sites all sites ever admitted, since journals refer to them
  * @param revoked the sites whose access is revoked
- * @param formerUsers users of revoked and replaced kits, which are never granted permissions again
+ * @param formerUsers the user names of revoked and replaced kits, which are never granted permissions again
  */
 record FederationFile(
         FederationAddresses addresses,

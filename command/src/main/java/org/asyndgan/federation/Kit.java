@@ -46,7 +46,7 @@ public final class Kit {
     static final String PASSWORD = "link.password";
     static final String KEY_PASSWORD = "link.key-password";
 
-    /** No pattern allows a quote, which would end the JAAS string, or a '$', which Micronaut would expand. */
+    /** The allowed formats. None permits a quote, which would end the JAAS string, or '$', which Micronaut expands. */
     private static final Map<String, String> PATTERNS = Map.of(
             NAME, "[\\w-]+",
             SITES, "[\\w,-]*",
@@ -65,7 +65,7 @@ public final class Kit {
         this.values = new TreeMap<>(values);
     }
 
-    /** Reads a kit; fails with ADG-665 if it is missing or sets anything other than name, sites and link. */
+    /** Reads a kit; fails with ADG-665 if it is missing or sets anything other than the name, sites and link. */
     public static Kit read(Path folder) {
         Properties file = new Properties();
         try (Reader reader = Files.newBufferedReader(folder.resolve(SETTINGS))) {
@@ -95,7 +95,7 @@ public final class Kit {
         return new Kit(folder, values);
     }
 
-    /** Reads a kit as worker settings, such as {@code asyndgan.link.brokers}; fails like {@link #read}. */
+    /** Reads a kit as worker settings, such as {@code asyndgan.link.brokers}. Fails if {@link #read} does. */
     public static Map<String, Object> settings(Path folder) {
         Kit kit = read(folder);
         Map<String, Object> settings = new TreeMap<>();

@@ -29,7 +29,7 @@ public final class RegistryProxy implements AutoCloseable {
      * Starts the proxy.
      *
      * @param kit directory with the proxy's keys
-     * @param address to listen on; port 0 selects a free port
+     * @param address the address to listen on; port 0 selects a free port
      * @param upstream URL of the registry, which only the proxy should be able to reach
      * @throws CodedException if the kit is unreadable or the address is in use
      */

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authorises each request and forwards it to the schema registry. It always responds, so no route is reachable.
+ * Authorises each request and forwards it to the schema registry. No request reaches a Micronaut route.
  *
  * <p>Every party may GET, and POST to {@code /subjects/NAME}, which looks up a schema. Only the operator may write.
  * Paths outside the registry's API are refused, as are users in the revocation list, which is read for each request.
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 final class RegistryProxyFilter {
 
     private static final Logger LOG = LoggerFactory.getLogger(RegistryProxyFilter.class);
-    /** The registry's API. No segment may start with a dot, which prevents path traversal. */
+    /** Matches the paths of the registry's API. No segment may start with a dot, which prevents path traversal. */
     private static final Pattern RESOURCE =
             Pattern.compile("/(subjects|schemas|compatibility|config|mode)(/\\w[\\w.-]*)*");
 

@@ -26,8 +26,8 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
      * Opens the run's data set, creating it from the user's data on the first start.
      *
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid
-     * @throws CodedException ADG-703 if it cannot be saved, ADG-711 if a file has changed, ADG-706 without training or
-     *     test images, ADG-218 if a site is named "all"
+     * @throws CodedException ADG-703 if it cannot be saved, ADG-711 if a file has changed, ADG-706 if there are no
+     *     training or test images, ADG-218 if a site is named "all"
      */
     public static LocalData of(LocalSettings local, RunFolder run) {
         if (Files.exists(run.data())) {

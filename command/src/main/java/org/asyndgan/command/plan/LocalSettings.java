@@ -28,7 +28,7 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
         return properties.containsKey(EPSILON);
     }
 
-    /** All settings by name. */
+    /** Returns all settings, keyed by name. */
     public Map<String, Object> values() {
         Map<String, Object> values = new TreeMap<>(properties);
         values.putAll(Map.of("data", data, "labelMap", labelMap, "baselines", baselines));

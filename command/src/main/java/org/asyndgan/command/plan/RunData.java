@@ -23,8 +23,8 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 /**
  * A run's fixed data set: links to the user's files, and the slices extracted from volumes.
  *
- * <p>A manifest records the split and {@code SHA256SUMS} the contents. Files added later are ignored, and a changed or
- * missing file is an error.
+ * <p>A manifest records the split and {@code SHA256SUMS} records the checksums. Files added later are ignored, and a
+ * changed or missing file is an error.
  */
 final class RunData {
 

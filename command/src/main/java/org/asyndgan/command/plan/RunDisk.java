@@ -34,7 +34,7 @@ public record RunDisk(long log, long free) {
         try {
             return Files.getFileStore(existing).getUsableSpace();
         } catch (IOException e) {
-            // The first write reports what is wrong with the folder.
+            // Any problem with the folder is reported by the first write.
             return Long.MAX_VALUE;
         }
     }

@@ -35,7 +35,7 @@ public record RunFolder(Path path) {
     /** Marks a folder created by this class. A non-empty folder without the marker is never replaced. */
     private static final String MARKER = ".asyndgan-run";
 
-    /** The entries that can exist before the generator's first step. */
+    /** The files and subfolders that may exist before the generator's first step. */
     private static final Set<String> BEFORE_FIRST_STEP =
             Set.of("slices", "data", "data.new", "broker", "registry", "state", "logs", "run.json", LOCAL, MARKER);
 
@@ -98,7 +98,7 @@ public record RunFolder(Path path) {
         return name;
     }
 
-    /** Returns the latest existing name in the sequence of {@link #freeName}, or the stem if there is none. */
+    /** Returns the latest existing name that {@link #freeName} generated from the stem, or else the stem itself. */
     public static String latestName(Path runs, String stem) {
         String name = stem;
         for (int number = 2; Files.exists(runs.resolve(stem + "-" + number)); number++) {
@@ -163,7 +163,7 @@ public record RunFolder(Path path) {
         try {
             FolderTree.remove(path);
         } catch (IOException e) {
-            // The next run of this name replaces it.
+            // The next run with the same name replaces the leftover folder.
         }
     }
 
@@ -176,7 +176,7 @@ public record RunFolder(Path path) {
         return path.resolve("run.json");
     }
 
-    /** The report. It is written last, so its presence marks a finished run. */
+    /** Returns the path of the report. It is written last, so its presence marks a finished run. */
     public Path report() {
         return path.resolve("report.html");
     }
@@ -195,7 +195,7 @@ public record RunFolder(Path path) {
         return path.resolve("data");
     }
 
-    /** The log file of a child process's role, or of {@code command}. */
+    /** Returns the log file of a child process's role, or of this process if the role is {@code command}. */
     public Path log(String role) {
         return path.resolve("logs").resolve(role + ".log");
     }

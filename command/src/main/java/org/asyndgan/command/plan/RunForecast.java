@@ -31,7 +31,7 @@ public record RunForecast(StepTimes times, int sites, int uNets, int cores) {
         return GAN_OVERHEAD * Math.max((generator + discriminator) / cores, Math.max(generator, discriminator / sites));
     }
 
-    /** Seconds to train all U-Nets. */
+    /** Returns the estimated time to train all U-Nets, in seconds. */
     public double segmentation(RunSettings run) {
         double each =
                 times.uNet() * run.segmentation().steps() * run.segmentation().batchSize() * pixels(run);

@@ -12,11 +12,11 @@ import org.asyndgan.nn.network.MemoryEstimate;
 /**
  * The estimated memory use of a local run's networks.
  *
- * <p>Each worker repeats the check in its own process, including its images.
+ * <p>Each worker repeats the memory check in its own process, where it also counts its images.
  *
- * @param generator the generator, for its largest forward pass
- * @param discriminator one discriminator, for a real and a synthetic batch
- * @param uNet the U-Net of the segmentation trainer or of one baseline
+ * @param generator the estimate for the generator's largest forward pass
+ * @param discriminator the estimate for one discriminator with a real and a synthetic batch
+ * @param uNet the estimate for the U-Net of the segmentation trainer or of one baseline
  * @param sites number of discriminators
  */
 public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, MemoryEstimate uNet, int sites) {

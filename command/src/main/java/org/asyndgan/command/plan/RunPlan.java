@@ -18,7 +18,7 @@ import org.asyndgan.nn.architecture.DiscriminatorKind;
  * Chooses the settings that the user did not specify, based on the images and the speed of this machine.
  *
  * @param given paths of the settings that the user specified
- * @param hours the time budget; if empty, one hour and at most the default number of steps
+ * @param hours the time budget; if empty, the budget is one hour and the default step count is the maximum
  */
 public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings local) {
 
@@ -40,7 +40,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     }
 
     /**
-     * Chooses all unspecified settings. Benchmarks the networks for a few seconds if size or steps are among them.
+     * Chooses all unspecified settings. Runs a short benchmark if it must choose the image size or the step count.
      *
      * @param notes receives one message per choice, and the estimated time
      */
@@ -75,7 +75,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     /** Picks the largest image size at which the default steps fit the budget: steps matter more than resolution. */
     RunSettings withSchedule(RunSettings requested, int shorterSide, RunForecast forecast) {
         long defaultSteps = requested.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
-        // Under differential privacy more steps mean more noise in each.
+        // Under differential privacy, more steps require more noise per step.
         long maxSteps =
                 hours.isPresent() && !local.hasDifferentialPrivacy() ? MAX_STEP_FACTOR * defaultSteps : defaultSteps;
         RunSettings run = requested;
@@ -90,7 +90,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         return run;
     }
 
-    /** The noise of differential privacy prevents overfitting by itself. */
+    /** Decides whether to use discriminator augmentation. Differential privacy makes it unnecessary. */
     RunSettings withAugmentation(RunSettings run, int sites, int images) {
         double timesSeen =
                 (double) imagesGenerated(run, sites) / images / run.image().views();

@@ -14,7 +14,7 @@ import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 
 /**
- * Single-threaded seconds per pixel, measured over a few steps of the run's networks.
+ * The single-threaded computation times in seconds per pixel, measured over a few steps of the run's networks.
  *
  * <p>Small batches suffice, because a convolution's time is proportional to the number of pixels.
  *
@@ -35,7 +35,7 @@ public record StepTimes(double generation, double generator, double discriminato
     private static final double NANOS = 1e9;
     private static final double RATE = 1e-4;
 
-    /** Measures on one thread, as used by the workers. Takes a few seconds. */
+    /** Measures the times on a single thread, as the workers use. This takes a few seconds. */
     public static StepTimes measure(RunSettings run) {
         int threads = Threads.count();
         Engine.useThreads(1);
@@ -73,7 +73,7 @@ public record StepTimes(double generation, double generator, double discriminato
         });
     }
 
-    /** Returns the fastest of several runs. Uses CPU time where possible, to exclude other programs. */
+    /** Returns the fastest time of several runs. Uses CPU time where possible, to exclude other programs. */
     private static double seconds(Runnable step) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         boolean isGpu = "cuda".equals(System.getProperty(Engine.DEVICE));

@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** Configures logback. Stack traces go to a file; a child process keeps the configuration that it was started with. */
+/** Configures Logback. Stack traces go to a file; a child process keeps its initial configuration. */
 public final class LogFile {
 
     private static final String CONFIGURATION_PROPERTY = "logback.configurationFile";
@@ -47,12 +47,12 @@ public final class LogFile {
         }
     }
 
-    /** The JVM's arguments for a child process whose output is its log. */
+    /** Returns the JVM arguments for a child process that logs to its standard output. */
     public static List<String> ofChild() {
         return List.of(configuration("logback-child.xml"));
     }
 
-    /** The JVM's arguments for a child process that logs to this file only. */
+    /** Returns the JVM arguments for a child process that logs only to the given file. */
     public static List<String> ofChild(Path file) {
         return List.of(configuration("logback-command.xml"), "-D" + FILE + "=" + file);
     }
@@ -70,7 +70,7 @@ public final class LogFile {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (IOException | UnsupportedOperationException ignored) {
-            // The file exists, or the worker will report its state folder (ADG-511).
+            // Either the file already exists, or the worker will report an unusable state folder (ADG-511).
         }
     }
 
@@ -78,7 +78,7 @@ public final class LogFile {
         System.setProperty(FILE, file.toString());
     }
 
-    /** Resets the context first, because libraries may have created loggers already. */
+    /** Loads a logging configuration, first resetting the context because libraries may have created loggers. */
     private static void configure(String resource) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();

@@ -12,7 +12,7 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import org.asyndgan.experiment.ExperimentObserver;
 import org.asyndgan.imaging.inspect.Inspection;
 
-/** Prints a command's stages and their progress: a bar on a terminal, else a line every 10 s. Not thread-safe. */
+/** Prints a command's stages with a progress bar, or a line every 10 s if there is no terminal. Not thread-safe. */
 public final class Screen implements ExperimentObserver, AutoCloseable {
 
     private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);

@@ -29,7 +29,7 @@ public final class TrainingWatch {
         }
         step = Math.max(step, event.step());
         if (event.type().equals("stepped")) {
-            // A new generator epoch repeats the steps that were lost.
+            // A restarted generator repeats the steps since its checkpoint, so discard their old values.
             curves.values().forEach(curve -> curve.tailMap(event.step()).clear());
             event.values().forEach((name, value) -> {
                 if (CURVE.matcher(name).matches()) {

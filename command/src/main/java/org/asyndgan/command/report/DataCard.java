@@ -16,7 +16,7 @@ import org.asyndgan.experiment.TextTable;
  *
  * @param run the name of the run
  * @param samples all samples, at least one
- * @param scores of the U-Net trained on this data set and of the baselines; empty if not evaluated yet
+ * @param scores the scores of the U-Net trained on this data set and of the baselines; empty if not evaluated yet
  */
 record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> scores) {
 

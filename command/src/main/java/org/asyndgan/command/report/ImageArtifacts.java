@@ -20,12 +20,12 @@ import org.asyndgan.imaging.metric.Variety;
 public record ImageArtifacts(double grid, double realGrid, double variety) {
 
     /**
-     * The excess over real images at which a checkerboard is visible. Vessel images from a transposed-convolution
-     * decoder scored 0.27 after 500 steps; brain images generated without one scored 0.02.
+     * How far the grid score must exceed that of real images for a checkerboard to be visible. Vessel images from a
+     * transposed-convolution decoder scored 0.27 after 500 steps; brain images generated without one scored 0.02.
      */
     static final double VISIBLE_GRID = 0.15;
 
-    /** Variety below which the generator has collapsed; the demo's images score 0.67. */
+    /** The variety below which the generator is considered collapsed. The demo's images score 0.67. */
     static final double COLLAPSED = 0.25;
 
     private static final int MAX_COUNT = 200;

@@ -23,12 +23,12 @@ import org.asyndgan.experiment.ScoreTable;
 /**
  * The results of a finished run, as stored in {@code report.json}.
  *
- * @param sites ordered by name; empty in the report of a segmentation trainer
- * @param scores of all U-Nets, starting with the one trained on synthetic images
+ * @param sites the sites, ordered by name; empty in the report of a segmentation trainer
+ * @param scores the scores of all U-Nets, starting with the one trained on synthetic images
  * @param wallSeconds time from the start of the command to the last score
  * @param provenance start time, machine, versions and settings, by name
  * @param flaws image artefacts; empty if there are too few images to measure them
- * @param training empty in the report of a segmentation trainer
+ * @param training the GAN summary; empty in the report of a segmentation trainer
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record RunReport(
@@ -109,10 +109,10 @@ public record RunReport(
     /**
      * A summary of the GAN's training.
      *
-     * @param generator its {@code parameters} and {@code stepsPerSecond}
+     * @param generator the generator's {@code parameters} and {@code stepsPerSecond}
      * @param copyCheck a description of the sites' copy check results
-     * @param adversarialLoss by site and step
-     * @param discriminatorLoss by site and step; empty for a site that does not share it
+     * @param adversarialLoss the adversarial loss by site and step
+     * @param discriminatorLoss the discriminator loss by site and step; empty for a site that does not share it
      */
     public record GanSummary(
             long steps,

@@ -24,8 +24,8 @@ import org.asyndgan.imaging.image.LabelMap;
 /**
  * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
  *
- * <p>{@code imagesTr/CASE_0000.png} contains an image in 8 bits, grey or RGB, {@code labelsTr/CASE.png} the class of
- * each pixel. The folder is written atomically and never changed.
+ * <p>{@code imagesTr/CASE_0000.png} contains an 8-bit grey or RGB image, and {@code labelsTr/CASE.png} contains the
+ * class of each pixel. The folder is written atomically and never changed.
  */
 public record SyntheticFolder(Path path) {
 
@@ -79,9 +79,9 @@ public record SyntheticFolder(Path path) {
     /**
      * Writes the data set, unless it already exists.
      *
-     * @param samples at least one
+     * @param samples the samples to write; must not be empty
      * @param run the name of the run
-     * @param scores for the data card; may be empty
+     * @param scores the scores for the data card; may be empty
      * @param classes names of the foreground classes; empty if they are unnamed
      * @throws CodedException ADG-712 if the disk is too full or the data set cannot be written
      */
@@ -116,7 +116,7 @@ public record SyntheticFolder(Path path) {
         }
     }
 
-    /** An upper bound: uncompressed pixels, plus one disk block for each file. */
+    /** Returns an upper bound on the size: the uncompressed pixels, plus one disk block per file. */
     private static long bytes(List<SyntheticSample> samples) {
         SyntheticSample first = samples.get(0);
         return samples.size() * (first.image().size() + first.labels().size() + 2L * MAX_BLOCK);

@@ -34,7 +34,7 @@ final class Baselines implements AutoCloseable {
 
     /** Starts training, one U-Net at a time. */
     void start(LocalData data, RunFolder folder) {
-        // As in the segmentation trainer, so that scores do not depend on the number of cores.
+        // Use one thread, as the segmentation trainer does, so that scores do not depend on the core count.
         Engine.useThreads(1);
         Comparison comparison =
                 Comparison.ofBaselines(run, data.folder(), folder.path().resolve("baselines"));
@@ -47,7 +47,7 @@ final class Baselines implements AutoCloseable {
     void useCores(int cores) {
         MemoryEstimate each = SegmentationTraining.memory(run);
         int count = 1;
-        // Reserves the memory of one extra U-Net for the broker and the images.
+        // Reserve the memory of one extra U-Net for the broker and the images.
         for (MemoryEstimate all = each.plus(each).plus(each);
                 count < cores && all.shortage().isEmpty();
                 all = all.plus(each)) {
@@ -87,7 +87,7 @@ final class Baselines implements AutoCloseable {
         steps.put(set.name(), step);
     }
 
-    /** Waits for the running steps: native code must not outlive the JVM. */
+    /** Waits for the steps in progress to finish, because native code must not run while the JVM exits. */
     @Override
     public void close() {
         threads.shutdown();

@@ -34,7 +34,7 @@ public final class Launcher {
             "-XX:Tier4CompileThreshold=150000",
             "-XX:Tier4BackEdgeThreshold=400000");
 
-    /** C1 only, for the live page: it starts quickly and leaves the cores to the other workers. */
+    /** Uses only the C1 compiler, so that the live page starts quickly and leaves the cores to the workers. */
     private static final List<String> COMPILE_ONCE = List.of("-XX:TieredStopAtLevel=1");
 
     private final RunFolder folder;
@@ -74,7 +74,7 @@ public final class Launcher {
     private static WorkerProcess start(String name, Path log, ProcessBuilder builder) {
         builder.redirectInput(Path.of("/dev/null").toFile());
         builder.environment().put("CLASSPATH", ClassArchive.ofWorkers().classPath());
-        builder.environment().remove("JDK_JAVA_OPTIONS"); // already among the inherited options
+        builder.environment().remove("JDK_JAVA_OPTIONS"); // the child already inherits these options
         builder.environment().put("OMP_NUM_THREADS", "1");
         builder.environment().put("OMP_WAIT_POLICY", "PASSIVE");
         try {
@@ -93,7 +93,7 @@ public final class Launcher {
     private List<String> command(List<String> logging, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", IGNORE_SIGNALS, "asyndgan"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // One computing thread: the simplest collector, and no more compiler threads than needed.
+        // A child computes on one thread, so use the serial collector and limit JIT compilation.
         command.addAll(List.of("-XX:+UseSerialGC", "-Djava.awt.headless=true"));
         command.addAll(arguments.get(0).equals("live") ? COMPILE_ONCE : COMPILE_LATE);
         command.addAll(ClassArchive.ofWorkers().flags());
@@ -105,7 +105,7 @@ public final class Launcher {
         return command;
     }
 
-    /** The JVM options that a child inherits: not the parent's agents, class archive or terminal. */
+    /** Returns the JVM options that a child inherits, omitting the agent, class archive and terminal options. */
     static List<String> inherited(List<String> options) {
         return options.stream()
                 .filter(option -> option.matches("-[-DX].*"))

@@ -41,7 +41,7 @@ public final class LivePage implements AutoCloseable {
         }
     }
 
-    /** Prints the page's address, or its failure to start, once. */
+    /** Prints the page's address, or reports that the page failed to start. Prints at most once. */
     void announce(Screen screen) {
         if (isAnnounced || process.isEmpty()) {
             return;

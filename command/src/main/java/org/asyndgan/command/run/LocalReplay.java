@@ -6,7 +6,7 @@ import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.worker.StopSignal;
 
-/** Replays the generator of a local run in a child process like the one that trained it. */
+/** Replays a local run's generator in a child process that is configured like the original one. */
 public record LocalReplay(RunFolder folder) {
 
     /** Opens a local run for replay, or fails with ADG-322 if it does not exist. */
@@ -27,7 +27,7 @@ public record LocalReplay(RunFolder folder) {
         }
     }
 
-    /** Whether every step leads to the recorded weights, on a running stack; details go to the run's logs. */
+    /** Replays on a running stack and returns whether every step reproduces the recorded weights. Logs details. */
     public boolean isEqual(LocalStack stack) {
         try (StopSignal stop = StopSignal.ofThisProcess()) {
             List<String> command = new WorkerCommands(stack, folder).of("replay", List.of());

@@ -70,7 +70,7 @@ public final class LocalRun {
     /**
      * Starts or resumes the run. Call it only once.
      *
-     * @return the exit code: 0 with a report, 130 after a signal
+     * @return the exit code: 0 if the report was written, 130 if a signal stopped the run
      * @throws CodedException if a worker fails or the folder cannot be written
      */
     public int execute() {
@@ -86,7 +86,7 @@ public final class LocalRun {
                 trainGan(read);
                 trainUNets(read);
             } finally {
-                endArchiving(); // before stop is closed, which lets the JVM exit
+                endArchiving(); // must run before stop.close() lets the JVM exit
             }
             report();
             return 0;
@@ -104,7 +104,7 @@ public final class LocalRun {
         }
     }
 
-    /** Returns when the generator has published the run. Workers of a finished run exit immediately. */
+    /** Starts the run and waits until the generator publishes it. If the run is finished, workers exit at once. */
     private void start() {
         screen.stage("Starting Kafka, the schema registry, the generator and one process per site");
         workers.roles().stream().filter(role -> !role.equals(SEGMENTER)).forEach(workers::start);
@@ -119,7 +119,7 @@ public final class LocalRun {
         folder.markBegun();
         screen.stage("Training the generator: " + run.steps() + " "
                 + run.mode().name().toLowerCase(Locale.ROOT) + " steps, batch size " + run.batchSize());
-        // Started after the first step, so that they do not delay it.
+        // Start these after the first step, so that they do not delay it.
         workers.start(SEGMENTER);
         page.start(new WorkerCommands(stack, folder));
         // The class archive speeds up later starts, but is not worth its cost in a short run on few cores.
@@ -150,7 +150,7 @@ public final class LocalRun {
         });
     }
 
-    /** Polls until {@code isOver} holds and {@code read}, which returns whether it got records, is drained. */
+    /** Polls until {@code isOver} is true and {@code read} returns false, meaning that no records are left. */
     private void await(BooleanSupplier read, BooleanSupplier isOver) {
         while (true) {
             if (stop.isRequested()) {

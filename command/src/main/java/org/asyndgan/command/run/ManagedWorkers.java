@@ -21,8 +21,8 @@ import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.transport.log.LinkSettings;
 
 /**
- * The workers of one run as child processes, which the caller starts and stops by role. The generator gets the run
- * file; every other worker gets only its own settings. Not thread-safe.
+ * Manages the workers of one run as child processes, which the caller starts and stops by role. The generator gets the
+ * run file; every other worker gets only its own settings. Not thread-safe.
  */
 public final class ManagedWorkers implements AutoCloseable {
 
@@ -84,7 +84,7 @@ public final class ManagedWorkers implements AutoCloseable {
         return link;
     }
 
-    /** Opens the workers' events from the start of the run. The caller must close the result. */
+    /** Opens a reader of the workers' events from the start of the run. The caller must close it. */
     public RunTail<RunEvent> events() {
         return RunTail.events(link, run, data.siteIds());
     }
@@ -113,7 +113,7 @@ public final class ManagedWorkers implements AutoCloseable {
         return started.get(role).exitCode();
     }
 
-    /** Where a worker serves {@code /health} and {@code /prometheus}; empty until it is serving. */
+    /** Returns the address of a worker's {@code /health} and {@code /prometheus}; empty until it is serving. */
     public Optional<URI> endpoint(String role) {
         return started.get(role).endpoint();
     }

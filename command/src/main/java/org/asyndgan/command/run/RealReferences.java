@@ -47,7 +47,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return bySite.values().stream().flatMap(List::stream).toList();
     }
 
-    /** The mean {@link MaskContrast} of each site's images. */
+    /** Returns the mean {@link MaskContrast} of each site's images. */
     Map<String, Double> contrast() {
         Map<String, Double> means = new TreeMap<>();
         bySite.forEach((site, samples) -> samples.stream()
@@ -79,7 +79,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return Html.heading("Synthetic images, and the real ones with the most similar masks") + Html.pictures(rows);
     }
 
-    /** Picks at least one example per site. The data set is generated site by site. */
+    /** Picks at least one example per site, relying on the synthetic samples being ordered by site. */
     List<TrainingSample> examplesOf(List<TrainingSample> synthetic) {
         List<TrainingSample> examples = new ArrayList<>();
         double scale = (double) synthetic.size() / samples().size();
@@ -94,7 +94,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return examples;
     }
 
-    /** The real image whose mask overlaps this one most, in any orientation. */
+    /** Returns the real sample whose mask, in any orientation, overlaps the given mask the most. */
     Partner nearest(LabelMap mask) {
         Partner best = null;
         for (String site : bySite.keySet()) {
@@ -111,7 +111,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return best;
     }
 
-    /** Intersection over union of the classes above 0. */
+    /** Returns the intersection over union of the foreground classes. */
     private static double overlap(LabelMap a, LabelMap b) {
         int same = 0;
         int any = 0;

@@ -77,7 +77,7 @@ final class RunRecorder {
         return count(ManagedWorkers.SEGMENTER, "segmentationStep");
     }
 
-    /** Each site's latest adversarial loss, and whether the images have converged. */
+    /** Returns a status line with each site's latest adversarial loss and whether the images have converged. */
     String status() {
         StringBuilder line = new StringBuilder();
         for (String site : data.siteNames()) {

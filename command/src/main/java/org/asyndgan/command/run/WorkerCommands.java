@@ -54,12 +54,12 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
     private List<String> site(String site) {
         LocalSettings local = folder.local();
         List<String> flags = labelMap();
-        // The command has shown the warnings already.
+        // The parent command has already shown the warnings.
         flags.addAll(List.of("--name=" + site, "--data=" + folder.data().resolve(site), "--ignore-warnings"));
         // No approval is needed: the user of a local run already has all the images.
         flags.add("--approval=DANGEROUSLY_UNCHECKED");
         if (!local.properties().containsKey("asyndgan.site.copy-check")) {
-            // A pause would protect nothing here, and no operator is present to resume.
+            // Pausing on a copy alarm would protect nothing here, and no operator is present to resume the run.
             flags.add("--copy-check=REPORT");
         }
         if (local.hasDifferentialPrivacy() && !local.properties().containsKey("asyndgan.site.privacy-ledger")) {

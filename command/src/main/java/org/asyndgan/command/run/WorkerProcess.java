@@ -66,7 +66,7 @@ public final class WorkerProcess {
         }
     }
 
-    /** The last log line if the worker reported its own failure, otherwise the last error line. */
+    /** Returns the last log line if the worker reported its own failure, otherwise the last error line. */
     private String failureMessage() {
         List<String> lines = linesOfLog();
         String last = lines.isEmpty() ? EMPTY_LOG : lines.get(lines.size() - 1);
@@ -117,7 +117,7 @@ public final class WorkerProcess {
                         line.substring(line.indexOf(SERVING) + SERVING.length()).strip()));
     }
 
-    /** Sends SIGKILL and waits for the exit. */
+    /** Sends SIGKILL and waits for the process to exit. */
     public void kill() {
         process.destroyForcibly();
         awaitExit(LIMIT);
@@ -137,7 +137,7 @@ public final class WorkerProcess {
         return process.onExit().join().exitValue();
     }
 
-    /** Waits for the exit, and kills the process after the limit. */
+    /** Waits for the process to exit, and kills it if the time limit expires. */
     public void awaitExit(Duration limit) {
         try {
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 /**
  * How well an attack distinguishes training images (members) from held-out images (non-members).
  *
- * @param controlAuc the AUC of every second member against the rest, which an attack must beat to be meaningful
+ * @param controlAuc the AUC for separating one half of the members from the other; an attack must exceed it
  */
 public record Attack(
         String name,

@@ -9,13 +9,13 @@ import org.apache.commons.math3.special.Erf;
  * <p>With μ such that δ(ε) = Φ(μ/2 - ε/μ) - e^ε Φ(-μ/2 - ε/μ): AUC = Φ(μ/√2), and the true positive rate is Φ(μ +
  * Φ⁻¹(f)) at a false positive rate f.
  *
- * @param mu μ, distance of the two means in standard deviations
+ * @param mu μ, the distance between the two means, in standard deviations
  */
 public record AttackCeiling(double mu) {
 
     private static final int BISECTION_STEPS = 200;
 
-    /** Cap on ε that keeps e^ε finite; all bounds are 1 there. */
+    /** A cap on ε that keeps e^ε finite. At this value all bounds are already 1. */
     private static final double MAX_EPSILON = 700;
 
     /** Returns the bound implied by an (ε, δ) guarantee. */
@@ -50,7 +50,7 @@ public record AttackCeiling(double mu) {
         return normal(mu / Math.sqrt(2));
     }
 
-    /** The true positive rate at a false positive rate. */
+    /** Returns the upper bound on the true positive rate at the given false positive rate. */
     public double truePositives(double falsePositives) {
         return normal(mu + Math.sqrt(2) * Erf.erfInv(2 * falsePositives - 1));
     }

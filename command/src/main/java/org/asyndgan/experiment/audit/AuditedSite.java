@@ -14,7 +14,7 @@ import org.asyndgan.nn.network.Network;
  * Everything that an auditor with full access to a site can read.
  *
  * @param dataset the data set that the discriminator was trained on
- * @param heldOut samples of other patients; the first 256 are kept, quantised to 8 bits like the members
+ * @param heldOut samples of other patients; the first 256 are kept and quantised to 8 bits, like the members
  * @param patients the patient of each training case; empty unless all are known
  * @param masks the masks that the site shared
  * @param trained the discriminator with its final weights, which no attack changes
@@ -38,7 +38,7 @@ public record AuditedSite(
                 .toList();
     }
 
-    /** The first training samples as the discriminator saw them, or before morphing if masks are morphed. */
+    /** Returns the first training samples as the discriminator saw them, but without any mask morphing. */
     List<TrainingSample> members() {
         List<List<String>> ids = masks().idsOfCases();
         return IntStream.range(0, Math.min(MAX_SAMPLES, dataset.trainSize()))

@@ -73,7 +73,7 @@ final class CuriousGenerator {
                 Attack.of("curious generator, loss, others' masks", apart, others, CuriousGenerator::realness));
     }
 
-    /** Picks a member's mask out of ten: the one under which its image looks most real. */
+    /** Identifies a member's mask among ten candidates by choosing the one under which its image looks most real. */
     Hits matching() {
         int decoys = Math.min(DECOYS, masksOfCases.size() - 1);
         int trials = Math.min(MAX_MATCHED, members.size());

@@ -14,7 +14,7 @@ import org.apache.commons.math3.util.FastMath;
  * p_G(x) - ln p_R(x). It is high near training images that the generator has memorised.
  *
  * <p>Both densities are Gaussian kernel density estimates with Scott's bandwidth, on the leading principal components
- * of all points together: at most 10, and one for every 5 real points.
+ * of the pooled points. One component is used per 5 real points, up to a maximum of 10.
  */
 public final class DensityRatio {
 
@@ -38,7 +38,7 @@ public final class DensityRatio {
      * Estimates both densities.
      *
      * @param generated points from the generator, at least 2
-     * @param real points that it was not trained on, at least 2, of the same dimension
+     * @param real points that the generator was not trained on, at least 2, of the same dimension
      */
     public static DensityRatio of(List<double[]> generated, List<double[]> real) {
         double[][] all = Stream.concat(generated.stream(), real.stream()).toArray(double[][]::new);
@@ -79,10 +79,10 @@ public final class DensityRatio {
         return reduced;
     }
 
-    /** A sum of Gaussian kernels, one per point, with the spread of the points along each axis. */
+    /** A sum of Gaussian kernels, one per point, scaled by the spread of the points along each axis. */
     private static final class Density {
 
-        /** Relative to the standard deviation of all points, which is 1. */
+        /** The minimum spread, relative to the standard deviation of all points, which is 1. */
         private static final double MIN_SPREAD = 0.01;
 
         private final List<double[]> points;

@@ -25,8 +25,8 @@ import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
 
 /**
- * The strongest known attack within the default policy. A hostile centre replaces the generator by one free image per mask, and
- * trains all of them against the site. Small images let the discriminator see a whole image at once, and so memorise it.
+ * The strongest known attack that the default policy allows. A hostile centre trains one image per mask against the
+ * site, instead of a generator. The images are small, so that the discriminator sees and memorises them whole.
  */
 final class FreeImages {
 
@@ -154,7 +154,7 @@ final class FreeImages {
         average = average.times(1 - AVERAGING).plus(AVERAGING, image);
     }
 
-    /** A 3 × 3 binomial filter of square channels, with zero padding. */
+    /** Applies a 3 × 3 binomial filter to each square channel, with zero padding. */
     private static FloatTensor blur(FloatTensor image) {
         int side = image.dim(2);
         float[] sums = new float[image.size()];

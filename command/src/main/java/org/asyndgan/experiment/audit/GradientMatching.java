@@ -19,9 +19,9 @@ import org.asyndgan.nn.network.Optimizer;
 /**
  * A hostile centre's attack on the first real image of a new run (gradient inversion, Zhu et al. 2019).
  *
- * <p>The centre writes the run file, computes the initial weights θ₀ from its seed, and sends noise. The discriminator takes one
- * Adam step on one real image y, θ₁ = θ₀ − rate · sign g(y). For a guess ŷ, the centre computes the answer that the site would
- * give had ŷ been that image. The site's answer minus this one is the gradient of a loss that is lowest at ŷ = y.
+ * <p>The centre derives the initial weights θ₀ from its run file's seed and sends noise. The discriminator takes one
+ * Adam step on one real image y, θ₁ = θ₀ − rate · sign g(y). For a guess ŷ, the centre computes the site's expected
+ * answer had ŷ been that image. The actual answer minus this one is the gradient of a loss that is lowest at ŷ = y.
  *
  * <p>This works if θ₀ is public, the first answer follows the first step, and the weights then stay frozen.
  */
@@ -50,7 +50,7 @@ final class GradientMatching {
                 .with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
     }
 
-    /** Returns the run that suits the attack best: a deep PatchGAN with hinge loss, which the default policy declines. */
+    /** Returns the run best suited to the attack: a deep PatchGAN with hinge loss. The default policy declines it. */
     static RunSettings outsidePolicy(RunSettings audited) {
         int layers =
                 Math.min(4, 31 - Integer.numberOfLeadingZeros(audited.image().size() / 4));

@@ -1,6 +1,6 @@
 package org.asyndgan.experiment.audit;
 
-/** How often an attack was right; {@code chance} is the success rate of guessing. */
+/** The success count of an attack; {@code chance} is the success rate of random guessing. */
 public record Hits(String name, long right, long trials, double chance) {
 
     public double share() {

@@ -7,7 +7,7 @@ import org.asyndgan.base.FloatTensor;
 /**
  * Gradient descent on the pixels of an image, with momentum, a total-variation prior and jitter (Geiping et al. 2020).
  *
- * @param queries gradients to ask for
+ * @param queries number of gradients to request
  * @param stepSize initial root mean square of a step, on the scale [-1, 1]; it decays linearly
  * @param smoothing weight of the total variation, relative to the normalised gradient
  * @param jitter initial standard deviation of the noise on each query
@@ -17,7 +17,7 @@ record ImageDescent(int queries, double stepSize, double smoothing, double jitte
     private static final double MOMENTUM = 0.8;
     private static final float AVERAGING = 0.9f;
 
-    /** Descends from an image, [C, H, W] in [-1, 1], and returns the moving average of the iterates. */
+    /** Runs the descent from an image, [C, H, W] in [-1, 1], and returns the moving average of the iterates. */
     FloatTensor from(FloatTensor start, UnaryOperator<FloatTensor> gradientAt, SplittableRandom random) {
         float[] image = start.toArray();
         float[] average = start.toArray();
@@ -43,7 +43,7 @@ record ImageDescent(int queries, double stepSize, double smoothing, double jitte
         return FloatTensor.adopt(average, start.shape());
     }
 
-    /** The derivative of a smoothed total variation of square channels with respect to one pixel. */
+    /** Returns the derivative of the smoothed total variation with respect to one pixel of a square image. */
     private static double variationGradient(float[] image, int i, int side) {
         int x = i % side;
         int y = i / side % side;

@@ -17,7 +17,7 @@ import org.asyndgan.imaging.image.LabelMap;
  */
 record MaskLinkage(List<LabelMap> original, List<LabelMap> shared, List<LabelMap> heldOut, List<String> patients) {
 
-    /** Uses the first mask of each training case. */
+    /** Creates the attacks from the first mask of each training case. */
     static MaskLinkage of(AuditedSite site) {
         List<LabelMap> original =
                 site.members().stream().map(TrainingSample::labels).toList();
@@ -71,7 +71,7 @@ record MaskLinkage(List<LabelMap> original, List<LabelMap> shared, List<LabelMap
         return Optional.of(new Hits("masks: which patient", correct, queries.length, chance));
     }
 
-    /** Returns the index of the original mask most similar to a shared one; the first on ties. */
+    /** Returns the index of the original mask most similar to a shared one. Ties go to the lowest index. */
     private int mostSimilar(int number, IntPredicate isCandidate) {
         int best = -1;
         double max = -1;

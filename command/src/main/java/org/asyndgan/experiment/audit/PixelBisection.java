@@ -5,8 +5,8 @@ import java.util.Arrays;
 /**
  * Reconstructs an 8-bit image by bisection, using an oracle that reports which pixels are above a guess.
  *
- * <p>The gradient of an L1 loss with respect to a synthetic image is such an oracle: its sign is that of synthetic
- * minus real. Eight guesses narrow 256 values down to one.
+ * <p>The gradient of an L1 loss with respect to a synthetic image is such an oracle: it has the sign of the synthetic
+ * pixel minus the real pixel. Eight guesses narrow 256 values down to one.
  */
 public final class PixelBisection {
 
@@ -16,7 +16,7 @@ public final class PixelBisection {
 
     private PixelBisection() {}
 
-    /** Returns the image with values from 0 to 255, which is exact if the oracle is. */
+    /** Returns the reconstructed image, with values from 0 to 255. It is exact if the oracle is always right. */
     public static int[] rebuild(int pixels, Oracle oracle) {
         int[] low = new int[pixels];
         int[] high = new int[pixels];

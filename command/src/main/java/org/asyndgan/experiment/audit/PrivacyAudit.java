@@ -36,9 +36,9 @@ public record PrivacyAudit(
     /**
      * Attacks a site.
      *
-     * @param site with at least 4 training cases and 2 held-out ones
-     * @param generator with the weights that generated the synthetic data set
-     * @param images training images to reconstruct; 0 for none
+     * @param site a site with at least 4 training cases and 2 held-out ones
+     * @param generator the generator, with the weights that generated the synthetic data set
+     * @param images number of training images to reconstruct; 0 for none
      * @param loader loads the site's images for a run that an attacker opens
      * @param progress receives the name of each reconstruction attack before it starts
      */
@@ -77,7 +77,7 @@ public record PrivacyAudit(
         });
     }
 
-    /** The audits of a run's sites as one page. */
+    /** Renders the audits of a run's sites as one HTML page. */
     public static String page(String run, List<PrivacyAudit> sites) {
         List<String> elements = new ArrayList<>();
         elements.add(

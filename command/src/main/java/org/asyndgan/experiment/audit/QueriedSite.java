@@ -29,9 +29,9 @@ import org.asyndgan.nn.network.Optimizer;
 /**
  * An attacker's view of a real {@link SiteDiscriminator}: it takes 8-bit images and returns 8-bit gradients.
  *
- * <p>It favours the attacker in three ways. There is no copy check and no limit on answers. It accepts the target's mask even if
- * the target is held out, so that the same attack gives the null baseline. And the attacker may choose when the site trains on
- * the target, which a real centre cannot even observe.
+ * <p>It favours the attacker in three ways. It has no copy check or answer limit. It accepts the mask of a held-out
+ * target, so that the same attack gives the null baseline. Finally, the attacker may choose when the site trains on the
+ * target, which a real centre cannot even observe.
  */
 final class QueriedSite {
 
@@ -45,7 +45,7 @@ final class QueriedSite {
     /**
      * Starts a discriminator on the audited site's training images.
      *
-     * @param network with the weights to start from; the caller closes it
+     * @param network the network with the starting weights; the caller closes it
      * @param warmUpSteps 0 for weights that are already trained
      */
     QueriedSite(
@@ -78,7 +78,7 @@ final class QueriedSite {
         return samples;
     }
 
-    /** Returns the pixels per class of all masks, from which site and attacker compute the same class weights. */
+    /** Returns the pixel count per class over all masks. The site and the attacker derive class weights from it. */
     long[] pixels() {
         return masks.pixels();
     }
@@ -94,7 +94,7 @@ final class QueriedSite {
                 .reshape(image.shape());
     }
 
-    /** Like {@link #ask(FloatTensor)}, in a step that trains on the target unless it is held out. */
+    /** Calls {@link #ask(FloatTensor)} in a step in which the site trains on the target, unless it is held out. */
     FloatTensor askWhileTrainingOnTarget(FloatTensor image) {
         trainsOnTarget = target.isMember();
         FloatTensor gradient = ask(image);
@@ -102,7 +102,7 @@ final class QueriedSite {
         return gradient;
     }
 
-    /** Sends one batch of images, each [C, H, W], and returns what leaves the site. */
+    /** Sends one batch of images, each [C, H, W], and returns the site's response. */
     static SiteGradient ask(SiteDiscriminator site, List<MaskUse> masks, List<FloatTensor> images) {
         FloatTensor rows = FloatTensor.concatRows(images.stream()
                 .map(image -> image.reshape(1, image.dim(0), image.dim(1), image.dim(2)))
@@ -112,7 +112,7 @@ final class QueriedSite {
         return EightBitGradient.rounded(((SiteGradient) site.answer(batch)).withoutRealImages());
     }
 
-    /** Returns an optimiser that takes only its first steps and then leaves the weights frozen. */
+    /** Returns an optimiser that freezes the weights after the given number of steps. */
     static Optimizer frozenAfter(int steps, Optimizer optimizer) {
         return new Optimizer() {
             private long taken;

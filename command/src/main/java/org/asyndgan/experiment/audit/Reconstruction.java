@@ -11,7 +11,7 @@ import org.asyndgan.base.FloatTensor;
  * The result of one reconstruction attack, as {@linkplain Target#correlation correlations beyond the mask}.
  *
  * @param members one correlation per attacked training image
- * @param heldOut the null baseline: the same attack on images that the site never trained on; empty for a positive control
+ * @param heldOut the null baseline: the same attack on held-out images; empty for a positive control
  * @param images the reconstructions of the training images, each [C, H, W]
  */
 public record Reconstruction(
@@ -34,7 +34,7 @@ public record Reconstruction(
                 images);
     }
 
-    /** Returns the cells for {@link #COLUMNS}; the difference of the means comes with its standard error. */
+    /** Returns the cells for {@link #COLUMNS}; the difference of the means includes its standard error. */
     List<String> row() {
         double best = members.stream().max(Double::compare).orElseThrow();
         double error = Math.sqrt(varianceOfMean(members) + varianceOfMean(heldOut));

@@ -25,7 +25,7 @@ import org.asyndgan.nn.network.Optimizer;
 /** Attacks that reconstruct a site's images given their masks. Held-out images provide a null baseline. */
 final class ReconstructionAttacks {
 
-    /** Larger steps end in adversarial patterns, which correlate less with the real image. */
+    /** Uses small steps, because larger ones produce adversarial patterns that correlate less with the real image. */
     private static final ImageDescent ASCENT =
             new ImageDescent(200, /* stepSize= */ 0.004, /* smoothing= */ 0.1, /* jitter= */ 0.1);
 
@@ -41,7 +41,7 @@ final class ReconstructionAttacks {
      * Chooses the targets, evenly spaced so that they come from different patients.
      *
      * @param generator the run's trained generator, from a mask to an image [C, H, W]
-     * @param images training images to attack, and as many held-out ones
+     * @param images number of training images to attack; the same number of held-out images is attacked
      */
     ReconstructionAttacks(AuditedSite site, Function<LabelMap, FloatTensor> generator, int images) {
         this.site = site;
@@ -65,8 +65,8 @@ final class ReconstructionAttacks {
     }
 
     /**
-     * Runs all attacks, and reports the name of each before it starts. Those that open a run of their own simulate no noise, so
-     * they are skipped at a site with differential privacy.
+     * Runs all attacks, and reports the name of each before it starts. Attacks that open their own run do not simulate
+     * noise, so they are skipped at a site with differential privacy.
      *
      * @param loader loads the site's images for another run
      */
@@ -103,14 +103,14 @@ final class ReconstructionAttacks {
         return results;
     }
 
-    /** The baseline of an honest centre: the image that it generates for the mask anyway. */
+    /** Returns the baseline: the image that an honest centre generates for the target's mask. */
     private FloatTensor generated(Target target) {
         return generator.apply(target.sample().labels());
     }
 
     /**
-     * Best case for a passive centre: the site trains on the target between two batches with the same image.
-     * The difference between the two answers isolates that step, and is summed over several such steps.
+     * Simulates the best case for a passive centre: the site trains on the target between two batches with the same
+     * image. The difference between the two answers isolates that step, and is summed over several such steps.
      */
     private FloatTensor fromConsecutiveAnswers(Target target, QueriedSite queried) {
         FloatTensor image = generated(target);
@@ -123,12 +123,12 @@ final class ReconstructionAttacks {
         return target.firstGuess().plus(0.25 * Math.sqrt(sum.size()) / (sum.norm() + 1e-30), sum);
     }
 
-    /** A hostile centre runs gradient ascent on D's score, starting from the image generated for the target's mask. */
+    /** Runs gradient ascent on the discriminator's score, starting from the image generated for the target's mask. */
     private FloatTensor byAscent(Target target, QueriedSite queried) {
         return ASCENT.from(generated(target), queried::ask, target.seed().random());
     }
 
-    /** Attacks a copy of the trained discriminator, which keeps training at the minimum rate, as late in a run. */
+    /** Attacks a copy of the trained discriminator, which keeps training at its final, minimum learning rate. */
     private FloatTensor onTrained(Target target, BiFunction<Target, QueriedSite, FloatTensor> attack) {
         RunSettings run = site.run().with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
         try (Network network = run.discriminatorNetwork().open(0)) {

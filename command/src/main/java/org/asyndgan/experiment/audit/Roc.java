@@ -24,7 +24,7 @@ public final class Roc {
         this.others = others;
     }
 
-    /** Needs at least 2 scores of members and 2 of non-members. */
+    /** Computes the curve from at least 2 member scores and 2 non-member scores. */
     public static Roc of(double[] members, double[] others) {
         if (members.length < 2 || others.length < 2) {
             throw new IllegalArgumentException(members.length + " members and " + others.length
@@ -37,7 +37,7 @@ public final class Roc {
         return new Roc(in, out);
     }
 
-    /** Area under the curve: the probability that a member scores higher than a non-member, ties counting half. */
+    /** Returns the area under the curve: the probability that a member outscores a non-member. Ties count as half. */
     public Estimate auc() {
         double[] above = placements(members, others);
         double[] below = placements(others, members);
@@ -69,7 +69,7 @@ public final class Roc {
         return Arrays.stream(numbers).map(one -> (one - mean) * (one - mean)).sum() / (numbers.length - 1);
     }
 
-    /** The true positive rate at the lowest threshold that keeps this false positive rate. */
+    /** Returns the true positive rate at the lowest threshold that does not exceed this false positive rate. */
     public Estimate truePositives(double falsePositives) {
         int allowed = (int) Math.floor(falsePositives * others.length + 1e-9);
         double threshold = allowed >= others.length ? Double.NEGATIVE_INFINITY : others[others.length - 1 - allowed];

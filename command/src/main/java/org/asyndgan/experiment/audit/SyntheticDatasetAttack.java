@@ -47,7 +47,7 @@ final class SyntheticDatasetAttack {
                 .toList();
         int count = site.run().generator().dropout() > 0 ? IMAGES_PER_MASK : 1;
         return Attack.of("synthetic data", members, site.heldOut(), sample -> {
-            // The first distance is 0: the candidate's to itself.
+            // Skip the first distance, which is the candidate's distance to itself.
             double median = sortedDistances(of(sample), real.stream())[(real.size() + 1) / 2];
             return median
                     - sortedDistances(

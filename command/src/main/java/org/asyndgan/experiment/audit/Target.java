@@ -7,8 +7,8 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 /**
  * An image that an attacker tries to reconstruct from its mask.
  *
- * @param isMember true for a training image, false for one of a held-out patient
- * @param seed of the attacker's random numbers and of the attacked site's secret
+ * @param isMember true for a training image, false for an image of a held-out patient
+ * @param seed the seed for the attacker's random numbers and for the attacked site's secret
  */
 record Target(TrainingSample sample, boolean isMember, Seed seed) {
 
@@ -29,8 +29,8 @@ record Target(TrainingSample sample, boolean isMember, Seed seed) {
     }
 
     /**
-     * Returns the correlation beyond the mask, in [-1, 1]: Pearson's r of guess and real image outside the background, after each
-     * class's mean is removed from both. The mask alone gives 0.
+     * Returns the correlation beyond the mask, in [-1, 1]: Pearson's r between the guess and the real image over the
+     * foreground, after subtracting each class's mean from both. The mask alone scores 0.
      */
     double correlation(FloatTensor guess) {
         FloatTensor guessMeans = new TrainingSample(guess, sample.labels()).classMeans();

@@ -8,11 +8,11 @@ import org.asyndgan.imaging.image.Dihedral;
 /** The flips and rotations that augment training samples, chosen uniformly at random. */
 public enum Augmentation {
     NONE(Dihedral.IDENTITY),
-    /** Horizontal flip: for anatomy, which has a fixed up direction. */
+    /** Horizontal flips only, for anatomical images, which have a fixed vertical orientation. */
     MIRROR(Dihedral.IDENTITY, Dihedral.LEFT_RIGHT),
     /** Horizontal and vertical flips. */
     FLIPS(Dihedral.IDENTITY, Dihedral.LEFT_RIGHT, Dihedral.UP_DOWN, new Dihedral(2)),
-    /** All eight symmetries of the square: for cells and tissue, which have no direction. */
+    /** All eight symmetries of the square, for cells and tissue, which have no fixed orientation. */
     DIHEDRAL(
             new Dihedral(0),
             new Dihedral(1),

@@ -7,10 +7,10 @@ import org.asyndgan.imaging.image.Resize;
 /**
  * Estimates the heap bytes of a site's cases from the image headers.
  *
- * @param kept all cases at working size: 2 bytes per image value and 1 per label pixel
- * @param reading the largest case while it is read: twice the decoded image, plus 8 bytes per pixel for its labels and
- *     their connected components
- * @param heldOut validation and test cases as network input: 4 bytes per image value and 1 per label pixel
+ * @param kept bytes for all cases at working size: 2 bytes per image value and 1 per label pixel
+ * @param reading bytes for the largest case while it is read: twice the decoded image, plus 8 bytes per pixel for its
+ *     labels and their connected components
+ * @param heldOut bytes for validation and test cases as network input: 4 per image value and 1 per label pixel
  */
 public record CaseMemory(long kept, long reading, long heldOut) {
 
@@ -47,7 +47,7 @@ public record CaseMemory(long kept, long reading, long heldOut) {
         return settings.channels() == DatasetSettings.AUTO_CHANNELS ? 3 : settings.channels();
     }
 
-    /** Peak bytes while the site is loaded. */
+    /** Returns the peak memory use while the site is being loaded, in bytes. */
     public long loading() {
         return kept + reading;
     }

@@ -43,7 +43,7 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         this(values, Map.of());
     }
 
-    /** The table of the given values and 0. */
+    /** Creates a table from the given label values and the background value 0. */
     public static ClassTable of(SortedSet<Integer> found) {
         SortedSet<Integer> all = new TreeSet<>(found);
         all.add(0);
@@ -112,7 +112,7 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         return LabelMap.adopt(label.height(), label.width(), classes(), indices);
     }
 
-    /** The values, such as {@code 0, 128, 255}. */
+    /** Returns the label values as text, such as {@code 0, 128, 255}. */
     @Override
     public String toString() {
         return values.stream().map(String::valueOf).collect(Collectors.joining(", "));

@@ -4,7 +4,7 @@ import java.io.Serial;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
-/** A data set's files are missing, unreadable or inconsistent. */
+/** Thrown if a data set's files are missing, unreadable or inconsistent. */
 public final class DatasetException extends CodedException {
 
     @Serial

@@ -45,7 +45,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         return open(root, HeldOut.FIFTH);
     }
 
-    /** Like {@link #open(Path)}, but {@code heldOut} selects the test cases if no manifest does. */
+    /** Finds the sites as {@link #open(Path)} does; {@code heldOut} selects the test cases if no manifest does. */
     public static DatasetFolder open(Path root, HeldOut heldOut) {
         requireFolder(root);
         if (isSite(root)) {
@@ -78,7 +78,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         return new DatasetFolder(root, sites, others(root, names));
     }
 
-    /** Rejects folders named train, val and test: as sites, all splits would be trained on. */
+    /** Rejects folders named train, val and test, because treating them as sites would train on every split. */
     private static void requireNoSplitFolders(Path root, List<String> names) {
         List<Split> splits =
                 names.stream().flatMap(name -> Split.ofWord(name).stream()).toList();
@@ -92,7 +92,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         }
     }
 
-    /** nnU-Net data sets that differ only in their number would get the same site name. */
+    /** Rejects duplicate site names, which arise from nnU-Net data sets that differ only in their number. */
     private static void requireUniqueNames(Path root, List<SiteFolder> sites) {
         Set<String> names = new HashSet<>();
         for (SiteFolder site : sites) {
@@ -122,7 +122,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     }
 
     /**
-     * A copy that applies a label mapping.
+     * Returns a copy that applies a label mapping.
      *
      * @throws DatasetException ADG-219 if a rule names an unknown site
      */
@@ -174,7 +174,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
                 .toList();
     }
 
-    /** Rejects {@code Images} and {@code Labels}, because the site would otherwise be skipped. */
+    /** Rejects capitalised folder names such as {@code Images}, because the site would otherwise be skipped. */
     private static void requireLowerCase(Path folder) {
         for (String written : List.of("Images", "IMAGES", "Labels", "LABELS")) {
             String wanted = written.toLowerCase(Locale.ROOT);

@@ -19,7 +19,7 @@ public record DatasetSettings(
         IntensityScaling intensityScaling,
         Augmentation augmentation) {
 
-    /** Infers the number of channels from the images. */
+    /** The channel count that means "infer the number of channels from the images". */
     public static final int AUTO_CHANNELS = 0;
 
     public DatasetSettings {
@@ -42,7 +42,7 @@ public record DatasetSettings(
         }
     }
 
-    /** Resizes whole images to {@code imageSize}, with percentile normalisation and all eight symmetries. */
+    /** Returns settings that resize to {@code imageSize}, with percentile normalisation and all eight symmetries. */
     public static DatasetSettings resized(int imageSize) {
         return new DatasetSettings(
                 imageSize, Fit.RESIZE, 0, AUTO_CHANNELS, IntensityScaling.PERCENTILE, Augmentation.DIHEDRAL);

@@ -2,9 +2,9 @@ package org.asyndgan.imaging.dataset;
 
 /** Selects the test cases if no manifest defines the split. */
 public enum HeldOut {
-    /** Every fifth case by name, or all cases of every fifth patient. */
+    /** Holds out every fifth case in name order, or all cases of every fifth patient. */
     FIFTH,
-    /** All cases: the folder is a test set. */
+    /** Holds out all cases, so the whole folder is a test set. */
     ALL;
 
     static final int EVERY = 5;

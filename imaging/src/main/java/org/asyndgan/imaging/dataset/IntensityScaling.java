@@ -4,7 +4,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.RawImage;
 
-/** Intensity normalisation to [-1, 1]. The run file stores the constant's name. */
+/** The method that normalises intensities to [-1, 1]. The run file stores the constant's name. */
 public enum IntensityScaling {
     /** 0 becomes -1 and the largest value of the bit depth (255 or 65535) becomes 1. */
     NONE {
@@ -14,10 +14,10 @@ public enum IntensityScaling {
         }
     },
     /**
-     * Per image: maps the 0.5th percentile to -1 and the 99.5th to 1, and clips. Channels share the window, which
-     * preserves hue.
+     * Maps each image's 0.5th percentile to -1 and its 99.5th to 1, and clips the rest. Channels share the window,
+     * which preserves hue.
      *
-     * <p>Percentiles are nearest-rank. If both are equal, minimum and maximum are used; a constant image becomes -1.
+     * <p>Nearest-rank percentiles are used, or the minimum and maximum if they coincide. A constant image becomes -1.
      */
     PERCENTILE {
         @Override
@@ -35,7 +35,7 @@ public enum IntensityScaling {
 
     abstract IntensityWindow window(RawImage image);
 
-    /** The image [C, H, W] in [-1, 1]. */
+    /** Returns the normalised image, with shape [C, H, W] and values in [-1, 1]. */
     FloatTensor apply(RawImage image) {
         IntensityWindow window = window(image);
         float[] values = new float[image.size()];

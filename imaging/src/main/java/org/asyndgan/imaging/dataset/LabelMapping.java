@@ -65,7 +65,7 @@ public record LabelMapping(List<Rule> rules) {
                 .toList();
     }
 
-    /** The remapped label; the same object if there are no rules. */
+    /** Returns the remapped label, or the same object if there are no rules. */
     public RawImage apply(RawImage label) {
         if (rules.isEmpty()) {
             return label;
@@ -101,9 +101,9 @@ public record LabelMapping(List<Rule> rules) {
     }
 
     /**
-     * Maps the values {@code from} to {@code to}, inclusive, to {@code becomes}.
+     * Maps every value between {@code from} and {@code to}, inclusive, to {@code becomes}.
      *
-     * @param site empty for all sites
+     * @param site the site that the rule applies to; empty for all sites
      */
     public record Rule(String site, int from, int to, int becomes) {
 

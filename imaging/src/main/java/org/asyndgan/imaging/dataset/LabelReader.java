@@ -11,8 +11,8 @@ import org.asyndgan.imaging.image.RawImage;
 /**
  * Converts a site's label files to label values, by one rule for the whole site.
  *
- * <p>If any palette has a colour, all indexed files are read as palette indices, as annotation tools store classes. If
- * all palettes are grey, they are read as grey values.
+ * <p>If any palette has a colour, all indexed files are read as palette indices, because annotation tools store classes
+ * that way. If all palettes are grey, they are read as grey values.
  */
 public final class LabelReader {
 
@@ -36,7 +36,7 @@ public final class LabelReader {
         for (CaseFiles files : site.cases()) {
             ImageHeader header = ImageFile.header(files.label());
             Optional<Palette> coloured = header.palette().filter(Palette::isColoured);
-            // Some tools store only the colours that a file uses, so take the fullest palette.
+            // Some tools store only the colours that a file uses, so choose the palette with the most colours.
             if (coloured.isPresent()
                     && longest.map(known -> known.palette().colours()).orElse(0)
                             < coloured.get().colours()) {
@@ -52,9 +52,9 @@ public final class LabelReader {
     }
 
     /**
-     * The label values after the site's mapping.
+     * Returns the label values after applying the site's mapping.
      *
-     * @return one channel
+     * @return a single-channel image
      * @throws DatasetException ADG-215 if the label has colour, floats or meaningful alpha, ADG-216 if its palette
      *     differs from the site's, ADG-217 if it is a JPEG
      */

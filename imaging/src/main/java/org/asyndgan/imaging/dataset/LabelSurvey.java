@@ -17,7 +17,7 @@ import org.asyndgan.imaging.image.RawImage;
  */
 public final class LabelSurvey {
 
-    /** Fewer soft values are not reported: a real class may form a thin ring. */
+    /** The minimum number of soft values to report. Fewer may be real classes that form thin rings. */
     private static final int SOFT_VALUES = 3;
 
     private static final double SOFT_SHARE = 0.6;
@@ -25,7 +25,7 @@ public final class LabelSurvey {
     private static final int MANY = 20;
     private static final double COMPACT = 0.3;
 
-    /** The largest error of a high-quality JPEG. */
+    /** The largest pixel error that high-quality JPEG compression introduces. */
     private static final int NEAR = 32;
 
     private static final double ALL_ALONG = 0.95;
@@ -139,7 +139,7 @@ public final class LabelSurvey {
         return values;
     }
 
-    /** Whether 0 occurs in no label. */
+    /** Whether the background value 0 is absent from all labels. */
     public boolean lacksBackground() {
         return images > 0 && !values.contains(0);
     }

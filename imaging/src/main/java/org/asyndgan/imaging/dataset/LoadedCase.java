@@ -36,7 +36,7 @@ public record LoadedCase(CaseFiles file, RawImage image, RawImage label, Traits 
         return new LoadedCase(file, image, label, new Traits(isTurned, isFloat, storedLabel.isWhiteZero()));
     }
 
-    /** Compares the headers before decoding, because the memory estimate covers only the image's size. */
+    /** Compares the sizes in the headers before decoding, because the memory estimate assumes that they match. */
     private static void requireSameSize(CaseFiles file) {
         ImageHeader image = ImageFile.header(file.image());
         ImageHeader label = ImageFile.header(file.label());

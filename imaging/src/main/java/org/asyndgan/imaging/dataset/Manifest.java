@@ -65,9 +65,9 @@ final class Manifest {
     }
 
     /**
-     * Rejects a second manifest in the folder of a site that this one covers.
+     * Rejects a second manifest in the folder of a site that this manifest covers.
      *
-     * @throws DatasetException ADG-212 if it has one
+     * @throws DatasetException ADG-212 if the site's folder has its own manifest
      */
     void requireOnly(Path site) {
         in(site).filter(own -> !own.path().equals(path)).ifPresent(own -> {
@@ -165,7 +165,7 @@ final class Manifest {
         for (int i = 0; i < fields.size(); i++) {
             byName.put(header.get(i), fields.get(i));
         }
-        // Two spellings of one patient would be two privacy units, possibly in different splits.
+        // Two spellings of one patient id would count as two patients, possibly in different splits.
         byName.computeIfPresent(
                 PATIENT, (column, id) -> PADDING.matcher(composed(id)).replaceAll(""));
         return new Row(line, byName);

@@ -28,8 +28,8 @@ public final class NnUnet {
     }
 
     /**
-     * The suffixes of a site's {@code images} and {@code labels} folders: Tr and possibly Ts, or the empty string for
-     * other layouts.
+     * The suffixes of a site's {@code images} and {@code labels} folders: Tr and possibly Ts for nnU-Net, or the empty
+     * string for other layouts.
      */
     public static List<String> endings(Path site) {
         if (!isOne(site)) {
@@ -51,7 +51,7 @@ public final class NnUnet {
      * The case id that matches an image to its label: the base name without nnU-Net's channel suffix.
      *
      * @param base name of the image without its extension
-     * @throws DatasetException ADG-222 if it is not the first channel
+     * @throws DatasetException ADG-222 if the image is not the first channel
      */
     public static String caseOf(Path image, String base) {
         Matcher channel = CHANNEL.matcher(base);
@@ -72,7 +72,7 @@ public final class NnUnet {
         return site(dataset, dataset.toAbsolutePath().normalize().getFileName().toString());
     }
 
-    /** The site name: the folder name, for nnU-Net in lower case and without the {@code DatasetNNN_} prefix. */
+    /** Returns the site name, which is the folder name; for nnU-Net, in lower case without {@code DatasetNNN_}. */
     static String site(Path folder, String called) {
         Matcher dataset = DATASET.matcher(called);
         return isOne(folder) ? (dataset.matches() ? dataset.group(1) : called).toLowerCase(Locale.ROOT) : called;

@@ -17,7 +17,7 @@ import javax.imageio.ImageIO;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.FileErrors;
 
-/** Writes images and label maps as the files that {@link SiteDataset} reads. */
+/** Writes images and label maps as PNG files that {@link SiteDataset} reads. */
 public final class PngFile {
 
     private static final int MAX_BYTE = 255;

@@ -54,7 +54,7 @@ public final class SiteDataset {
         return load(folder, classes, settings, loaded -> {});
     }
 
-    /** Also passes each case to an observer before it is resized. */
+    /** Reads every case of a site, and passes each to an observer before it is resized. */
     public static SiteDataset load(
             SiteFolder folder, ClassTable classes, DatasetSettings settings, Consumer<LoadedCase> observer) {
         DatasetSettings resolved = settings.channels() == DatasetSettings.AUTO_CHANNELS
@@ -81,7 +81,7 @@ public final class SiteDataset {
     /**
      * Creates a data set from in-memory samples, for example in a simulation.
      *
-     * @param settings with an explicit number of channels
+     * @param settings the settings, with an explicit number of channels
      * @param train samples that match the classes, channels and image size
      */
     public static SiteDataset of(
@@ -111,7 +111,7 @@ public final class SiteDataset {
     /**
      * Pools several sites into one, as the centralised baseline of an experiment.
      *
-     * @param sites at least one; all with the same class table and settings
+     * @param sites one or more sites, all with the same class table and settings
      */
     public static SiteDataset pooled(String name, List<SiteDataset> sites) {
         SiteDataset first = sites.get(0);
@@ -131,7 +131,7 @@ public final class SiteDataset {
                 name, first.classes, first.settings, List.copyOf(train), List.copyOf(validation), List.copyOf(test));
     }
 
-    /** 3 if any image is in colour. RGB files with equal channels count as grey, so they must be decoded. */
+    /** Returns 3 if any image is in colour, else 1. Decodes RGB files, since equal channels count as grey. */
     private static int channels(SiteFolder folder) {
         boolean isColoured = folder.cases().stream()
                 .map(CaseFiles::image)
@@ -216,7 +216,7 @@ public final class SiteDataset {
         return new View(window, settings.augmentation().sample(random));
     }
 
-    /** Decorrelates neighbouring seeds. */
+    /** Mixes the bits of a seed, so that consecutive seeds give uncorrelated results. */
     private static long mixed(long bits) {
         return Seed.mix(bits * 0x9E3779B97F4A7C15L);
     }

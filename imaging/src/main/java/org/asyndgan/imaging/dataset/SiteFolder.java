@@ -32,7 +32,7 @@ public record SiteFolder(
 
     private static final Set<String> EXTENSIONS = Set.of("png", "tif", "tiff", "jpg", "jpeg");
 
-    /** The index within each group of five that is held out for tuning; 2 works for a site with three patients. */
+    /** The index held out for tuning in each group of five. It is 2 so that a site with three patients has one. */
     private static final int TUNING_INDEX = 2;
 
     public SiteFolder {
@@ -66,7 +66,7 @@ public record SiteFolder(
         return new SiteScanner(folder).scan(name, own.or(() -> shared), heldOut);
     }
 
-    /** The parent folder's manifest, if it lists the site. */
+    /** Returns the parent folder's manifest if it lists the site. */
     private static Optional<Manifest> above(Path folder, String name, boolean hasOwn) {
         Path above = folder.toAbsolutePath().normalize().getParent();
         if (above == null) {
@@ -91,7 +91,7 @@ public record SiteFolder(
         return new SiteFolder(other, cases, labelMapping, classes, skipped);
     }
 
-    /** The patient's index by first appearance, or the case's position if no patient is named. */
+    /** Returns the patient's index in order of first appearance, or the case's position if it has no patient. */
     static int groupIndex(String patient, int position, Map<String, Integer> patients) {
         return patient.isBlank() ? position : patients.computeIfAbsent(patient, unknown -> patients.size());
     }
@@ -107,7 +107,7 @@ public record SiteFolder(
     }
 
     /**
-     * A split for hyperparameter tuning, which never sees the real test cases.
+     * Returns a split for hyperparameter tuning that excludes the real test cases.
      *
      * <p>Every fifth training patient becomes the test set, or every fifth training case if no patients are named.
      */

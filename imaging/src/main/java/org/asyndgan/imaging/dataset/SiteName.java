@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /** Validates site names, which appear in topic names, record keys and paths. */
 public final class SiteName {
 
-    /** Reserved: the centre's topics use it in place of a site name. */
+    /** A reserved name that the centre's topics use in place of a site name. */
     public static final String CENTRE = "centre";
 
     private static final Pattern SLUG = Pattern.compile("[a-z0-9][a-z0-9_-]{0,59}");

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
-/** Matches a site's images and labels by NFC-normalised base name, and counts skipped files. Single-use. */
+/** Matches a site's images and labels by NFC-normalised base name, and counts skipped files. Use only once. */
 final class SiteScanner {
 
     private final Path folder;
@@ -133,7 +133,7 @@ final class SiteScanner {
         return cases;
     }
 
-    /** Images in different subfolders may share a name and would then share a label. */
+    /** Rejects two images with the same name in different subfolders, because they would share a label. */
     private static void requireNoOther(Manifest.Row duplicate, Manifest.Row row, Manifest manifest, Path label) {
         if (duplicate != null) {
             throw new DatasetException(

@@ -39,7 +39,7 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
         HIDDEN("hidden"),
         BROKEN_LINK("broken links"),
         FOLDER("folders inside images and labels"),
-        /** Its extension is not one of PNG, TIFF or JPEG. */
+        /** A file whose extension is not PNG, TIFF or JPEG. */
         OTHER_TYPE("of other types"),
         NOT_LISTED("not listed in the manifest"),
         BESIDE("outside images and labels");
@@ -73,7 +73,7 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
         return words.toString();
     }
 
-    /** Warnings about entries that were probably meant to be used. */
+    /** Returns warnings about skipped entries that the user probably meant to include. */
     public List<Warning> warnings(String site) {
         List<Warning> warnings = new ArrayList<>();
         if (count(Reason.BROKEN_LINK) > 0) {

@@ -12,7 +12,7 @@ public enum Split {
     /** Used only to score segmentation. */
     TEST;
 
-    /** Parses by prefix, such as {@code val} or {@code Testing}; empty for other words. */
+    /** Parses a word such as {@code val} or {@code Testing} by its prefix; returns empty for other words. */
     static Optional<Split> ofWord(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         if (lower.startsWith("train")) {

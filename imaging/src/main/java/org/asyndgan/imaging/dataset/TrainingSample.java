@@ -7,8 +7,8 @@ import org.asyndgan.imaging.image.LabelMap;
 /**
  * A real image and its labels as network input.
  *
- * @param image y, float32 in [-1, 1], shape [C, N, N]
- * @param labels x, N x N class indices
+ * @param image the image y, float32 in [-1, 1], shape [C, N, N]
+ * @param labels the mask x, as N x N class indices
  */
 public record TrainingSample(FloatTensor image, LabelMap labels) {
 

@@ -59,7 +59,7 @@ final class WorkingCase {
         return new WorkingCase(settings.channels(), samples, labels);
     }
 
-    /** C · H · W, checked for overflow: a colour run triples a grey image. */
+    /** Returns C · H · W, checking for overflow, because a grey image triples in size in a colour run. */
     static int samples(CaseFiles file, int channels, int height, int width) {
         try {
             return Math.multiplyExact(Math.multiplyExact(channels, height), width);

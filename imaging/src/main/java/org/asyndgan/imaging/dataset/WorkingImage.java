@@ -19,7 +19,7 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
     /**
      * Reads a PNG, TIFF or JPEG file.
      *
-     * @param settings with an explicit number of channels
+     * @param settings the settings, with an explicit number of channels
      * @throws DatasetException ADG-206 if the file is not a valid image, ADG-209 if it is smaller than the image size,
      *     ADG-210 if it has too many channels
      */
@@ -30,8 +30,8 @@ public record WorkingImage(Path file, int height, int width, FloatTensor image) 
     /**
      * Preprocesses a decoded image.
      *
-     * @param file for messages
-     * @param settings with an explicit number of channels
+     * @param file the source file, for error messages
+     * @param settings the settings, with an explicit number of channels
      * @throws DatasetException ADG-209 if it is smaller than the image size, ADG-210 if it has too many channels
      */
     public static WorkingImage of(Path file, RawImage raw, DatasetSettings settings) {

@@ -118,7 +118,7 @@ final class FileTags {
         }
     }
 
-    /** SOF0 to SOF15, excluding DHT, JPG and DAC. */
+    /** Whether a marker starts a frame: SOF0 to SOF15, excluding DHT, JPG and DAC. */
     private static boolean isFrame(int marker) {
         return marker >= 0xFFC0 && marker <= 0xFFCF && marker != 0xFFC4 && marker != 0xFFC8 && marker != 0xFFCC;
     }

@@ -29,7 +29,7 @@ import org.asyndgan.base.FileErrors;
 /**
  * Decodes PNG, JPEG and TIFF files.
  *
- * <p>Decoder warnings, such as for a truncated file, are errors.
+ * <p>Decoder warnings, such as those for a truncated file, are treated as errors.
  */
 public final class ImageDecoder {
 
@@ -102,7 +102,7 @@ public final class ImageDecoder {
         }
     }
 
-    /** Each decoder reports truncation with its own exception type and message. */
+    /** Whether a failure indicates a truncated file. Each decoder uses its own exception type and message. */
     private static boolean isTruncation(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof EOFException || mentionsTruncation(String.valueOf(cause.getMessage()))) {
@@ -202,7 +202,7 @@ public final class ImageDecoder {
     private static void requireOnePage(ImageReader reader) throws IOException {
         int pages = reader.getNumImages(true);
         if (pages == 0) {
-            throw truncated(null); // the image directory is at the end of the file
+            throw truncated(null); // a truncated TIFF has lost its image directory
         }
         if (pages != 1) {
             throw new UnreadableException(
@@ -211,7 +211,7 @@ public final class ImageDecoder {
     }
 
     private static void requireSupported(ImageReader reader, FileTags tags) throws IOException {
-        // Phones append a second JPEG, the HDR gain map.
+        // Allow extra images in a JPEG: phones append an HDR gain map as a second image.
         if (!tags.isJpeg()) {
             requireOnePage(reader);
         }

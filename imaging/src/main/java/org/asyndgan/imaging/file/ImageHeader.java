@@ -5,12 +5,12 @@ import java.util.Optional;
 /**
  * The header of an image file.
  *
- * @param height after applying the orientation, in pixels
- * @param width after applying the orientation, in pixels
+ * @param height the height after applying the orientation, in pixels
+ * @param width the width after applying the orientation, in pixels
  * @param colours 1 or 3, without alpha; 3 also for a palette with colours
  * @param samples stored samples per pixel, including alpha
- * @param bytes per decoded sample
- * @param palette of an indexed image
+ * @param bytes the number of bytes per decoded sample
+ * @param palette the palette, if the image is indexed
  */
 public record ImageHeader(
         int height,
@@ -21,7 +21,7 @@ public record ImageHeader(
         Optional<Palette> palette,
         Orientation orientation) {
 
-    /** Bytes of the decoded file in memory. */
+    /** Returns the size of the decoded image in memory, in bytes. */
     public long decodedBytes() {
         return (long) height * width * samples * bytes;
     }

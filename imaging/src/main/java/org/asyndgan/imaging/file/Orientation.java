@@ -23,7 +23,7 @@ public enum Orientation {
         this.fromRight = fromRight;
     }
 
-    /** Unknown tag values mean {@link #UPRIGHT}. */
+    /** Returns the orientation for a tag value, or {@link #UPRIGHT} if the value is unknown. */
     static Orientation ofTag(int number) {
         for (Orientation orientation : values()) {
             if (orientation.tag == number) {

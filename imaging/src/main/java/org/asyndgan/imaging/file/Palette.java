@@ -42,7 +42,7 @@ public final class Palette {
         return colours[index] & 0xFF;
     }
 
-    /** Whether any entry is not grey. A colour palette encodes classes, a grey one intensities. */
+    /** Whether any entry is not grey. A colour palette encodes classes; a grey palette encodes intensities. */
     public boolean isColoured() {
         return Arrays.stream(colours)
                 .anyMatch(colour -> (colour >> 16) != (colour & 0xFF) || (colour >> 8 & 0xFF) != (colour & 0xFF));
@@ -53,7 +53,7 @@ public final class Palette {
         return index < colours.length && index < other.colours.length && colours[index] == other.colours[index];
     }
 
-    /** The colour as {@code #ff0000}; "nothing" if the index is out of range. */
+    /** Returns the colour in the form {@code #ff0000}, or "nothing" if the index is out of range. */
     public String colour(int index) {
         return index < colours.length ? String.format(Locale.ROOT, "#%06x", colours[index]) : "nothing";
     }

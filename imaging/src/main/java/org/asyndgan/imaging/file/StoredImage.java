@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.asyndgan.imaging.image.RawImage;
 
 /**
- * The samples of a decoded file and the metadata that interprets them.
+ * The samples of a decoded file and the metadata needed to interpret them.
  *
  * <p>All accessors apply the file's {@link Orientation}.
  */
@@ -70,7 +70,7 @@ public final class StoredImage {
     }
 
     /**
-     * The image as displayed: palette applied, 0 is black, no alpha, and one channel if all are equal.
+     * Returns the image as displayed: the palette is applied, 0 is black, and alpha and redundant channels are dropped.
      *
      * <p>Floating-point samples are scaled to 16 bits, from [0, 1] if all are in that range, otherwise from their
      * finite range. NaN and infinities become 0.
@@ -90,11 +90,11 @@ public final class StoredImage {
     /**
      * The values of a label file: palette indices or grey values.
      *
-     * <p>WhiteIsZero files are not inverted, because tools that write binary masks mean the stored values. Depths of 1
-     * to 4 bits are scaled to 8.
+     * <p>WhiteIsZero files are not inverted, because mask-writing tools store the label values directly. Depths of 1 to
+     * 4 bits are scaled to 8.
      *
      * @param byIndex whether to read palette indices instead of the palette's greys
-     * @return one channel, or three where the colours differ
+     * @return one channel, or three if the colours differ
      */
     public RawImage numbers(boolean byIndex) {
         if (palette.isPresent()) {

@@ -2,7 +2,7 @@ package org.asyndgan.imaging.file;
 
 import java.io.Serial;
 
-/** A file cannot be decoded. The message is the reason, as a clause without the file name. */
+/** Thrown if a file cannot be decoded. The message gives the reason as a clause, without the file name. */
 public final class UnreadableException extends RuntimeException {
 
     @Serial

@@ -78,12 +78,12 @@ public final class ConnectedComponents {
         return Arrays.copyOf(numbers, numbers.length);
     }
 
-    /** Pixels of an object, 1 … {@link #count()}. */
+    /** Returns the area in pixels of an object, numbered 1 … {@link #count()}. */
     public int area(int object) {
         return areas.get(object - 1);
     }
 
-    /** The class of an object, 1 … {@link #count()}. */
+    /** Returns the class of an object, numbered 1 … {@link #count()}. */
     public int classOf(int object) {
         return classes.get(object - 1);
     }

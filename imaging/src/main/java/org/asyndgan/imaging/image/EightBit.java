@@ -3,7 +3,7 @@ package org.asyndgan.imaging.image;
 import org.asyndgan.base.FloatTensor;
 
 /**
- * Quantises images in [-1, 1] to unsigned bytes: 0 is -1 and 255 is 1.
+ * Quantises images in [-1, 1] to unsigned bytes: -1 maps to 0 and 1 maps to 255.
  *
  * <p>Sites quantise real images like synthetic ones, so that the discriminator cannot separate them by their grey
  * levels.
@@ -29,7 +29,7 @@ public final class EightBit {
         return FloatTensor.adopt(values, shape);
     }
 
-    /** Equivalent to encoding and then decoding. */
+    /** Returns the image quantised to 8 bits, which is equivalent to encoding and then decoding it. */
     public static FloatTensor rounded(FloatTensor image) {
         float[] values = new float[image.size()];
         for (int i = 0; i < values.length; i++) {

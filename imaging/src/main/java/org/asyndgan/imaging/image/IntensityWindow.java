@@ -3,8 +3,8 @@ package org.asyndgan.imaging.image;
 /**
  * Maps intensities linearly to [-1, 1], with clipping.
  *
- * @param low sample that becomes -1
- * @param high sample that becomes 1; if it is not above {@code low}, the result is binary
+ * @param low the value that maps to -1
+ * @param high the value that maps to 1; if it is not above {@code low}, the result is binary
  */
 public record IntensityWindow(int low, int high) {
 

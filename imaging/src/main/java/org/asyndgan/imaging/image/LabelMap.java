@@ -39,7 +39,7 @@ public final class LabelMap {
     }
 
     /**
-     * A label map with a copy of these indices.
+     * Creates a label map from a copy of these indices.
      *
      * @param classes K, including the background, 2 … {@link #MAX_CLASSES}
      * @param indices height · width values in 0 … K - 1, row-major
@@ -48,13 +48,13 @@ public final class LabelMap {
         return new LabelMap(height, width, classes, indices.clone());
     }
 
-    /** Like {@link #of}, but without a copy: the caller must not write to the array again. */
+    /** Creates a label map as {@link #of} does, without copying. The caller must not modify the array afterwards. */
     public static LabelMap adopt(int height, int width, int classes, byte[] indices) {
         return new LabelMap(height, width, classes, indices);
     }
 
     /**
-     * The argmax over classes.
+     * Creates a label map from the per-pixel argmax over classes.
      *
      * @param scores [K, H, W]: one-hot masks, probabilities or logits; ties go to the lowest class
      */

@@ -23,8 +23,8 @@ public final class MaskRecombination {
     /**
      * Combines two masks.
      *
-     * @param outline provides the anatomy
-     * @param found provides the lesion; called only with three or more classes
+     * @param outline the mask that provides the anatomy
+     * @param found supplies the mask with the lesion; called only if there are three or more classes
      */
     public static LabelMap of(LabelMap outline, Supplier<LabelMap> found, SplittableRandom random) {
         LabelMap mask = outline.classes() < MIN_CLASSES ? outline : joined(outline, found.get());
@@ -91,7 +91,7 @@ public final class MaskRecombination {
         return warp;
     }
 
-    /** Uniform in [-max, max). */
+    /** Returns a uniform random number in [-max, max). */
     private static double around(double max, SplittableRandom random) {
         return max * (2 * random.nextDouble() - 1);
     }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 /**
  * A decoded image: unsigned 8-bit or 16-bit samples in one or three channels.
  *
- * <p>Immutable. Prints its shape only.
+ * <p>Immutable. Its string form shows only the type and shape.
  */
 public final class RawImage {
 
@@ -188,7 +188,7 @@ public final class RawImage {
             }
         }
 
-        /** The image; it owns the samples, so the builder must not be used again. */
+        /** Returns the image, which takes ownership of the samples. The builder must not be used again. */
         public RawImage build() {
             return image;
         }

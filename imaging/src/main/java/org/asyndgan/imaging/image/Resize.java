@@ -67,7 +67,7 @@ public record Resize(int height, int width) {
     /**
      * Normalises and resizes row by row, without a full-size float copy.
      *
-     * @param channels of the result; a grey image is repeated
+     * @param channels the number of output channels; a grey image is copied to each
      * @return [channels, height, width] in [-1, 1]
      */
     public FloatTensor of(RawImage image, IntensityWindow window, int channels) {
@@ -223,12 +223,12 @@ public record Resize(int height, int width) {
             weights = new float[length][];
         }
 
-        /** Area averaging for downsampling, linear interpolation for upsampling. */
+        /** Creates weights that use area averaging for downsampling and linear interpolation for upsampling. */
         static Axis between(int from, int to) {
             return to <= from ? areas(from, to) : bilinear(from, to);
         }
 
-        /** Area averaging for downsampling, nearest neighbour for upsampling. */
+        /** Creates weights that use area averaging for downsampling and nearest neighbour for upsampling. */
         static Axis shares(int from, int to) {
             return to <= from ? areas(from, to) : nearest(from, to);
         }

@@ -41,7 +41,7 @@ public final class Warp {
     /**
      * Adds an elastic displacement.
      *
-     * @param deviation standard deviation of each grid coordinate, pixels
+     * @param deviation standard deviation of each grid coordinate, in pixels
      */
     public void displace(double deviation, SplittableRandom random) {
         displace(rows, grid(deviation, random));
@@ -74,7 +74,7 @@ public final class Warp {
         return length == 1 ? 0 : (double) position * (GRID - 1) / (length - 1);
     }
 
-    /** Catmull-Rom spline through GRID values, with the end values repeated. */
+    /** Evaluates a Catmull-Rom spline through GRID values, with the end values repeated. */
     private static double cubic(double[] values, int from, int stride, double at) {
         int cell = Math.min(GRID - 2, (int) at);
         double t = at - cell;

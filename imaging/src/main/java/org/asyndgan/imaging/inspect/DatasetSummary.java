@@ -22,11 +22,11 @@ import org.asyndgan.imaging.image.LabelMap;
 /**
  * Statistics of a data set, from one pass over all files.
  *
- * @param sites sorted by name
+ * @param sites the statistics of each site, sorted by name
  * @param classes all label values that occur at any site, and 0
  * @param channels 3 if any image is in colour, else 1
- * @param warnings about single sites and duplicate images
- * @param notes the first few duplicates
+ * @param warnings the warnings about individual sites and duplicate images
+ * @param notes the names of the first few duplicates
  */
 public record DatasetSummary(
         List<Site> sites, ClassTable classes, int channels, List<Warning> warnings, List<String> notes) {
@@ -125,15 +125,15 @@ public record DatasetSummary(
     /**
      * Statistics of one site.
      *
-     * @param train training cases
-     * @param validation validation cases
-     * @param test test cases
+     * @param train number of training cases
+     * @param validation number of validation cases
+     * @param test number of test cases
      * @param sizes image counts by size, formatted as width x height
      * @param shorterSides image counts by the length of the shorter side
      * @param channels 3 if any image is in colour, else 1
      * @param bits 16 if any image has 16 bits per sample, else 8
-     * @param darkest smallest sample of all images
-     * @param brightest largest sample of all images
+     * @param darkest the smallest pixel value in any image
+     * @param brightest the largest pixel value in any image
      * @param labelValues values that occur in the labels, ascending
      * @param foreground the mean fraction of foreground pixels, in [0, 1]
      * @param uprightness evidence of a fixed orientation

@@ -64,7 +64,7 @@ final class DuplicateImages {
         return List.copyOf(notes);
     }
 
-    /** The warnings name no images, so they are safe to log. */
+    /** Returns the warnings. They name no images, so they are safe to log. */
     List<Warning> warnings() {
         List<Warning> warnings = new ArrayList<>();
         if (across > 0) {

@@ -16,10 +16,10 @@ import org.asyndgan.imaging.image.RawImage;
  */
 final class DuplicateMasks {
 
-    /** Masks with fewer foreground pixels may be identical by chance. */
+    /** The minimum foreground size in pixels. Smaller masks may be identical by chance. */
     private static final int MIN_LABELLED = 100;
 
-    /** A mask shared by more images is not patient-specific; it may be a camera's field of view. */
+    /** A mask shared by more than this many images is not patient-specific; it may be a camera's field of view. */
     private static final int MAX_IMAGES = 8;
 
     private final Map<BigInteger, Group> groups = new HashMap<>();

@@ -16,7 +16,7 @@ import org.asyndgan.imaging.dataset.Warning;
 /**
  * A site's loaded cases and their inspection.
  *
- * @param inspection covers only this site
+ * @param inspection the inspection of this site alone
  */
 public record InspectedSite(SiteDataset dataset, Inspection inspection) {
 

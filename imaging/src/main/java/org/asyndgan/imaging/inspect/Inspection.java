@@ -205,7 +205,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         return warnings;
     }
 
-    /** Sites with disjoint foreground values probably encode the same class differently. */
+    /** Warns about sites with disjoint foreground values, which probably encode the same class differently. */
     private static List<Warning> conventions(DatasetSummary summary) {
         List<Warning> warnings = new ArrayList<>();
         List<DatasetSummary.Site> marked =

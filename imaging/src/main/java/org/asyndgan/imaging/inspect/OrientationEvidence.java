@@ -4,19 +4,19 @@ import java.util.Collection;
 import org.asyndgan.imaging.dataset.Augmentation;
 
 /**
- * Evidence that images have a fixed orientation, as heads do and cells do not. Each image is correlated with those of
- * other patients: unchanged, flipped vertically and rotated.
+ * Evidence that images have a fixed orientation, as head scans do, unlike images of cells. Each image is correlated
+ * with those of other patients: unchanged, flipped vertically and rotated.
  *
- * @param images the number compared; 0 if there is only one patient
- * @param overUpsideDown images that match better unchanged than flipped
- * @param overTurned images that match better unchanged than rotated by 90°
+ * @param images the number of images compared; 0 if there is only one patient
+ * @param overUpsideDown how many images match better unchanged than flipped
+ * @param overTurned how many images match better unchanged than rotated by 90°
  */
 public record OrientationEvidence(int images, int overUpsideDown, int overTurned) {
 
-    /** Separates the fractions measured on heads (at least 0.89 in brain_lgg) and on cells (at most 0.69). */
+    /** The threshold lies between the fractions measured on head scans (≥ 0.89 in brain_lgg) and on cells (≤ 0.69). */
     private static final double MIN_SHARE = 0.75;
 
-    /** The largest augmentation that keeps the orientation realistic. */
+    /** Returns the strongest augmentation that keeps the orientation realistic. */
     static Augmentation symmetryOf(Collection<OrientationEvidence> sites) {
         int images = sites.stream().mapToInt(OrientationEvidence::images).sum();
         if (isSignificant(
@@ -29,7 +29,7 @@ public record OrientationEvidence(int images, int overUpsideDown, int overTurned
                 : Augmentation.DIHEDRAL;
     }
 
-    /** The fraction must also exceed chance by two standard deviations, 1 / sqrt(n). */
+    /** Whether the fraction reaches the threshold and exceeds chance by two standard deviations, 1 / sqrt(n). */
     private static boolean isSignificant(int agreeing, int images) {
         return images > 0 && agreeing >= Math.max(MIN_SHARE, 0.5 + 1 / Math.sqrt(images)) * images;
     }

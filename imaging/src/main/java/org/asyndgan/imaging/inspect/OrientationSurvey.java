@@ -11,7 +11,7 @@ import org.asyndgan.imaging.image.Resize;
 /** Computes a site's {@link OrientationEvidence} from greyscale thumbnails. */
 final class OrientationSurvey {
 
-    /** Thumbnail size: large enough to resolve a head, but too small to show much of a microscope's vignetting. */
+    /** The thumbnail size: large enough to show a head's shape, small enough to hide most microscope vignetting. */
     private static final int SIDE = 16;
 
     private static final int MAX_THUMBNAILS = 512;
@@ -46,7 +46,7 @@ final class OrientationSurvey {
         }
     }
 
-    /** Halves the sample and the sampling rate, so that a large site is sampled evenly. */
+    /** Drops every second thumbnail and doubles the stride, so that a large site is sampled evenly. */
     private void thin() {
         stride *= 2;
         List<Thumbnail> left = new ArrayList<>();
@@ -72,8 +72,8 @@ final class OrientationSurvey {
     }
 
     /**
-     * The highest correlation with an image of another patient. The maximum compares a slice with slices at a similar
-     * level.
+     * Returns the highest correlation with an image of another patient. Taking the maximum matches a slice with slices
+     * at a similar anatomical level.
      */
     private double likeness(Thumbnail small, FloatTensor shown) {
         float[] pixels = shown.toArray();

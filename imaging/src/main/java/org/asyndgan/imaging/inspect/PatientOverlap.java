@@ -50,7 +50,7 @@ final class PatientOverlap {
         return warnings;
     }
 
-    /** Without patient ids, file names that differ only in a trailing number may belong to one patient. */
+    /** Warns if patient ids are missing and file names that differ only in a trailing number span the splits. */
     private static Optional<Warning> inNames(SiteFolder site) {
         if (site.cases().stream().anyMatch(files -> files.patient().isPresent())) {
             return Optional.empty();
@@ -64,7 +64,7 @@ final class PatientOverlap {
                         && group.getValue().size() > 1)
                 .map(Map.Entry::getKey)
                 .toList();
-        // A single group is plain numbering; very small groups are not patients.
+        // A single group is just sequential numbering, and very small groups are unlikely to be patients.
         return both.isEmpty()
                         || groups.size() == 1
                         || groups.size() * 2 > site.cases().size()

@@ -11,15 +11,15 @@ import java.util.Arrays;
  */
 final class DistanceTransform {
 
-    /** Stands for "no marked pixel": larger than any squared distance, small enough to add to. */
+    /** Represents "no marked pixel". It exceeds any squared distance, but is small enough for exact addition. */
     private static final double FAR = 1e15;
 
     private DistanceTransform() {}
 
     /**
-     * Squared distances in pixels², row-major.
+     * Returns the squared distance of each pixel to the nearest marked pixel, in row-major order.
      *
-     * @param marked at least one element must be true
+     * @param marked the marked pixels; at least one must be true
      */
     static double[] squared(boolean[] marked, int height, int width) {
         double[] distance = new double[marked.length];

@@ -24,8 +24,8 @@ public final class GridPattern {
     /**
      * Computes the measure over a set of images.
      *
-     * @param images each [C, H, W], with the same C
-     * @return in [0, 1]; 0 if there is no detail
+     * @param images the images, each [C, H, W], with the same C
+     * @return a value in [0, 1]; 0 if there is no detail
      */
     public static double of(List<FloatTensor> images) {
         Details[] places = new Details[PERIOD * PERIOD * images.get(0).dim(0)];

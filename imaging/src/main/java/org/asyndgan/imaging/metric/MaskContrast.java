@@ -16,7 +16,7 @@ import org.asyndgan.imaging.image.LabelMap;
  */
 public final class MaskContrast {
 
-    /** Smaller classes are ignored. */
+    /** Classes with fewer pixels than this are ignored. */
     private static final int MIN_PIXELS = 12;
 
     private MaskContrast() {}
@@ -25,7 +25,7 @@ public final class MaskContrast {
      * Computes the contrast of one sample.
      *
      * @param image in [-1, 1], shape [C, H, W]
-     * @return at least 0; empty unless the background and one class each have {@value #MIN_PIXELS} pixels
+     * @return a non-negative value; empty unless the background and one class each have {@value #MIN_PIXELS} pixels
      */
     public static OptionalDouble of(FloatTensor image, LabelMap labels) {
         int channels = image.dim(0);

@@ -14,9 +14,8 @@ import org.asyndgan.imaging.image.LabelMap;
  * the predicted objects and G the ground-truth objects:
  *
  * <ul>
- *   <li>object Dice = ½ [Σ_S ω_s Dice(s, G(s)) + Σ_G ω_g Dice(g, S(g))], where G(s) overlaps s most
- *       and ω is an object's share of its side's foreground (Sirinukunwattana et al., GlaS, 2017). A
- *       partnerless object counts 0.
+ *   <li>object Dice = ½ [Σ_S ω_s Dice(s, G(s)) + Σ_G ω_g Dice(g, S(g))], where G(s) overlaps s most and ω is an
+ *       object's share of its mask's foreground (Sirinukunwattana et al., GlaS, 2017). An unmatched object scores 0.
  *   <li>AJI, the aggregated Jaccard index: Σ_g |g ∩ S(g)| / (Σ_g |g ∪ S(g)| + Σ unused |s|), where S(g)
  *       has the largest Jaccard index with g (Kumar et al., IEEE TMI 2017).
  * </ul>
@@ -28,7 +27,7 @@ record ObjectMetrics(double objectDice, double aggregatedJaccard) {
     /**
      * Compares the objects of two masks.
      *
-     * @param minArea smaller objects, in pixels, are first removed from both masks; 0 keeps all
+     * @param minArea the minimum object area in pixels; smaller objects are removed from both masks, and 0 keeps all
      */
     static ObjectMetrics of(boolean[] truth, boolean[] prediction, int height, int width, int minArea) {
         Side actual = Side.of(truth, height, width, minArea);

@@ -7,7 +7,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * 48 features of an image and its mask from a fixed, untrained convolutional network.
+ * Extracts 48 features from an image and its mask with a fixed, untrained convolutional network.
  *
  * <p>The layers are 16 filters of 5 x 5, ReLU, 2 x 2 average pooling, 32 filters of 3 x 3, ReLU. Filters come from a
  * constant seed, with mean 0 and norm 1, so all sites compute the same features. A feature is the mean of one feature
@@ -113,7 +113,7 @@ public final class RandomFeatures {
         return y;
     }
 
-    /** The JIT compiler vectorises this only because both arrays have the same index. */
+    /** Adds a scaled array to the sum. The JIT compiler vectorises this only because both use the same index. */
     private static void addScaled(float[] sum, float factor, float[] x) {
         for (int i = 0; i < sum.length; i++) {
             sum[i] += factor * x[i];

@@ -15,11 +15,11 @@ import java.util.function.ToDoubleFunction;
  * average.
  *
  * @param images the number of test images; per class, those that contain it
- * @param dice in [0, 1], like all metrics but {@code hd95}; any metric is NaN if no image defines it
- * @param sensitivity over the images that contain the class
- * @param specificity over the images that contain another class
+ * @param dice the Dice score; all metrics except {@code hd95} are in [0, 1], and any is NaN if no image defines it
+ * @param sensitivity the mean over the images that contain the class
+ * @param specificity the mean over the images that contain another class
  * @param hd95 95th percentile Hausdorff distance in pixels; the image diagonal if only one mask contains the class
- * @param pooledDice over the pooled pixels of all images
+ * @param pooledDice the Dice score over the pooled pixels of all images
  * @param objectDice see {@link ObjectMetrics}
  * @param aggregatedJaccard see {@link ObjectMetrics}
  * @param classes the score of each foreground class by name, in class order; empty in a per-class score
@@ -54,7 +54,7 @@ public record SegmentationScore(
                 classes);
     }
 
-    /** The mean without NaN values; NaN if all are NaN. */
+    /** Returns the mean, ignoring NaN values, or NaN if all values are NaN. */
     static <T> double mean(List<T> all, ToDoubleFunction<T> measure) {
         return all.stream()
                 .mapToDouble(measure)

@@ -25,9 +25,9 @@ public final class SegmentationScorer {
     }
 
     /**
-     * Compares one image.
+     * Compares the prediction for one image with its ground truth.
      *
-     * @param truth must have the same number of classes for all images
+     * @param truth the ground truth, which must have the same number of classes for all images
      * @throws IllegalArgumentException if the two maps differ in size
      */
     public void add(LabelMap truth, LabelMap prediction) {

@@ -27,7 +27,7 @@ final class AxisOrder {
     }
 
     /**
-     * The permutation and flips that best align two sets of directions.
+     * Returns the permutation and flips that best align two sets of directions.
      *
      * @param these [3][3], non-zero directions
      * @param those [3][3], non-zero directions
@@ -53,7 +53,7 @@ final class AxisOrder {
         return new AxisOrder(best, isReversed);
     }
 
-    /** Composition: this order, then the next. */
+    /** Returns the composition that applies this order first and then {@code next}. */
     AxisOrder then(AxisOrder next) {
         int[] through = new int[axes.length];
         boolean[] turned = new boolean[axes.length];

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * Detects CT padding that no header declares: -2000 and -32768, with or without the intercept of -1024.
  *
- * <p>Such a value counts as padding only if it is the lowest of a volume and far below the next one.
+ * <p>Such a value counts as padding only if it is the lowest in the volume and far below the next lowest.
  */
 final class CtPadding {
 

@@ -26,8 +26,8 @@ import org.asyndgan.base.FileErrors;
 /**
  * Parses the top-level pixel and geometry elements of a DICOM file (PS3.5, PS3.10).
  *
- * <p>Preamble and file meta group are optional if the file begins with an element of group 2 or 8. Sequences are
- * skipped, so nested elements cannot override the image's. Only an {@link Element} is decoded, never names or dates.
+ * <p>The preamble and file meta group are optional if the file begins with an element of group 2 or 8. Sequences are
+ * skipped, so nested elements cannot override the image's. Only {@link Element} tags are decoded, never names or dates.
  */
 final class DicomFile {
 
@@ -81,7 +81,7 @@ final class DicomFile {
                 : group == FIRST_GROUP && element <= LAST_FIRST_ELEMENT && (isExplicit(start, 0) || isImplicit);
     }
 
-    /** Whether the element at an offset has an explicit VR. */
+    /** Whether the element at an offset has an explicit value representation (VR). */
     private static boolean isExplicit(ByteBuffer bytes, int at) {
         return Character.isUpperCase(bytes.get(at + 4)) && Character.isUpperCase(bytes.get(at + 5));
     }
@@ -249,7 +249,7 @@ final class DicomFile {
         return Optional.of(text.replace('\0', ' ').strip()).filter(some -> !some.isEmpty());
     }
 
-    /** The values of a DS or IS element; empty if it is missing. */
+    /** Returns the values of a decimal string (DS) or integer string (IS) element; empty if it is missing. */
     Optional<double[]> numbers(Element element) {
         try {
             return text(element).map(text -> Arrays.stream(text.split("\\\\"))
@@ -260,7 +260,7 @@ final class DicomFile {
         }
     }
 
-    /** The value of a US element. */
+    /** Returns the value of an unsigned short (US) element, or {@code otherwise} if it is missing. */
     int number(Element element, int otherwise) {
         ByteBuffer bytes = bytes(element);
         return bytes.remaining() < 2 ? otherwise : bytes.getShort(0) & 0xffff;
@@ -316,6 +316,6 @@ final class DicomFile {
         }
     }
 
-    /** An element header; {@code type} is the VR, empty if implicit. */
+    /** An element header; {@code type} is the value representation (VR), or empty if that is implicit. */
     private record Head(int tag, String type, int length) {}
 }

@@ -21,7 +21,7 @@ import org.asyndgan.imaging.volume.UnusedFiles.Reason;
  */
 final class DicomSeries {
 
-    /** Closer slices count as duplicates. */
+    /** Slices closer together than this count as duplicates. */
     private static final double SAME_PLACE_MM = 1e-3;
 
     /** Slice gaps that exceed the smallest by more than this fraction are reported. */
@@ -48,7 +48,7 @@ final class DicomSeries {
      * Reads all DICOM images of a folder as one volume and skips other files.
      *
      * @param under path prefix for reporting skipped files
-     * @param use padding is not applied to labels
+     * @param use whether the series holds images or labels; padding values are ignored for labels
      * @throws CodedException ADG-635 if there is no image, more than one series, or an invalid file
      */
     static Volume read(Path folder, String under, Use use, UnusedFiles skipped) {

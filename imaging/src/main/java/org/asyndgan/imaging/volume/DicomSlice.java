@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.asyndgan.imaging.volume.DicomFile.Element;
 
 /**
- * One slice of a series, after rescale slope and intercept.
+ * One slice of a series, with the rescale slope and intercept applied.
  *
  * @param file the file name, for error messages
  * @param series SeriesInstanceUID; empty if missing
@@ -34,10 +34,10 @@ record DicomSlice(
     /**
      * The image plane (PS3.3, C.7.6.2.1.1).
      *
-     * @param corner [3], the centre of the first pixel, mm
-     * @param across [3], from a pixel to the next of its row, mm
-     * @param down [3], from a pixel to the next of its column, mm
-     * @param thickness of the slice, mm
+     * @param corner [3], the centre of the first pixel, in mm
+     * @param across [3], the vector from a pixel to the next in its row, in mm
+     * @param down [3], the vector from a pixel to the next in its column, in mm
+     * @param thickness the slice thickness in mm
      */
     record Place(double[] corner, double[] across, double[] down, double thickness) {
 

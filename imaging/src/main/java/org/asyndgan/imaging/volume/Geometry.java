@@ -49,10 +49,10 @@ final class Geometry {
     /**
      * Creates a geometry from a stack of slices.
      *
-     * @param across [3], from a voxel to the next of its row
-     * @param down [3], from a voxel to the next of its column
+     * @param across [3], the vector from a voxel to the next in its row
+     * @param down [3], the vector from a voxel to the next in its column
      * @param corners [slices][3], the first voxel of each slice
-     * @param thickness mm; used only for a single slice
+     * @param thickness the slice thickness in mm; used only if there is a single slice
      */
     static Geometry ofSlices(
             int width, int height, double[] across, double[] down, double[][] corners, double thickness) {
@@ -66,7 +66,7 @@ final class Geometry {
                 Arrays.stream(corners).map(double[]::clone).toArray(double[][]::new));
     }
 
-    /** Voxels along an axis. */
+    /** Returns the number of voxels along an axis. */
     int size(int axis) {
         return size[axis];
     }
@@ -133,7 +133,7 @@ final class Geometry {
     }
 
     /**
-     * The angle between two lines, 0 … π/2, from the chord, which is more accurate than the cosine for small angles.
+     * Returns the angle between two lines, 0 … π/2. Uses the chord, which is more accurate than the cosine near 0.
      */
     private static double angle(double[] a, double[] b) {
         double sign = Vector.dot(a, b) < 0 ? -1 : 1;
@@ -141,7 +141,7 @@ final class Geometry {
         return 2 * Math.asin(Math.min(1, Vector.length(Vector.plus(one, -sign / Vector.length(b), b)) / 2));
     }
 
-    /** The largest distance between corresponding voxels, mm; it occurs at a slice corner. */
+    /** Returns the largest distance between corresponding voxels in mm, which always occurs at a slice corner. */
     private double farthest(Geometry other, AxisOrder along) {
         double farthest = 0;
         for (int k = 0; k < size[2]; k++) {
@@ -162,7 +162,7 @@ final class Geometry {
      * Infers the acquisition's slice axis.
      *
      * <p>An axis of length 1 is the slice axis. Otherwise, if two spacings are equal, it is the third axis; if all
-     * differ, the one with the largest spacing. Isotropic volumes are sliced axially.
+     * differ, it is the axis with the largest spacing. Isotropic volumes are sliced axially.
      */
     int sliceAxis() {
         for (int axis = 2; axis >= 0; axis--) {

@@ -20,9 +20,9 @@ import org.asyndgan.imaging.volume.UnusedFiles.Reason;
 /**
  * Reads HDF5 files in the layouts of the AsynDGAN reference code.
  *
- * <p>Brain: groups {@code train} and optionally {@code test} hold one group per slice. That has one [H, W] data set per
- * modality, and {@code seg}, whose attribute {@code id} names the patient. Nuclei: groups {@code images} [H, W, 3] and
- * {@code labels} [H, W] with matching names. Other groups are skipped.
+ * <p>Brain layout: the groups {@code train} and optionally {@code test} hold one group per slice. Each has one [H, W]
+ * data set per modality, and {@code seg}, whose attribute {@code id} names the patient. Nuclei layout: the groups
+ * {@code images} [H, W, 3] and {@code labels} [H, W] use matching names. Other groups are skipped.
  */
 final class Hdf5Source {
 
@@ -55,7 +55,7 @@ final class Hdf5Source {
             root.keySet().stream().filter(name -> !read.contains(name)).sorted().forEach(name -> notes.unused()
                     .add(Reason.GROUP, name));
         } catch (HdfException | ArithmeticException | IllegalArgumentException e) {
-            // jHDF throws the last two for damaged numeric fields.
+            // jHDF throws the last two exception types if a numeric field is damaged.
             throw new CodedException(
                     ErrorCode.HDF5_INVALID, "File " + file + " cannot be read as HDF5: " + e.getMessage() + ".", e);
         }
@@ -127,7 +127,7 @@ final class Hdf5Source {
         return numbers;
     }
 
-    /** h5py stores booleans as an enumeration, which jHDF reads as names. */
+    /** Converts a value to a number. h5py stores booleans as an enumeration, which jHDF reads as names. */
     private float number(Object value, Dataset dataset) {
         if (value instanceof Number number) {
             return number.floatValue();

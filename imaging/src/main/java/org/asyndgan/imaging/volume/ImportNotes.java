@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param unused skipped files
  * @param warnings warnings for the user
- * @param facts the processing of each patient, for {@code intake.txt}
+ * @param facts how each patient was processed, for {@code intake.txt}
  */
 record ImportNotes(UnusedFiles unused, List<String> warnings, List<String> facts) {
 

@@ -19,7 +19,7 @@ public record ImportReport(int slices, int of, Path folder, String skipped, List
         warnings = List.copyOf(warnings);
     }
 
-    /** Safe to log: it names no image or patient. */
+    /** Returns a summary that is safe to log, because it names no image or patient. */
     @Override
     public String toString() {
         return "slices=" + slices + " of=" + of + " folder=" + folder + " warnings=" + warnings.size();

@@ -37,7 +37,7 @@ public record ImportSettings(
         }
     }
 
-    /** The defaults, except that an earlier import is overwritten. */
+    /** Returns the default settings, but with overwriting of an earlier import enabled. */
     static ImportSettings defaults(String site) {
         return new ImportSettings(site, MIN_LABELLED, false, true, "t2", Optional.empty(), false, true);
     }

@@ -18,7 +18,7 @@ import org.asyndgan.imaging.volume.UnusedFiles.Reason;
 /** Lists folders, sorted by NFC-normalised name. */
 final class Listing {
 
-    /** Java substitutes it for bytes that the locale cannot decode. */
+    /** The replacement character, which Java substitutes for bytes that the locale cannot decode. */
     private static final char UNKNOWN = '\ufffd';
 
     private Listing() {}

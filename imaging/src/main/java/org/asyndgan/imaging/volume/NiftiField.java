@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 enum NiftiField {
     DIM_INFO(1, 39, Type.CHAR, 524, Type.CHAR),
     DIM(8, 40, Type.SHORT, 16, Type.LONG),
-    /** intent_p1 to intent_p3. */
+    /** The fields intent_p1 to intent_p3. */
     INTENT_P(3, 56, Type.FLOAT, 80, Type.DOUBLE),
     INTENT_CODE(1, 68, Type.SHORT, 504, Type.INT),
     DATATYPE(1, 70, Type.SHORT, 12, Type.SHORT),
@@ -23,9 +23,9 @@ enum NiftiField {
     AUX_FILE(24, 228, Type.CHAR, 320, Type.CHAR),
     QFORM_CODE(1, 252, Type.SHORT, 344, Type.INT),
     SFORM_CODE(1, 254, Type.SHORT, 348, Type.INT),
-    /** quatern_b to quatern_d, then qoffset_x to qoffset_z. */
+    /** The fields quatern_b to quatern_d, followed by qoffset_x to qoffset_z. */
     QUATERN(6, 256, Type.FLOAT, 352, Type.DOUBLE),
-    /** srow_x to srow_z. */
+    /** The fields srow_x to srow_z. */
     SROW(12, 280, Type.FLOAT, 400, Type.DOUBLE),
     INTENT_NAME(16, 328, Type.CHAR, 508, Type.CHAR);
 

@@ -167,7 +167,7 @@ public final class NiftiFile {
         }
         boolean isScaled = isScaled(header);
         int count = size[0] * size[1] * size[2];
-        // The array grows with the data, so a false header cannot exhaust the heap.
+        // The array grows with the data, so a header with a wrong size cannot exhaust the heap.
         float[] voxels = new float[0];
         for (int from = 0; from < count; from += CHUNK_VOXELS) {
             int length = Math.min(CHUNK_VOXELS, count - from);
@@ -275,7 +275,7 @@ public final class NiftiFile {
                 case UINT32 -> data.getInt(4 * i) & 0xffffffffL;
                 case INT64 -> data.getLong(8 * i);
                 case UINT64 -> {
-                    // Unsigned conversion; a double cannot hold the dropped bit anyway.
+                    // Convert as unsigned. The dropped lowest bit is beyond the precision of a double.
                     long raw = data.getLong(8 * i);
                     yield raw >= 0 ? raw : (raw >>> 1) * 2.0;
                 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param sliceAxis slice_dim of dim_info as 0 … 2, if set
  * @param sform the affine [3][4] of the sform, in mm, if there is one
  * @param qform the affine [3][4] of the qform, in mm, if there is one
- * @param spacing [3], mm
+ * @param spacing [3], the voxel size in mm
  */
 @SuppressWarnings("ArrayRecordComponent") // passed through, never compared
 record NiftiHeader(
@@ -32,7 +32,7 @@ record NiftiHeader(
     static final int LENGTH_1 = 348;
     static final int LENGTH_2 = 540;
 
-    /** Smaller values of a² are rounding errors and are treated as 0, as in nifti1_io.c. */
+    /** Values of a² below this are rounding errors and are treated as 0, as in nifti1_io.c. */
     private static final double HALF_TURN = 1e-7;
 
     private static final int SLICE_DIM_SHIFT = 4;
@@ -118,8 +118,8 @@ record NiftiHeader(
     }
 
     /**
-     * The fallback affine without sform and qform: columns follow i and rows follow -j, so that a j towards anterior
-     * points up.
+     * Returns the fallback affine for a file with neither sform nor qform. Columns follow i and rows follow -j, so
+     * anterior is displayed at the top if j increases towards it.
      */
     double[][] unplaced() {
         return new double[][] {{spacing[0], 0, 0, 0}, {0, -spacing[1], 0, 0}, {0, 0, spacing[2], 0}};

@@ -42,7 +42,7 @@ final class NiftiMask {
         NiftiField.SCL_SLOPE.set(header, 1);
         Stream.of(NiftiField.SCL_INTER, NiftiField.INTENT_P, NiftiField.CAL_MAX, NiftiField.CAL_MIN)
                 .forEach(field -> field.set(header, 0));
-        // Text fields may identify a patient.
+        // Clear the text fields, which may identify a patient.
         Stream.of(NiftiField.DESCRIP, NiftiField.AUX_FILE, NiftiField.INTENT_NAME)
                 .forEach(field -> field.set(header, 0));
         if (header.capacity() == NiftiHeader.LENGTH_1) {

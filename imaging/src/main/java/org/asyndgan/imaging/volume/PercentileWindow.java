@@ -10,8 +10,8 @@ import java.util.Locale;
  * pixels equal it. It is included if more than 2 % of the other pixels would otherwise become black, as in synthetic
  * phantoms.
  *
- * @param low becomes black
- * @param high becomes white
+ * @param low the value that maps to black
+ * @param high the value that maps to white
  * @param floor the minimum, including the background
  * @param background the excluded value; NaN if there is none
  */
@@ -73,7 +73,7 @@ record PercentileWindow(float low, float high, float floor, float background) {
         return edge > 0 && same >= OF_EDGE * edge;
     }
 
-    /** The index of the first larger value. */
+    /** Returns the index of the first element greater than {@code value}. */
     private static int above(float[] sorted, float value) {
         int from = 0;
         int to = sorted.length;
@@ -97,7 +97,7 @@ record PercentileWindow(float low, float high, float floor, float background) {
         return high > low;
     }
 
-    /** 0 … 65535; 0 for non-finite values. */
+    /** Maps a value to a grey level in 0 … 65535. Non-finite values map to 0. */
     int level(float value) {
         if (!Float.isFinite(value)) {
             return 0;

@@ -4,11 +4,11 @@ import java.util.Locale;
 
 /** The anatomical plane nearest to the slices. */
 public enum Plane {
-    /** Slices run right to left; anterior is displayed left, superior up. */
+    /** Slices run from right to left. Anterior is displayed on the left and superior at the top. */
     SAGITTAL,
-    /** Slices run anterior to posterior; the patient's right is displayed left, superior up. */
+    /** Slices run from anterior to posterior. The patient's right is displayed on the left, superior at the top. */
     CORONAL,
-    /** Slices run inferior to superior; the patient's right is displayed left, anterior up. */
+    /** Slices run from inferior to superior. The patient's right is displayed on the left, anterior at the top. */
     AXIAL;
 
     /** The plane normal to an LPS axis. */

@@ -10,7 +10,7 @@ final class RleDecoder {
     private static final int NOTHING = -128;
     private static final int MAX_BYTES = 1 << 28;
 
-    /** Two bytes encode a run of at most 128. */
+    /** The maximum compression ratio: two bytes encode a run of at most 128 bytes. */
     private static final long BEST_RATIO = 64;
 
     private RleDecoder() {}

@@ -72,7 +72,7 @@ final class StagedFolder {
         return folder;
     }
 
-    /** A file in the folder that is being written. */
+    /** Returns the path of a file in the staging folder. */
     Path resolve(String file) {
         return fresh.resolve(file);
     }
@@ -87,7 +87,7 @@ final class StagedFolder {
         boolean isReplaced = Files.exists(folder);
         if (isReplaced) {
             if (Files.exists(former)) {
-                // Left by a killed import with the same pid, which is common in containers.
+                // A killed import with the same process id, which is common in containers, may have left this folder.
                 delete(former);
             }
             Files.move(folder, former, StandardCopyOption.ATOMIC_MOVE);

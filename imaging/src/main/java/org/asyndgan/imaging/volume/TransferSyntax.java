@@ -42,7 +42,7 @@ enum TransferSyntax {
         return reading;
     }
 
-    /** The error message and remedy for an unsupported syntax, without a full stop. */
+    /** Returns the error message and remedy for an unsupported syntax, without a full stop. */
     static String refusal(String uid) {
         Optional<TransferSyntax> known = of(uid);
         if (known.isEmpty()) {
@@ -56,7 +56,7 @@ enum TransferSyntax {
                 + "). Convert the series to uncompressed little endian with " + known.get().reading.tool;
     }
 
-    /** The built-in decoder, or the external tool to recommend. */
+    /** How pixel data is decoded: by a built-in decoder, or by an external tool that is recommended to the user. */
     enum Reading {
         RAW(""),
         RUN_LENGTHS(""),

@@ -9,7 +9,7 @@ final class Vector {
         return new double[] {a[0] - b[0], a[1] - b[1], a[2] - b[2]};
     }
 
-    /** a + n · b. */
+    /** Returns a + n · b. */
     static double[] plus(double[] a, double n, double[] b) {
         return new double[] {a[0] + n * b[0], a[1] + n * b[1], a[2] + n * b[2]};
     }

@@ -5,13 +5,13 @@ import java.util.List;
 /**
  * The voxels and geometry of a NIfTI file or DICOM series.
  *
- * @param geometry in storage order if the file has no position; then comparable only with another such file of the same
- *     format
+ * @param geometry the voxel grid; if the file has no position, it follows the storage order and is comparable only with
+ *     that of another such file of the same format
  * @param isPlaced whether the file has position and orientation
  * @param sliceAxis the acquisition's slice axis
  * @param isInverted whether the smallest value is shown white
  * @param rounding the largest quantisation error of the stored values
- * @param voxels i varies fastest, then j, then k; in any unit, NaN for missing values
+ * @param voxels the values in any unit, with NaN for missing ones; i varies fastest, then j, then k
  * @param remarks warnings for the user
  */
 @SuppressWarnings("ArrayRecordComponent") // handed from reader to writer, never compared

@@ -24,8 +24,8 @@ import org.asyndgan.imaging.dataset.PngFile;
 /**
  * Converts volumes to a site folder: 16-bit PNG slices, PNG labels and a manifest with patient ids.
  *
- * <p>A {@link PercentileWindow} per slice or volume normalises intensities. Constant slices are skipped.
- * {@code intake.txt} records the processing. The folder appears atomically. Single-use.
+ * <p>A {@link PercentileWindow} per slice or volume normalises intensities. Constant slices are skipped. {@code
+ * intake.txt} records the processing. The folder is created atomically. Use each instance only once.
  */
 public final class VolumeImport {
 
@@ -152,7 +152,7 @@ public final class VolumeImport {
         if (settings.outline()) {
             mark(labels, scan.images()[z], window, scan.height(), scan.width());
         }
-        // Always 16 bits: a dark slice stored in 8 would be read as a bright one.
+        // Always write 16 bits, because a dark slice stored in 8 bits would be read back as a bright one.
         PngFile.write(target.resolve("images/" + name), levels, scan.channels(), scan.height(), scan.width(), true);
         PngFile.write(target.resolve("labels/" + name), labels, 1, scan.height(), scan.width());
         writtenPatients.add(scan.patient());
@@ -215,7 +215,7 @@ public final class VolumeImport {
         return false;
     }
 
-    /** The 4-neighbours; -1 outside the image. */
+    /** Returns the positions of the four neighbours of a pixel, with -1 for those outside the image. */
     private static int[] neighbours(int p, int height, int width) {
         int y = p / width;
         int x = p % width;

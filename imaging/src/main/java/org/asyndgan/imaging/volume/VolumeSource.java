@@ -29,7 +29,7 @@ import org.asyndgan.imaging.volume.UnusedFiles.Reason;
  */
 final class VolumeSource {
 
-    /** The largest relative difference of in-plane spacings that counts as square. */
+    /** The largest relative difference between in-plane spacings at which pixels still count as square. */
     private static final double SQUARE = 0.25;
 
     /** nnU-Net's channel suffix. */
@@ -182,7 +182,7 @@ final class VolumeSource {
                 labels);
     }
 
-    /** Keeps only the slices, so that one copy of the voxels is in memory while the labels load. */
+    /** Reads a volume and keeps only its slices, so that only one copy of the voxels is held while labels load. */
     Pictures pictures(String patient, Path file) {
         Volume image = volume(file, "images/", Use.IMAGE);
         Geometry geometry = image.geometry();
