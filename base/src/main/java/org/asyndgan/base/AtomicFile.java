@@ -38,7 +38,7 @@ public final class AtomicFile {
         }
     }
 
-    /** Like {@link #write}, but not durable on power loss. For bulk output, where a sync per file is too slow. */
+    /** Writes a file atomically. Unlike {@link #write}, it skips the sync, trading durability for speed. */
     public static void writeWithoutSync(Path target, Writing writing) throws IOException {
         Path folder = target.toAbsolutePath().getParent();
         Path temporary = target.resolveSibling(target.getFileName() + TEMPORARY_SUFFIX);

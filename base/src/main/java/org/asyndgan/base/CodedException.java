@@ -39,7 +39,7 @@ public class CodedException extends RuntimeException {
         return code;
     }
 
-    /** The first coded exception in a cause chain, starting at {@code thrown} itself. */
+    /** Returns the first coded exception in a cause chain, starting at {@code thrown} itself. */
     public static Optional<CodedException> in(Throwable thrown) {
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {

@@ -14,7 +14,7 @@ public final class FileErrors {
 
     private FileErrors() {}
 
-    /** The reason of the innermost I/O failure, without the path, such as {@code No space left on device}. */
+    /** Returns the innermost I/O failure's reason without the path, such as {@code No space left on device}. */
     public static String reason(Throwable failure) {
         Throwable cause = failure.getCause();
         if (cause instanceof IOException || cause instanceof UncheckedIOException) {

@@ -24,7 +24,7 @@ public final class FloatTensor {
         this.shape = shape;
     }
 
-    /** A tensor with a copy of these values. */
+    /** Creates a tensor from a copy of the given values. */
     public static FloatTensor of(float[] values, int... shape) {
         return new FloatTensor(values.clone(), shape.clone());
     }
@@ -38,7 +38,7 @@ public final class FloatTensor {
         return new FloatTensor(new float[Math.toIntExact(elements(shape))], shape.clone());
     }
 
-    /** Number of elements of a shape; sizes must not be negative. */
+    /** Returns the number of elements in a shape. The sizes must not be negative. */
     public static long elements(int... shape) {
         long product = 1;
         for (int size : shape) {
@@ -71,12 +71,12 @@ public final class FloatTensor {
         return values[position];
     }
 
-    /** A read-only view, row-major; position 0, limit {@link #size()}. */
+    /** Returns a read-only, row-major view with position 0 and limit {@link #size()}. */
     public FloatBuffer buffer() {
         return FloatBuffer.wrap(values).asReadOnlyBuffer();
     }
 
-    /** A copy of the values, row-major. */
+    /** Returns a copy of the values in row-major order. */
     public float[] toArray() {
         return values.clone();
     }
@@ -90,7 +90,7 @@ public final class FloatTensor {
         return new FloatTensor(values, newShape.clone());
     }
 
-    /** Rows {@code from} (inclusive) to {@code to} (exclusive) of axis 0. */
+    /** Returns rows {@code from} (inclusive) to {@code to} (exclusive) along axis 0. */
     public FloatTensor rows(int from, int to) {
         int row = shape[0] == 0 ? 0 : values.length / shape[0];
         int[] part = shape.clone();
@@ -145,7 +145,7 @@ public final class FloatTensor {
         return new FloatTensor(joined, shape);
     }
 
-    /** Channels {@code from} (inclusive) to {@code to} (exclusive) of a tensor [B, C, …]. */
+    /** Returns channels {@code from} (inclusive) to {@code to} (exclusive) of a tensor [B, C, …]. */
     public FloatTensor channels(int from, int to) {
         int rows = shape[0];
         int plane = rows == 0 || shape[1] == 0 ? 0 : values.length / rows / shape[1];
@@ -176,7 +176,7 @@ public final class FloatTensor {
         return new FloatTensor(scaled, shape);
     }
 
-    /** The L2 norm over all elements; not finite if an element is not finite. */
+    /** Returns the L2 norm over all elements, which is not finite if any element is NaN or infinite. */
     public double norm() {
         double sum = 0;
         for (float value : values) {

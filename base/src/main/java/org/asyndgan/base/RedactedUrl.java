@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 public final class RedactedUrl {
 
     /**
-     * Matches up to the first at sign if host and port follow, because a path may contain more of them. Otherwise
-     * matches up to the last one, because an unencoded password may contain at signs and slashes.
+     * Matches a URL's credentials. The match ends at the first '@' if a host and port follow, since the path may also
+     * contain '@'. Otherwise it ends at the last '@', since an unencoded password may contain '@' and '/'.
      */
     private static final Pattern USER = Pattern.compile("//(?:[^/,@]*@(?=[^/,@:]*:\\d+(?:[/,]|$))|[^\\s,]*@)");
 

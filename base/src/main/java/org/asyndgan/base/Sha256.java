@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 without the checked exception. */
+/** Computes SHA-256 hashes without requiring callers to handle a checked exception. */
 public final class Sha256 {
 
     private Sha256() {}

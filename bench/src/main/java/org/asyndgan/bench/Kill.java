@@ -10,15 +10,15 @@ import org.asyndgan.command.run.ManagedWorkers;
 /**
  * One interruption of a worker or of the broker.
  *
- * @param step the step at which it is due; the trainer's steps continue the generator's count
+ * @param step the step at which to kill; the trainer's steps are numbered after the generator's
  * @param delay time to wait after that step, so that kills hit every phase of a step
- * @param isGraceful SIGTERM instead of SIGKILL: the worker saves a snapshot, from which later kills recover
+ * @param isGraceful whether to send SIGTERM instead of SIGKILL, so the worker saves a snapshot for later recoveries
  */
 record Kill(String victim, long step, Duration delay, boolean isGraceful) {
 
     static final String BROKER = "broker";
 
-    /** No kill is due in the last steps, so that each finds its victim alive. */
+    /** The number of final steps in which no kill is scheduled, so that the target is still running when killed. */
     static final int QUIET_STEPS = 60;
 
     private static final int MAX_DELAY_MILLIS = 100;

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The same networks, losses and steps on libtorch; autograd computes the backward passes. */
+/** Runs the benchmark's training steps on libtorch, where autograd computes the backward passes. */
 @State(Scope.Benchmark)
 public class LibtorchSteps {
 
@@ -41,7 +41,7 @@ public class LibtorchSteps {
         };
     }
 
-    /** The scope frees the step's native tensors. */
+    /** Runs one step in a pointer scope, which frees the step's native tensors. */
     @SuppressWarnings("try")
     void step() {
         try (var scope = new PointerScope()) {
@@ -182,7 +182,7 @@ public class LibtorchSteps {
             return new Adam(new TensorVector(parameters.toArray(Tensor[]::new)), options);
         }
 
-        /** Convolution, norm and ReLU. */
+        /** Applies a convolution, normalisation and ReLU. */
         Tensor unit(Tensor x, int outputs, int kernel, long stride, long padding) {
             return torch.relu_(norm(conv(x, outputs, kernel, stride, padding)));
         }

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.asyndgan.worker.telemetry.ResidentMemory;
 
 /**
- * Finds leaks by comparing a process's resident memory at exit and halfway through its life, when its heap has stopped
- * growing. Linux only; processes that live less than two minutes are ignored.
+ * Finds leaks by comparing a process's resident memory at exit with that halfway through its lifetime, when its heap
+ * has stopped growing. Works on Linux only. Processes that run for less than two minutes are ignored.
  */
 final class MemoryGrowth {
 

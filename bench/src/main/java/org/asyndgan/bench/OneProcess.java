@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Generator and discriminators on one thread, with method calls instead of messages. */
+/** Runs the generator and the discriminators on one thread, with method calls instead of messages. */
 @State(Scope.Benchmark)
 public class OneProcess {
 

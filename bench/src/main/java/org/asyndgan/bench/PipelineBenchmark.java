@@ -71,7 +71,7 @@ public class PipelineBenchmark {
         training.fold();
     }
 
-    /** A run that is longer than any measurement. */
+    /** Returns the settings of a run that lasts longer than any measurement. */
     RunSettings run(FoldMode mode) {
         return RunSettings.DEFAULT
                 .with(Map.of("name", "pipeline", "mode", mode, "steps", 1_000_000, "batchSize", networks.batch))

@@ -4,7 +4,7 @@ import org.asyndgan.bench.NetworkBenchmark.NetworkKind;
 
 /** Sizes of the networks and their images. */
 public enum Setting {
-    /** A run on a small machine. */
+    /** Sizes suitable for a small machine. */
     A(64, 1, 8, 32, 6, 3),
 
     B(128, 3, 4, 32, 9, 4),
@@ -12,7 +12,7 @@ public enum Setting {
     /** The sizes used in the paper. */
     C(256, 3, 1, 64, 9, 4),
 
-    /** Workers that share a machine, one thread each. */
+    /** Sizes for workers that share a machine and use one thread each. */
     DEMO(64, 1, 4, 16, 4, 3);
 
     private static final int LAYERS = 3;
@@ -37,10 +37,10 @@ public enum Setting {
      * The dimensions of one network.
      *
      * @param side image width and height in pixels
-     * @param channels of masks and of images alike
+     * @param channels number of channels of both masks and images
      * @param width feature maps of the first layer
      * @param depth blocks of the generator, layers of the discriminator, levels of the U-Net
-     * @param batch images per step; the discriminator also sees as many real images
+     * @param batch images per step; the discriminator also receives the same number of real images
      */
     record Size(int side, int channels, int width, int depth, int batch) {}
 

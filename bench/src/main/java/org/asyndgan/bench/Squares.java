@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.asyndgan.imaging.dataset.PngFile;
 
-/** Grey images of a bright square on noise, with its mask, as test data. */
+/** Generates test data: greyscale images of a bright square on a noisy background, and their masks. */
 public final class Squares {
 
     private static final int NOISE = 40;

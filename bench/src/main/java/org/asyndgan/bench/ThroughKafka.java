@@ -20,11 +20,11 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Generator and sites as separate processes, with the broker in this process. */
+/** Runs the generator and the sites as separate processes, with the broker in this process. */
 @State(Scope.Benchmark)
 public class ThroughKafka {
 
-    /** The heap that ./asyndgan sets on an 8 GB machine. It limits the generator's activation cache. */
+    /** The heap size that ./asyndgan sets on an 8 GB machine. It limits the generator's activation cache. */
     private static final String HEAP = "-Xmx2g";
 
     @Param

@@ -12,10 +12,10 @@ import org.asyndgan.localstack.ClassArchive;
 import org.asyndgan.localstack.LocalStack;
 
 /**
- * Runs that take seconds: two sites with squares on noise, and the smallest networks.
+ * A run that finishes in seconds, using two sites with generated test images and the smallest networks.
  *
  * @param root folder for images and runs
- * @param properties of the workers by full name, such as {@code asyndgan.engine.backend}
+ * @param properties worker properties, keyed by full name, such as {@code asyndgan.engine.backend}
  */
 record TinyRun(Path root, RunSettings settings, Map<String, String> properties) {
 
@@ -47,7 +47,7 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties) 
         return root.resolve("runs");
     }
 
-    /** The run's folder, once {@link #workers} has created it. */
+    /** Returns the run's folder, which exists once {@link #workers} has created it. */
     RunFolder folder() {
         return RunFolder.existing(runs(), settings.name());
     }

@@ -23,7 +23,7 @@ import org.asyndgan.transport.link.JournalReader;
 import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.worker.StopSignal;
 
-/** One run with kills, followed by the audit and the replay of its journal. */
+/** One run during which workers are killed, followed by an audit and a replay of its journal. */
 final class Trial {
 
     private static final Duration MAX_STALL = Duration.ofMinutes(5);
@@ -63,7 +63,7 @@ final class Trial {
         }
     }
 
-    /** Returns early if all workers are done. */
+    /** Waits until the given step is reached or all workers have finished. */
     private void awaitStep(long wanted, RunTail<RunEvent> events) {
         long lastEvent = System.nanoTime();
         while (step < wanted && !workers.isDone()) {
@@ -131,7 +131,7 @@ final class Trial {
         }
     }
 
-    /** CRC-32C of the U-Net's file without its header, which names the run. */
+    /** Returns the CRC-32C of the U-Net's file, excluding the header because it contains the run name. */
     private long networkChecksum() throws IOException {
         Path network = run.folder().stateOf(ManagedWorkers.SEGMENTER).resolve("network.safetensors");
         ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(network)).order(ByteOrder.LITTLE_ENDIAN);

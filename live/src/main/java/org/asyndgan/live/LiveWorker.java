@@ -19,7 +19,7 @@ import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.WorkerRole;
 import org.asyndgan.worker.setting.WorkerArguments;
 
-/** Serves the live page of the named run, or else of the latest run. */
+/** Serves the live page of the named run, or of the latest run if no name is given. */
 @Singleton
 @Requires(env = "live")
 public final class LiveWorker implements WorkerRole {
@@ -32,7 +32,7 @@ public final class LiveWorker implements WorkerRole {
         this.tensorboard = Optional.ofNullable(properties.tensorboard());
     }
 
-    /** Accepts settings such as {@code --asyndgan.http.port=8088}. */
+    /** Starts the live page. The arguments are settings such as {@code --asyndgan.http.port=8088}. */
     public static void main(String[] arguments) {
         System.exit(run(WorkerArguments.parse(arguments)));
     }

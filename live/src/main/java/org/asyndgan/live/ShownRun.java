@@ -14,7 +14,7 @@ public final class ShownRun {
 
     private volatile Optional<RunView> view = Optional.empty();
 
-    /** Shows a view until the result is closed. */
+    /** Shows a view until the returned handle is closed. */
     public AutoCloseable show(RunView shown) {
         view = Optional.of(shown);
         return () -> view = Optional.empty();

@@ -35,7 +35,7 @@ public final class TensorBoardFile implements AutoCloseable {
     private final Path folder;
     private final OutputStream out;
 
-    /** Creates the file. This and all methods throw {@link WorkerException} ADG-512 if it cannot be written. */
+    /** Creates the file. All methods of this class throw {@link WorkerException} ADG-512 if a write fails. */
     public TensorBoardFile(Path folder) {
         this.folder = folder;
         try {

@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
  * A class data sharing (CDS) archive: child JVMs map their libraries' classes instead of parsing and verifying them.
  *
  * <p>An archive is valid for one JVM and one list of jars. It is built from the class list that
- * {@code infra/record-classes} recorded, and pays off after about ten starts. Children also work without it.
+ * {@code infra/record-classes} recorded, and pays off after about ten starts. Child JVMs also run without it.
  */
 public final class ClassArchive {
 
@@ -62,7 +62,7 @@ public final class ClassArchive {
                 dump(file());
             }
         } catch (IOException e) {
-            // Children start without it.
+            // The archive is optional: child JVMs can start without it.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -19,7 +19,7 @@ import org.asyndgan.base.FileErrors;
  */
 final class DataFolder {
 
-    /** Folders locked by this process; a file lock only excludes other processes. */
+    /** Folders locked by this process, tracked here because a file lock only excludes other processes. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
     private static final long MEBIBYTE = 1 << 20;

@@ -53,7 +53,7 @@ public final class LocalBroker implements AutoCloseable {
         return new LocalBroker(folder, LoopbackPort.free(), Optional.empty());
     }
 
-    /** Like {@link #open(Path, int)}, but picks a free port. */
+    /** Starts a broker on a free port; see {@link #open(Path, int)}. */
     public static LocalBroker open(Path folder) {
         return open(folder, LoopbackPort.free());
     }
@@ -62,7 +62,7 @@ public final class LocalBroker implements AutoCloseable {
      * Starts a broker.
      *
      * @param folder data folder; created if missing, and existing data is reused
-     * @param port on 127.0.0.1
+     * @param port the port to listen on at 127.0.0.1
      * @throws LocalStackException if the port is taken, the folder is locked or not writable, or start-up fails
      */
     public static LocalBroker open(Path folder, int port) {
@@ -76,7 +76,7 @@ public final class LocalBroker implements AutoCloseable {
      *
      * @param security folder with {@code broker.properties}, whose listeners are SITES, ADMIN and CONTROLLER, and the
      *     key stores that it names
-     * @throws LocalStackException as {@link #open(Path, int)}
+     * @throws LocalStackException for the same reasons as {@link #open(Path, int)}
      */
     public static LocalBroker secured(Path folder, Path security) {
         var broker = new LocalBroker(folder, LoopbackPort.free(), Optional.of(security));
@@ -93,7 +93,7 @@ public final class LocalBroker implements AutoCloseable {
         return controllerPort;
     }
 
-    /** The clients' {@code bootstrap.servers}; stable across restarts. */
+    /** Returns the {@code bootstrap.servers} value for clients, which does not change across restarts. */
     public String bootstrapServers() {
         return "127.0.0.1:" + port;
     }
@@ -113,7 +113,7 @@ public final class LocalBroker implements AutoCloseable {
      * Starts a stopped broker again, on the same port and data.
      *
      * @throws IllegalStateException if it is running
-     * @throws LocalStackException as {@link #open(Path, int)}
+     * @throws LocalStackException for the same reasons as {@link #open(Path, int)}
      */
     public void start() {
         if (server != null) {
@@ -141,7 +141,7 @@ public final class LocalBroker implements AutoCloseable {
     /**
      * Checks that the broker has had no fatal error since it started.
      *
-     * @throws LocalStackException ADG-112 if it has, which happens when it cannot write to its folder
+     * @throws LocalStackException ADG-112 after a fatal error, which happens when it cannot write to its folder
      */
     public void requireHealthy() {
         if (BrokerExitGuard.isExitRequested()) {
@@ -211,7 +211,7 @@ public final class LocalBroker implements AutoCloseable {
         }
 
         settings.put("auto.create.topics.enable", "false");
-        // A run may be resumed after weeks.
+        // Retain records indefinitely, because a run may be resumed weeks later.
         settings.put("log.retention.ms", "-1");
         settings.put("group.initial.rebalance.delay.ms", "0");
 
@@ -228,7 +228,7 @@ public final class LocalBroker implements AutoCloseable {
         settings.put("socket.send.buffer.bytes", "-1");
         settings.put("socket.receive.buffer.bytes", "-1");
 
-        // Few threads and little memory: the broker shares the machine with training.
+        // Use few threads and little memory, because the broker shares the machine with training.
         settings.put("num.network.threads", "2");
         settings.put("num.io.threads", "2");
         settings.put("background.threads", "2");

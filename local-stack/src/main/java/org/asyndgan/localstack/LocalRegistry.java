@@ -44,7 +44,7 @@ public final class LocalRegistry implements AutoCloseable {
         return new LocalRegistry(folder, LoopbackPort.free());
     }
 
-    /** As {@link #open(Path, int)}, on a free port. */
+    /** Starts a registry on a free port; see {@link #open(Path, int)}. */
     public static LocalRegistry open(Path folder) {
         return open(folder, LoopbackPort.free());
     }
@@ -52,8 +52,8 @@ public final class LocalRegistry implements AutoCloseable {
     /**
      * Starts a registry and waits until it responds.
      *
-     * @param folder for its data and its log, created if missing; existing data is reused
-     * @param port to listen on at 127.0.0.1
+     * @param folder the folder for its data and log, created if missing; existing data is reused
+     * @param port the port to listen on at 127.0.0.1
      * @throws LocalStackException if the port is taken, the folder is not writable, the registry's jar is missing,
      *     or the registry does not respond within 3 minutes
      */
@@ -63,7 +63,7 @@ public final class LocalRegistry implements AutoCloseable {
         return registry;
     }
 
-    /** The clients' {@code schema.registry.url}; stable across restarts. */
+    /** Returns the {@code schema.registry.url} value for clients, which does not change across restarts. */
     public String url() {
         return "http://127.0.0.1:" + port + "/apis/ccompat/v7";
     }
@@ -72,7 +72,7 @@ public final class LocalRegistry implements AutoCloseable {
      * Starts a stopped registry again, on the same port and data.
      *
      * @throws IllegalStateException if it is running
-     * @throws LocalStackException as {@link #open(Path, int)}
+     * @throws LocalStackException for the same reasons as {@link #open(Path, int)}
      */
     public void start() {
         if (process != null) {
@@ -143,13 +143,13 @@ public final class LocalRegistry implements AutoCloseable {
                 // The registry upper-cases enum names, which fails in a Turkish locale.
                 "-Duser.language=en",
                 "-Duser.country=US",
-                // It serves few requests per run, so start-up time matters more than throughput.
+                // The registry serves few requests per run, so start-up time matters more than throughput.
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dfile.encoding=UTF-8",
                 "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port,
-                // Relative to the data folder, whose path may contain characters that are invalid in a JDBC URL.
+                // Use a relative path, because the data folder's path may contain characters invalid in a JDBC URL.
                 "-Dquarkus.datasource.jdbc.url=jdbc:h2:file:./registry",
                 "-Dquarkus.datasource.jdbc.initial-size=1",
                 "-Dquarkus.datasource.jdbc.min-size=1",

@@ -20,9 +20,9 @@ public final class LocalStack implements AutoCloseable {
     }
 
     /**
-     * Starts both on free ports, with their data in the subfolders {@code broker} and {@code registry}.
+     * Starts both servers on free ports, with their data in the subfolders {@code broker} and {@code registry}.
      *
-     * @throws LocalStackException if one of them does not start; the other is stopped again
+     * @throws LocalStackException if either fails to start, in which case the other is stopped
      */
     public static LocalStack open(Path folder) {
         LocalStack stack = prepare(folder);
@@ -37,9 +37,9 @@ public final class LocalStack implements AutoCloseable {
     }
 
     /**
-     * Starts both in parallel.
+     * Starts the broker and the registry in parallel.
      *
-     * @throws LocalStackException if one of them does not start; the other is stopped again
+     * @throws LocalStackException if either fails to start, in which case the other is stopped
      */
     public void start() {
         var registryStarts = CompletableFuture.runAsync(registry::start);
@@ -65,7 +65,7 @@ public final class LocalStack implements AutoCloseable {
         return registry;
     }
 
-    /** Stops both and keeps their data. */
+    /** Stops the broker and the registry, and keeps their data. */
     @Override
     public void close() {
         registry.close();

@@ -4,7 +4,7 @@ import java.io.Serial;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
-/** The local broker or registry cannot run; the message says why and what to do. */
+/** Thrown when the local broker or registry cannot run. The message gives the cause and a remedy. */
 public final class LocalStackException extends CodedException {
 
     @Serial

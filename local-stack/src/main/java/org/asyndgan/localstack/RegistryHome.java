@@ -24,7 +24,7 @@ final class RegistryHome {
     /**
      * Returns the registry's launcher jar.
      *
-     * @throws LocalStackException if there is none
+     * @throws LocalStackException if the jar cannot be found
      */
     static Path runner() {
         var named = System.getProperty(PROPERTY);

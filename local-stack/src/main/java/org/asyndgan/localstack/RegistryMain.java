@@ -26,7 +26,7 @@ final class RegistryMain {
                 // Discard input until the end of the stream.
             }
         } catch (IOException e) {
-            // Treat as the end of the stream.
+            // Treat a read error as the end of the stream.
         }
         System.exit(0);
     }

@@ -41,7 +41,7 @@ final class ProbeImages {
         return List.copyOf(byStep.keySet());
     }
 
-    /** The probes of the latest step. */
+    /** Returns the probe masks of the latest step. */
     List<RunSummary.ProbeMask> probes() {
         Collection<Preview> latest =
                 byStep.isEmpty() ? List.of() : byStep.lastEntry().getValue().values();

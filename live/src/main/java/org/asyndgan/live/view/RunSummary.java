@@ -5,8 +5,8 @@ import java.util.Map;
 import org.asyndgan.core.convergence.Convergence;
 
 /**
- * Everything on the page except series and images. Sent as JSON: unknown numbers are null, and timestamps are Unix
- * time in milliseconds.
+ * The data shown on the page, except for series and images. In its JSON form, unknown numbers are null, and timestamps
+ * are Unix time in milliseconds.
  *
  * @param state waiting for sites, training, no step, finished, published or scored
  * @param idleMillis time since the latest record from the generator or a trainer

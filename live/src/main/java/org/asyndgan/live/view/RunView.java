@@ -102,7 +102,7 @@ public final class RunView {
         });
     }
 
-    /** A run may have several trainers. A restarted trainer sends its score again. */
+    /** Records a score. A run may have several trainers, and a restarted trainer sends its score again. */
     private void scored(Map<String, Double> score) {
         score.values().removeIf(value -> !Double.isFinite(value));
         scores.remove(score);
@@ -209,7 +209,7 @@ public final class RunView {
                         "Site " + row.site() + " has not approved the run yet. Ask it to approve or decline, or restart"
                                 + " the generator with --without " + row.site() + ".");
             } else if (row.state().equals("no answer") && state(now).equals("training")) {
-                // The journal records answers only while the run is making steps.
+                // The journal records answers only while training is advancing.
                 alerts.add("Site " + row.site() + " has not answered" + overdue);
             }
         }
@@ -224,7 +224,7 @@ public final class RunView {
         return series.table(names);
     }
 
-    /** Minimum, maximum and mean of one kind of series over all sites. */
+    /** Returns the minimum, maximum and mean of one kind of series across all sites. */
     public synchronized Series.Table across(String kind) {
         return series.across(kind);
     }

@@ -23,14 +23,14 @@ final class AutogradGraph {
         return output.detach();
     }
 
-    /** ∂L/∂input from ∂L/∂output; computes no gradient of the weights. */
+    /** Computes ∂L/∂input from ∂L/∂output, without computing the weight gradients. */
     Tensor inputGradient(Tensor dy) {
         var retainGraph = new BoolOptional(true);
         return torch.grad(list(output), list(input), list(dy), retainGraph, false, false)
                 .get(0);
     }
 
-    /** Adds ∂L/∂weights to their gradient; computes no gradient of the input. */
+    /** Accumulates ∂L/∂weights into the weights' gradient, without computing the input gradient. */
     void accumulateGradients(Tensor dy, TorchWeights weights) {
         var retainGraph = new BoolOptional(true);
         torch.backward(list(output), list(dy), retainGraph, false, weights.leaves());

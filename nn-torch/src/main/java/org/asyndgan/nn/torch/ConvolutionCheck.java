@@ -83,7 +83,7 @@ final class ConvolutionCheck {
         return torch.convolution_backward(dy, x, w, biases, strides, ONE, ONE, false, NONE, 1, wanted);
     }
 
-    /** Pseudo-random numbers in [-1, 1], without libtorch's generator. */
+    /** Returns a tensor of deterministic test values in [-1, 1], without using libtorch's random generator. */
     private static Tensor wave(long... shape) {
         long size = 1;
         for (long length : shape) {
@@ -95,7 +95,7 @@ final class ConvolutionCheck {
                 .view(shape);
     }
 
-    /** False for NaN. */
+    /** Returns whether the relative error is within tolerance; false if either tensor contains NaN. */
     private static boolean isClose(Tensor actual, Tensor expected) {
         double error = actual.to(ScalarType.Double).sub(expected).norm().item_double();
         return error <= MAX_ERROR * expected.norm().item_double();

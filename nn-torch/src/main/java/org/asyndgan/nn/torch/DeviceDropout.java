@@ -10,8 +10,8 @@ import org.bytedeco.pytorch.global.torch.ScalarType;
 /**
  * Samples the dropout mask on the device, bit-identical to {@link Dropout#sampleMask}.
  *
- * <p>The same SplitMix64 as {@link CounterRandom}, on all positions at once. Each 64-bit word gives four
- * 16-bit numbers, in little-endian order.
+ * <p>Evaluates the SplitMix64 of {@link CounterRandom} for all positions at once. Each 64-bit word gives four 16-bit
+ * numbers, in little-endian order.
  */
 final class DeviceDropout {
 
@@ -32,7 +32,7 @@ final class DeviceDropout {
     }
 
     /**
-     * The factor of each element of a batch.
+     * Returns the dropout scale factor of each element of a batch.
      *
      * @param elements the element count of one sample
      * @return [B, elements]
@@ -51,7 +51,7 @@ final class DeviceDropout {
                 .mul_(new Scalar(layer.kept()));
     }
 
-    /** z ^ (z >>> distance); libtorch's shift is arithmetic, so the sign bits are masked. */
+    /** Computes z ^ (z >>> distance). libtorch's shift is arithmetic, so the sign bits are masked out. */
     private static Tensor xorShift(Tensor z, int distance) {
         Tensor shifted = z.bitwise_right_shift(new Scalar((long) distance)).bitwise_and_(new Scalar(-1L >>> distance));
         return z.bitwise_xor_(shifted);

@@ -39,14 +39,14 @@ final class ForwardPass {
     private final TorchWeights weights;
     private final long[] sampleSeeds;
 
-    /** Creates a pass with one seed per sample, or with none to turn dropout and noise off. */
+    /** Creates a pass with one seed per sample. An empty seed array disables dropout and noise. */
     ForwardPass(Libtorch libtorch, TorchWeights weights, long[] sampleSeeds) {
         this.libtorch = libtorch;
         this.weights = weights;
         this.sampleSeeds = sampleSeeds;
     }
 
-    /** The layer's output; x is not changed. */
+    /** Returns the layer's output without modifying x. */
     Tensor apply(Layer layer, Tensor x) {
         if (layer instanceof Sequential sequential) {
             return sequential(sequential, x);
@@ -90,7 +90,7 @@ final class ForwardPass {
             y = mayOverwrite && layer instanceof Pointwise pointwise
                     ? activateInPlace(pointwise.activation(), y)
                     : apply(layer, y);
-            // The gradient of a convolution does not need its output.
+            // A convolution's backward pass does not need its output, so the output may be overwritten.
             mayOverwrite =
                     layer instanceof Conv2d || layer instanceof ConvTranspose2d || layer instanceof SpectralConv2d;
         }
@@ -105,7 +105,7 @@ final class ForwardPass {
         return torch.convolution(padded, kernel, bias, pair(geometry.stride()), zeros, pair(1), false, pair(0), 1);
     }
 
-    /** Reflection padding along one axis. It is made of slices, whose gradient is deterministic on every device. */
+    /** Applies reflection padding along one axis using slices, whose gradient is deterministic on every device. */
     private static Tensor reflect(Tensor x, int axis, int padding) {
         Tensor before = x.narrow(axis, 1, padding).flip(axis);
         Tensor after = x.narrow(axis, x.size(axis) - 1 - padding, padding).flip(axis);
@@ -128,9 +128,9 @@ final class ForwardPass {
     }
 
     /**
-     * W / σ, where σ = uᵀ W v is the largest singular value.
+     * Returns the normalised weight W / σ, where σ = uᵀ W v is the largest singular value.
      *
-     * <p>Power iteration finds u and v as in the nd4j backend: in float64, from a constant vector. Autograd takes them
+     * <p>Power iteration finds u and v as in the nd4j backend: in float64, from a constant vector. Autograd treats them
      * as constants.
      */
     private Tensor spectralNorm(SpectralConv2d layer) {
@@ -152,7 +152,7 @@ final class ForwardPass {
     }
 
     /**
-     * Instance norm as PyTorch computes it: batch norm of one sample with B · C channels. Group norm would leave
+     * Computes instance norm as PyTorch does, as batch norm of one sample with B · C channels. Group norm would leave
      * rounding errors in the zero gradient of a 1 × 1 map, which Adam scales up to full steps.
      */
     private Tensor instanceNorm(InstanceNorm layer, Tensor x) {
@@ -177,8 +177,8 @@ final class ForwardPass {
     }
 
     /**
-     * 0 or 1 / (1 − p) per element. Sampled on the GPU if there is one: the paper's generator needs 9 million per
-     * image.
+     * Returns the dropout factor of each element, either 0 or 1 / (1 − p). The factors are sampled on the GPU if there
+     * is one, because the paper's generator needs 9 million of them per image.
      */
     private Tensor dropoutFactors(Dropout layer, Tensor x) {
         if (libtorch.isOnGpu()) {
@@ -200,7 +200,7 @@ final class ForwardPass {
         return libtorch.upload(noise, x.size(0), layer.maps(), x.size(HEIGHT), x.size(WIDTH));
     }
 
-    /** y = [f(a), b] for x = [a, b]; b is upsampled to the size of f(a). */
+    /** Computes y = [f(a), b] for x = [a, b], where b is upsampled to the size of f(a). */
     private Tensor bypass(ChannelBypass layer, Tensor x) {
         long[] channels = {x.size(CHANNELS) - layer.bypassed(), layer.bypassed()};
         TensorVector parts = x.split_with_sizes(channels, CHANNELS);
@@ -220,19 +220,19 @@ final class ForwardPass {
         return side == 1 ? x : squares(x, side).sum(3, 5).mul(new Scalar(1.0 / (side * side)));
     }
 
-    /** The maximum of each 2 × 2 square; in a tie the first in row-major order gets the gradient. */
+    /** Applies 2 × 2 max pooling. On ties, the first element in row-major order gets the gradient. */
     private static Tensor maxPool(Tensor x) {
         return larger(larger(squares(x, 2).unbind(5)).unbind(3));
     }
 
-    /** Selects by weights of 0 and 1: {@code maximum} would split a tie's gradient, {@code where} would hide NaN. */
+    /** Returns the element-wise maximum. {@code maximum} would split a tie's gradient; {@code where} would hide NaN. */
     private static Tensor larger(TensorVector two) {
         Tensor first = two.get(0);
         Tensor second = two.get(1);
         return first.lerp(second, second.gt(first).to(first.scalar_type()));
     }
 
-    /** [B, C, H / side, side, W / side, side]. */
+    /** Reshapes x into square tiles, giving the shape [B, C, H / side, side, W / side, side]. */
     private static Tensor squares(Tensor x, long side) {
         return x.reshape(x.size(0), x.size(CHANNELS), x.size(HEIGHT) / side, side, x.size(WIDTH) / side, side);
     }

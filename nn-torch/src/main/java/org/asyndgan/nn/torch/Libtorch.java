@@ -54,7 +54,7 @@ final class Libtorch {
      * Loads the native libraries.
      *
      * @param type the element type: float32, or float64 for gradient checks
-     * @throws CodedException ADG-639 if there is no such device, or the natives cannot be loaded
+     * @throws CodedException ADG-639 if there is no such device, or the native libraries cannot be loaded
      */
     static Libtorch load(String device, ScalarType type) {
         setUnlessGiven("org.bytedeco.javacpp.maxBytes", "0");
@@ -157,7 +157,7 @@ final class Libtorch {
         }
     }
 
-    /** As {@link #call}, without a result. */
+    /** Runs work that has no result and frees its tensors; see {@link #call}. */
     void run(Runnable work) {
         call(() -> {
             work.run();
@@ -175,7 +175,7 @@ final class Libtorch {
         }
     }
 
-    /** An uninitialised tensor on the device. */
+    /** Allocates an uninitialised tensor on the device. */
     Tensor empty(long... shape) {
         return torch.empty(shape, new TensorOptions(type), null).to(device, type);
     }
@@ -184,7 +184,7 @@ final class Libtorch {
         return torch.zeros(shape, new TensorOptions(type)).to(device, type);
     }
 
-    /** Copies the first elements of an array to the device. */
+    /** Copies as many leading elements of an array to the device as the shape requires. */
     Tensor upload(float[] values, long... shape) {
         return transfer(values, shape).to(type);
     }
@@ -203,7 +203,7 @@ final class Libtorch {
         return Tensor.create(values, shape).to(device, ScalarType.Long);
     }
 
-    /** The integers from 1 to {@code last}, on the device. */
+    /** Returns a device tensor of the integers from 1 to {@code last}. */
     Tensor count(long last) {
         return torch.arange(
                 new Scalar(1L),
@@ -211,7 +211,7 @@ final class Libtorch {
                 new TensorOptions(ScalarType.Long).device(new DeviceOptional(device)));
     }
 
-    /** Copies as float32. The copy to a GPU is asynchronous; libtorch keeps the host buffer until it completes. */
+    /** Uploads values as float32. A GPU copy is asynchronous; libtorch retains the host buffer until it ends. */
     private Tensor transfer(float[] values, long... shape) {
         int size = 1;
         for (long length : shape) {

@@ -9,7 +9,7 @@ final class Retained {
 
     private final List<Tensor> held = new ArrayList<>();
 
-    /** Returns a new handle of the same tensor, because the given one may belong to a short-lived tuple. */
+    /** Retains a tensor and returns a new handle to it, since the given handle may belong to a short-lived tuple. */
     Tensor keep(Tensor tensor) {
         Tensor handle = new Tensor(tensor).retainReference();
         held.add(handle);

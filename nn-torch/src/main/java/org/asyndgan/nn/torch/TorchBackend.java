@@ -5,15 +5,15 @@ import org.asyndgan.nn.backend.Execution;
 import org.asyndgan.nn.backend.NetworkDefinition;
 import org.asyndgan.nn.kernel.Threads;
 
-/** libtorch on one device. */
+/** The backend that runs networks with libtorch on one device. */
 final class TorchBackend implements Backend {
 
     static final String NAME = "torch";
 
-    /** Vectors stored per network: the parameters, their gradient and Adam's two moments. */
+    /** The number of vectors stored per network: the parameters, their gradient and Adam's two moments. */
     private static final int COPIES = 4;
 
-    /** Temporary vectors of an upload or download: one on the host, one on the device. */
+    /** The number of temporary vectors during an upload or download: one on the host and one on the device. */
     private static final int TRANSFER_COPIES = 2;
 
     private final Libtorch libtorch;

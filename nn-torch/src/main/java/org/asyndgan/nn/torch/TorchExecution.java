@@ -18,7 +18,7 @@ final class TorchExecution implements Execution {
     private final Set<String> checkedShapes = new HashSet<>();
     private final Set<RecordedPass> kept = new HashSet<>();
 
-    /** Null before the first forward pass and after {@link #keep}. */
+    /** The last forward pass; null before the first one and after {@link #keep}. */
     private RecordedPass last;
 
     TorchExecution(Libtorch libtorch, NetworkDefinition network, long seed) {
@@ -96,7 +96,7 @@ final class TorchExecution implements Execution {
         weights.close();
     }
 
-    /** A forward pass with its arguments, from which single rows are evaluated again. */
+    /** A forward pass together with its arguments, which are kept so that individual samples can be recomputed. */
     private final class RecordedPass implements Kept {
 
         private final FloatTensor input;

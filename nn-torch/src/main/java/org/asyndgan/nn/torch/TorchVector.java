@@ -16,7 +16,7 @@ final class TorchVector implements StoredVector {
     private final Retained retained = new Retained();
     private final Tensor numbers;
 
-    /** Identifies the values: replaced at every change, shared by copies. */
+    /** A token that identifies the current values. It is replaced on every change and shared by copies. */
     private Object content;
 
     private boolean isClosed;
@@ -59,7 +59,7 @@ final class TorchVector implements StoredVector {
         content = new Object();
     }
 
-    /** Minimum and maximum are NaN if any element is. */
+    /** Checks only the minimum and maximum, which are both NaN if any element is NaN. */
     @Override
     public boolean isFinite() {
         return libtorch.call(() -> {

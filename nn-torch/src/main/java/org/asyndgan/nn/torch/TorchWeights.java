@@ -43,8 +43,8 @@ final class TorchWeights implements Weights, AutoCloseable {
     }
 
     /**
-     * {@code variable_data} shares the memory but not autograd's version counter. A saved pass therefore stays valid
-     * when the weights change and are restored; the network checks that they were.
+     * Creates an autograd leaf. {@code variable_data} shares the memory but not autograd's version counter. A saved
+     * pass therefore stays valid if the weights are changed and then restored, which the network verifies.
      */
     private Tensor newLeaf(Parameter parameter) {
         Tensor leaf = VectorLayout.view(values, parameter).variable_data().set_requires_grad(true);
@@ -52,7 +52,7 @@ final class TorchWeights implements Weights, AutoCloseable {
         return retained.keep(leaf);
     }
 
-    /** A parameter as an autograd leaf; its value and its gradient are views of the flat vectors. */
+    /** Returns a parameter as an autograd leaf whose value and gradient are views of the flat vectors. */
     Tensor leaf(Parameter parameter) {
         return leaves.get(parameter);
     }
@@ -130,7 +130,7 @@ final class TorchWeights implements Weights, AutoCloseable {
         retained.release();
     }
 
-    /** Moments on the device; freed with the weights. */
+    /** Adam's moments in device memory. They are freed together with the weights. */
     private final class TorchMoments implements Moments {
 
         private final Tensor first = zeros();
@@ -193,6 +193,6 @@ final class TorchWeights implements Weights, AutoCloseable {
         }
     }
 
-    /** The same range of all four vectors. */
+    /** Matching slices of the value, gradient, first-moment and second-moment vectors. */
     private record Chunk(Tensor value, Tensor gradient, Tensor first, Tensor second) {}
 }

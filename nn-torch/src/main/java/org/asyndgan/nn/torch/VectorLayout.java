@@ -16,7 +16,7 @@ final class VectorLayout {
 
     private static final int CONVOLUTION_RANK = 4;
 
-    /** Elements processed at once on a CPU, so that they stay in its cache. */
+    /** The number of elements processed at a time on a CPU, chosen so that they fit in its cache. */
     private static final long CHUNK = 1 << 16;
 
     private final Libtorch libtorch;
@@ -36,7 +36,7 @@ final class VectorLayout {
         return count;
     }
 
-    /** Elements to process at once. */
+    /** Returns the number of elements to process at a time. */
     long chunk() {
         return libtorch.isOnGpu() ? Math.max(1, count) : CHUNK;
     }
@@ -81,7 +81,7 @@ final class VectorLayout {
         });
     }
 
-    /** The {@link PositionFactor} of each element, in the device's layout; int64. */
+    /** Returns the {@link PositionFactor} of each element as an int64 tensor in the device's layout. */
     Tensor factors() {
         if (factors == null) {
             Tensor own = libtorch.upload(PositionFactor.ofFirst(count), count);

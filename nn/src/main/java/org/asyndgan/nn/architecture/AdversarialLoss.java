@@ -18,7 +18,7 @@ public enum AdversarialLoss {
         @Override
         double loss(double z, boolean real) {
             double s = real ? -z : z;
-            // log(1 + eˢ) without overflow
+            // Compute log(1 + eˢ) without overflow.
             return Math.max(0, s) + Math.log1p(Math.exp(-Math.abs(s)));
         }
 
@@ -92,7 +92,7 @@ public enum AdversarialLoss {
         return mean(logits, z -> loss(z, real));
     }
 
-    /** ∂{@link #value}/∂logits, of the same shape. */
+    /** Returns the gradient of {@link #value} with respect to the logits, in the shape of the logits. */
     public FloatTensor gradient(FloatTensor logits, boolean real) {
         return derivatives(logits, z -> derivative(z, real));
     }
@@ -102,7 +102,7 @@ public enum AdversarialLoss {
         return mean(logits, this::generatorLoss);
     }
 
-    /** ∂{@link #generatorValue}/∂logits, of the same shape. */
+    /** Returns the gradient of {@link #generatorValue} with respect to the logits, in the shape of the logits. */
     public FloatTensor generatorGradient(FloatTensor logits) {
         return derivatives(logits, this::generatorDerivative);
     }

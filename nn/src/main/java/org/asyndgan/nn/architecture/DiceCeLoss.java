@@ -5,13 +5,13 @@ import org.asyndgan.base.FloatTensor;
 /**
  * Cross-entropy and soft Dice of logits [B, K, H, W] against one class per pixel.
  *
- * <p>With p = softmax of the logits over K, t the one-hot truth, N = B · H · W pixels:
+ * <p>With p = softmax of the logits over K, t the one-hot target, N = B · H · W pixels:
  *
  * <ul>
  *   <li>cross-entropy = −(1/N) Σ log p of the true class;
- *   <li>Dice = 1 − (1 / (K − 1)) Σₖ (2 Σ pₖtₖ + s) / (Σ pₖ + Σ tₖ + s), sums over all pixels of the batch, the
- *       background (class 0) left out, s = 1 so that an absent class that is nowhere predicted costs nothing (Milletari
- *       et al. 2016, with the plain denominator).
+ *   <li>Dice = 1 − (1 / (K − 1)) Σₖ (2 Σ pₖtₖ + s) / (Σ pₖ + Σ tₖ + s), summed over all pixels of the batch and
+ *       excluding the background (class 0). With s = 1, a class that is neither present nor predicted adds no loss
+ *       (Milletari et al. 2016, without squares in the denominator).
  * </ul>
  *
  * @param crossEntropy weight of the cross-entropy, at least 0
@@ -19,7 +19,7 @@ import org.asyndgan.base.FloatTensor;
  */
 public record DiceCeLoss(double crossEntropy, double dice) {
 
-    /** Weighs both terms equally. */
+    /** Weights both terms equally. */
     public static final DiceCeLoss BOTH = new DiceCeLoss(1, 1);
 
     private static final double SMOOTHING = 1;
@@ -102,7 +102,7 @@ public record DiceCeLoss(double crossEntropy, double dice) {
         }
 
         /**
-         * Finds ∂Dice/∂pₖ = slopes[k] · t + offsets[k], the same for all pixels.
+         * Computes the coefficients of ∂Dice/∂pₖ = slopes[k] · t + offsets[k], which are the same for all pixels.
          *
          * @return the Dice loss
          */
@@ -126,7 +126,7 @@ public record DiceCeLoss(double crossEntropy, double dice) {
             return 1 - sum / (classCount - 1);
         }
 
-        /** ∂L/∂zₖ = (pₖ − tₖ) / N for cross-entropy, and pₖ (dₖ − Σⱼ pⱼdⱼ) with d = ∂Dice/∂p. */
+        /** Computes ∂L/∂zₖ: (pₖ − tₖ) / N for cross-entropy, and pₖ (dₖ − Σⱼ pⱼdⱼ) for Dice, where d = ∂Dice/∂p. */
         private FloatTensor gradient(double[] slopes, double[] offsets) {
             float[] gradient = new float[logits.size()];
             for (int pixel = 0; pixel < classes.length; pixel++) {

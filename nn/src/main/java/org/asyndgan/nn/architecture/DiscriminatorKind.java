@@ -31,7 +31,7 @@ public enum DiscriminatorKind {
     }
 
     /**
-     * Output channels of a segmenting discriminator, excluding the patch head.
+     * Returns the number of output channels of a segmenting discriminator, excluding the patch head.
      *
      * @param classes mask classes K
      */

@@ -8,12 +8,12 @@ public sealed interface DiscriminatorLoss permits PatchLoss, OasisLoss {
     /**
      * The discriminator's loss on images that are all real or all synthetic.
      *
-     * @param logits of the discriminator, B rows
+     * @param logits the discriminator's output for a batch of B images
      * @param masks one-hot, [B, K, H, W]
      */
     Result ofDiscriminator(FloatTensor logits, FloatTensor masks, boolean real);
 
-    /** The generator's loss on its images, shaped as in {@link #ofDiscriminator}. */
+    /** Returns the generator's loss on its images. Argument shapes are the same as in {@link #ofDiscriminator}. */
     Result ofGenerator(FloatTensor logits, FloatTensor masks);
 
     /** The mean predicted probability that the images are real, in [0, 1]. */

@@ -6,14 +6,14 @@ import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
 
 /**
- * The loss of a {@link SegmentingDiscriminator}. With t the mask's class of a pixel and w the classes' weights, it
- * minimises −w(t) log p(t) on real pixels. There are two variants:
+ * The loss of a {@link SegmentingDiscriminator}. With t a pixel's class in the mask and w the class weights, the
+ * discriminator minimises −w(t) log p(t) on real pixels. There are two variants:
  *
  * <ul>
  *   <li>{@link Synthetic#ONE_CLASS} (Schönfeld et al. 2021, equations 1 and 2): p = softmax over K + 1 classes, the
  *       last of which is "synthetic". Discriminator on synthetic pixels: −log p(K). Generator: −w(t) log p(t).
- *   <li>{@link Synthetic#CLASS_BY_CLASS} (Hou et al. 2022, ADC-GAN, here of pixels): p = softmax over 2 K classes, each
- *       of the mask's once real and once synthetic. Discriminator on synthetic pixels: −w(t) log p(K + t). Generator:
+ *   <li>{@link Synthetic#CLASS_BY_CLASS} (Hou et al. 2022, ADC-GAN, applied per pixel): p = softmax over 2 K classes, a
+ *       real and a synthetic one for each mask class. Discriminator on synthetic pixels: −w(t) log p(K + t). Generator:
  *       −w(t) log r(t) with r(t) = p(t) / (p(t) + p(K + t)).
  * </ul>
  *
@@ -61,7 +61,7 @@ public final class OasisLoss implements DiscriminatorLoss {
         this.patches = patches;
         double all = Arrays.stream(pixels).sum();
         long present = Arrays.stream(pixels).filter(count -> count > 0).count();
-        // Σ f · (1 / f) / present = 1, summed over the classes that occur.
+        // Normalise so that the mean weight is 1: Σ f · (1 / f) / present = 1 over the classes that occur.
         this.weights = Arrays.stream(pixels)
                 .mapToDouble(count -> count == 0 ? 1 : Math.min(MAX_CLASS_WEIGHT, all / ((double) count * present)))
                 .toArray();
@@ -114,7 +114,7 @@ public final class OasisLoss implements DiscriminatorLoss {
         /**
          * Returns the loss.
          *
-         * @param target class of the mask
+         * @param target the pixel's class in the mask
          * @param probabilities of all classes; overwritten with the gradient with respect to their logits
          */
         double evaluate(int target, double[] probabilities);

@@ -9,7 +9,7 @@ import org.asyndgan.nn.network.Network;
  * @param inputChannels channels of the image alone, C
  * @param classes mask classes K
  * @param width feature maps of the first convolution, doubled at each of the two lower levels
- * @param kind any but {@link DiscriminatorKind#PATCH}
+ * @param kind any kind except {@link DiscriminatorKind#PATCH}
  */
 public record OasisSettings(int inputChannels, int classes, int width, DiscriminatorKind kind)
         implements DiscriminatorNetwork {

@@ -15,10 +15,10 @@ import org.asyndgan.nn.network.LayeredNetwork;
 import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
- * A site's discriminator (PatchGAN): mask and image [B, K + C, H, W] to a map of logits [B, 1, H', W'], one for each
+ * A site's discriminator (PatchGAN). Maps a mask and image [B, K + C, H, W] to logits [B, 1, H', W'], one for each
  * overlapping patch; positive means real.
  *
- * <p>4 × 4 convolutions with padding 1, the first n of stride 2, then two of stride 1; leaky ReLU after all but the
+ * <p>It has n 4 × 4 convolutions of stride 2 and two of stride 1, all with padding 1. Leaky ReLU follows all but the
  * last (Isola et al. 2017). At n = 3, 256 × 256 pixels give 30 × 30 logits, 64 × 64 give 6 × 6 and 32 × 32 give 2 × 2.
  * Tensor names are those of the reference's PyTorch module.
  */

@@ -7,7 +7,7 @@ import org.asyndgan.nn.network.Network;
  * Hyperparameters of a {@link PatchDiscriminator}.
  *
  * @param inputChannels channels of mask and image together
- * @param width feature maps of the first convolution (ndf), doubled up to eightfold
+ * @param width feature maps of the first convolution (ndf), doubled per layer up to 8 times this value
  * @param layers strided convolutions, at least 1; with 3 one logit sees 70 × 70 pixels
  */
 public record PatchSettings(int inputChannels, int width, int layers) implements DiscriminatorNetwork {

@@ -14,7 +14,7 @@ import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.network.LayeredNetwork;
 
 /**
- * A multilayer perceptron, applied to every position of [B, I, H, W] independently: [B, O, H, W].
+ * A multilayer perceptron, applied to each position independently: [B, I, H, W] → [B, O, H, W].
  *
  * <p>Linear layers are 1 × 1 convolutions, each but the last followed by leaky ReLU.
  */

@@ -20,11 +20,11 @@ import org.asyndgan.nn.network.LayeredNetwork;
 import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
- * The generator: masks [B, K, H, W] to images [B, C, H, W] in [−1, 1]; H and W divisible by 4.
+ * The generator, which maps masks [B, K, H, W] to images [B, C, H, W] in [−1, 1]. H and W must be divisible by 4.
  *
- * <p>A 7 × 7 convolution, two that halve the map, residual blocks, two transposed convolutions that double it, a 7 × 7
- * convolution and tanh (Johnson et al. 2016 in pix2pix's form, as AsynDGAN uses it). Tensor names are those of the
- * reference's PyTorch module. {@link ResnetSettings.Decoder} lists alternative decoders.
+ * <p>It consists of a 7 × 7 convolution, two downsampling convolutions, residual blocks, two transposed convolutions, a
+ * 7 × 7 convolution and tanh (Johnson et al. 2016 in pix2pix's form, as AsynDGAN uses it). Tensor names are those of
+ * the reference's PyTorch module. {@link ResnetSettings.Decoder} lists alternative decoders.
  */
 public final class ResnetGenerator extends LayeredNetwork {
 
@@ -42,7 +42,7 @@ public final class ResnetGenerator extends LayeredNetwork {
         return need(vector -> new Builder(settings, vector).build(), batch, settings.inputChannels(), height, width);
     }
 
-    /** Names are indices into PyTorch's Sequential, which also counts paddings and activations. */
+    /** Builds layers named by their index in PyTorch's Sequential, which also counts paddings and activations. */
     private record Builder(ResnetSettings settings, ParameterVector vector) {
 
         Layer build() {
@@ -136,7 +136,7 @@ public final class ResnetGenerator extends LayeredNetwork {
         }
     }
 
-    /** The reference's initial weights. */
+    /** The weight initialisers of the reference implementation. */
     static final class Init {
 
         static final Normal CONVOLUTION = new Normal(0, 0.02);

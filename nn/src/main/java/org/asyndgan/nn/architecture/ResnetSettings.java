@@ -5,7 +5,7 @@ package org.asyndgan.nn.architecture;
  *
  * @param inputChannels channels of the mask, K, plus any other conditioning channels
  * @param outputChannels channels of the image, C
- * @param width feature maps of the first convolution (ngf); four times as many in the blocks
+ * @param width feature maps of the first convolution (ngf); the residual blocks have four times as many
  * @param blocks residual blocks, at least 1
  * @param dropout rate inside the blocks, in [0, 1); the generator's source of noise
  * @param decoder the upsampling path
@@ -31,9 +31,9 @@ public record ResnetSettings(
 
     /** How feature maps at a quarter of the resolution are upsampled to the image. */
     public enum Decoder {
-        /** Transposed convolutions, then 7 × 7, as in the paper. Causes checkerboard artefacts (Odena et al. 2016). */
+        /** The paper's transposed convolutions and final 7 × 7. Causes checkerboard artefacts (Odena et al. 2016). */
         TRANSPOSED,
-        /** Nearest upsampling before 3 × 3 convolutions, then 7 × 7. */
+        /** Nearest-neighbour upsampling before each 3 × 3 convolution, followed by a final 7 × 7 convolution. */
         NEAREST,
         /** {@link #NEAREST} with the mask concatenated at each resolution; ends in two 3 × 3 convolutions. */
         NEAREST_MASK

@@ -17,8 +17,8 @@ import org.asyndgan.nn.network.LayeredNetwork;
 import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
- * A U-Net discriminator: images [B, C, H, W] to per-pixel logits; H and W divisible by 8. The mask is its target, not
- * an input.
+ * A U-Net discriminator that maps images [B, C, H, W] to per-pixel logits. H and W must be divisible by 8. The mask is
+ * its target, not an input.
  *
  * <p>The output is [B, K + 1, H, W] with one synthetic class (a small OASIS, Schönfeld et al. 2021), or [B, 2 K, H, W]
  * with a real and a synthetic version of each class (ADC-GAN per pixel, Hou et al. 2022).

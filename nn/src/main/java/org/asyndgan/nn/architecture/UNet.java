@@ -15,11 +15,11 @@ import org.asyndgan.nn.network.LayeredNetwork;
 import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
- * The segmentation network: images [B, C, H, W] to logits [B, K, H, W]; H and W divisible by 2^depth.
+ * The segmentation U-Net, [B, C, H, W] images → [B, K, H, W] logits. H and W must be divisible by 2^depth.
  *
- * <p>Each block is twice (3 × 3 convolution, instance norm, leaky ReLU of slope 0.01), as in nnU-Net. Downsampling is 2
- * × 2 max pooling; upsampling is nearest-neighbour with a 3 × 3 convolution (Ronneberger et al. 2015, with zero padding
- * so that skip connections need no crop).
+ * <p>Each block applies a 3 × 3 convolution, instance norm and leaky ReLU (slope 0.01) twice, as in nnU-Net.
+ * Downsampling is 2 × 2 max pooling; upsampling is nearest-neighbour with a 3 × 3 convolution (Ronneberger et al. 2015,
+ * with zero padding so that skip connections need no crop).
  */
 public final class UNet extends LayeredNetwork {
 
@@ -46,7 +46,7 @@ public final class UNet extends LayeredNetwork {
                     conv("head", Geometry.same(width, settings.classes(), 1)));
         }
 
-        /** The levels below level n, with the skip connection of level n. */
+        /** Builds the levels below level n, together with the skip connection of level n. */
         private Layer below(int n, int width) {
             int level = n + 1;
             Layer down = block("encoder." + level, width, 2 * width);

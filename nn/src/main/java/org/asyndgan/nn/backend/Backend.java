@@ -8,7 +8,7 @@ public interface Backend {
     /** The name used in settings, such as {@code nd4j}. */
     String name();
 
-    /** One line for a start-up log. */
+    /** Returns a one-line description for the start-up log. */
     String describe();
 
     /**
@@ -38,8 +38,8 @@ public interface Backend {
     /**
      * A memory estimate.
      *
-     * @param heapBytes on the Java heap
-     * @param nativeBytes outside it, on the host or on a device
+     * @param heapBytes bytes on the Java heap
+     * @param nativeBytes bytes outside the heap, on the host or on a device
      */
     record Memory(long heapBytes, long nativeBytes) {}
 

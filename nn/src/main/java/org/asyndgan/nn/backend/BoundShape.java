@@ -64,7 +64,7 @@ final class BoundShape implements AutoCloseable {
         free.push(pass);
     }
 
-    /** Frees all unused buffer sets but one. */
+    /** Frees all unused buffer sets except one. */
     void trim() {
         while (free.size() > 1) {
             Bound spare = free.removeLast();

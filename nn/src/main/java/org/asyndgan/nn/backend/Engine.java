@@ -91,7 +91,7 @@ public final class Engine {
         return found;
     }
 
-    /** Threads per pass; defaults to OMP_NUM_THREADS, or else the processor count. */
+    /** Returns the number of threads per pass. Defaults to OMP_NUM_THREADS if set, otherwise the processor count. */
     public static int threads() {
         return Threads.count();
     }
@@ -105,12 +105,12 @@ public final class Engine {
         Threads.use(count);
     }
 
-    /** One line for a start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx512, 2 threads}. */
+    /** Returns a line for the start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx512, 2 threads}. */
     public static String describe() {
         return backend().describe();
     }
 
-    /** See {@link Backend#fingerprint}. */
+    /** Returns the fingerprint of the current backend; see {@link Backend#fingerprint}. */
     public static String fingerprint() {
         return backend().fingerprint();
     }

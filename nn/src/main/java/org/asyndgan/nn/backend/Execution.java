@@ -13,13 +13,13 @@ public interface Execution extends AutoCloseable {
     /** Runs a forward pass and saves its activations until the next one. */
     FloatTensor forward(FloatTensor input, long[] sampleSeeds);
 
-    /** Retains the activations of the last forward pass beyond the next one; at most once per pass. */
+    /** Protects the last forward pass's activations from being overwritten. Call at most once per pass. */
     Kept keep();
 
-    /** ∂L/∂input from ∂L/∂output of the last forward pass. */
+    /** Computes ∂L/∂input from ∂L/∂output for the last forward pass. */
     FloatTensor inputGradient(FloatTensor outputGradient);
 
-    /** Adds ∂L/∂weights from ∂L/∂output of the last forward pass. */
+    /** Computes ∂L/∂weights from ∂L/∂output for the last forward pass and adds it to the accumulated gradient. */
     void accumulateGradients(FloatTensor outputGradient);
 
     /** Computes ∂L/∂weights per sample. Overwrites the accumulated gradient and consumes the forward pass. */

@@ -9,7 +9,7 @@ final class HeapVector implements StoredVector {
 
     private float[] values;
 
-    /** Identity token of the values: replaced on every change, shared by copies. */
+    /** A token that identifies the current values. It is replaced on every change and shared by copies. */
     private Object content;
 
     HeapVector(float[] values) {
@@ -65,7 +65,7 @@ final class HeapVector implements StoredVector {
         return isFinite.get();
     }
 
-    /** Reads the bits with {@code hashCode}, which also compiles in the tests' double-precision copy. */
+    /** Uses {@code hashCode} to read the bits, so that the code also compiles in the tests' double-precision copy. */
     @Override
     public long checksum() {
         float[] own = asArray();

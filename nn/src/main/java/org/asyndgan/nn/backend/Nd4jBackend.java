@@ -7,7 +7,7 @@ final class Nd4jBackend implements Backend {
 
     static final String NAME = "nd4j";
 
-    /** Values, gradient, two Adam moments and one working copy. */
+    /** The number of heap vectors per network: parameters, gradient, Adam's two moments and a working copy. */
     private static final int COPIES_ON_HEAP = 5;
 
     @Override

@@ -17,7 +17,7 @@ public final class PositionFactor {
         return (mixed ^ (mixed >>> 32)) * 0xBF58476D1CE4E5B9L | 1;
     }
 
-    /** The factors of the first positions. */
+    /** Returns the factors of the first {@code count} positions. */
     public static long[] ofFirst(int count) {
         long[] factors = new long[count];
         for (int position = 0; position < count; position++) {

@@ -3,19 +3,19 @@ package org.asyndgan.nn.backend;
 /** A network's weights and their gradient in backend memory, as one flat vector each. */
 public interface Weights {
 
-    /** Identity token of the values: replaced on every change, restored when a stored vector is assigned. */
+    /** Returns a token that identifies the values. Every change replaces it; assigning a stored vector restores it. */
     Object content();
 
     /** A copy of the values, in declaration order. */
     float[] values();
 
-    /** Copies in one value per weight. */
+    /** Replaces the weights with a copy of the given values. */
     void assign(float[] values);
 
     /** A copy of the gradient. */
     float[] gradients();
 
-    /** Copies in one gradient element per weight. */
+    /** Replaces the gradient with a copy of the given values. */
     void assignGradients(float[] gradients);
 
     void zeroGradients();
@@ -23,7 +23,7 @@ public interface Weights {
     /** Copies the current values within backend memory. */
     StoredVector stored();
 
-    /** Moves one value per weight to backend memory; the caller must not modify the array afterwards. */
+    /** Moves a full weight vector to backend memory; the caller must not modify the array afterwards. */
     StoredVector store(float[] values);
 
     /** Replaces the values. Does nothing if the vector is an unchanged copy of the current ones. */
@@ -38,18 +38,18 @@ public interface Weights {
         /** Takes one step; does not modify the gradient. */
         void descend(AdamStep step);
 
-        /** A copy of m. */
+        /** Returns a copy of the first moment m. */
         float[] first();
 
-        /** A copy of v. */
+        /** Returns a copy of the second moment v. */
         float[] second();
 
-        /** Restores m and v. */
+        /** Restores the first and second moments. */
         void restore(float[] first, float[] second);
     }
 
     /**
-     * m ← β₁m + (1 − β₁)g, v ← β₂v + (1 − β₂)g², θ ← θ − rate · m / (√v · rootFactor + ε).
+     * One Adam step: m ← β₁m + (1 − β₁)g, v ← β₂v + (1 − β₂)g², θ ← θ − rate · m / (√v · rootFactor + ε).
      *
      * @param rate learning rate with the first moment's bias correction
      * @param rootFactor the second moment's bias correction

@@ -90,12 +90,12 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
     /** Whether this kernel is used for a shape. The rule is fixed, not auto-tuned, to keep runs reproducible. */
     static boolean fits(ConvolutionShape shape) {
-        // With fewer inputs, oneDNN falls back to its reference code for this layout, which is 1000 times slower.
+        // With fewer input channels, oneDNN falls back to its reference implementation, which is 1000 times slower.
         return NativeLibrary.hasBlockedConvolutions() && shape.inputs() >= BLOCK;
     }
 
     /**
-     * Names the buffers that a shape shares. oneDNN zeroes the padding only once, so no other shape may write there.
+     * Returns the key of a shape's shared buffers. Shapes must not share them, as oneDNN zeroes padding only once.
      */
     private static String sharing(ConvolutionShape shape) {
         return shape.inputs() % BLOCK == 0 && shape.outputs() % BLOCK == 0 ? "" : shape.toString();

@@ -77,7 +77,7 @@ final class ColumnsAsChannelsWeight {
         return ((u * kernel + v) * inputs + c) * outputs;
     }
 
-    /** The same offset in either packed layout. */
+    /** Returns the offset of the O weights of row u, column v and input channel c in the packed layout. */
     private int packed(int u, int v, int c) {
         return ((u * inputs + c) * kernel + v) * outputs;
     }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * A convolution bound to one shape: y = x ⋆ w + bias, and from ∂L/∂y both ∂L/∂x and ∂L/∂w.
+ * A convolution bound to one shape. Computes y = x ⋆ w + bias, and the gradients ∂L/∂x and ∂L/∂w from ∂L/∂y.
  *
  * <p>Operands are native: {@code load…} and {@code store…} copy them from and to feature maps. The output and its
  * gradient share one buffer. Weights are [kH, kW, in, out] and maps [B, C, H, W], the layouts for which oneDNN is fast.
@@ -80,12 +80,12 @@ public final class Convolution {
         return null;
     }
 
-    /** Copies x in. */
+    /** Copies x into the native input buffer. */
     public void loadInput(FeatureMaps x) {
         input.load(x.values());
     }
 
-    /** Copies some elements of x in; for callers that prepare x piece by piece on several threads. */
+    /** Copies a range of x into the native input buffer, so that several threads can each load a part. */
     public void loadInput(int position, float[] source, int from, int length) {
         input.load(position, source, from, length);
     }
@@ -96,22 +96,22 @@ public final class Convolution {
         kernel.forward();
     }
 
-    /** Copies y out. */
+    /** Copies the native output buffer into y. */
     public void storeOutput(FeatureMaps y) {
         output.store(y.values());
     }
 
-    /** Copies some elements of y out. */
+    /** Copies a range of the output y into {@code target}. */
     public void storeOutput(int position, float[] target, int from, int length) {
         output.store(position, target, from, length);
     }
 
-    /** Copies y or ∂L/∂y in. */
+    /** Copies y or ∂L/∂y into the native output buffer. */
     public void loadOutput(FeatureMaps y) {
         output.load(y.values());
     }
 
-    /** Copies some elements of y or ∂L/∂y in. */
+    /** Copies a range of y or ∂L/∂y from {@code source} into the native output buffer. */
     public void loadOutput(int position, float[] source, int from, int length) {
         output.load(position, source, from, length);
     }
@@ -133,7 +133,7 @@ public final class Convolution {
         kernel.backwardWeight();
     }
 
-    /** Copies ∂L/∂x out. */
+    /** Copies the input gradient ∂L/∂x into {@code dx}. */
     public void storeInputGradient(FeatureMaps dx) {
         inputGradient.store(dx.values());
     }

@@ -21,10 +21,10 @@ interface ConvolutionKernel {
     }
 
     /**
-     * Native operands.
+     * The operands of a convolution, in native memory.
      *
      * @param weight [kH, kW, I, O]
-     * @param output y, and later ∂L/∂y
+     * @param output holds y in the forward pass and ∂L/∂y in the backward pass
      */
     record Operands(
             NativeArray input,

@@ -1,10 +1,10 @@
 package org.asyndgan.nn.kernel;
 
 /**
- * Sizes of a convolution [B, I, H, W] → [B, O, H', W'], H' = ⌊(H + 2p − k) / s⌋ + 1 and W' alike.
+ * Sizes of a convolution [B, I, H, W] → [B, O, H', W']. An input size n becomes ⌊(n + 2p − k) / s⌋ + 1.
  *
- * @param kernel rows and columns
- * @param stride vertical and horizontal
+ * @param kernel the kernel's height and width
+ * @param stride the vertical and horizontal stride
  * @param padding zeros added above and below, left and right
  */
 public record ConvolutionShape(

@@ -6,7 +6,7 @@ import org.asyndgan.base.Seed;
  * A counter-based random generator: each number is a pure function of seed, stream and position, so it does not depend
  * on call order, thread or machine.
  *
- * <p>SplitMix64 (Steele, Lea and Flood 2014) started at a hash of seed and stream.
+ * <p>Uses SplitMix64 (Steele, Lea and Flood 2014), initialised with a hash of the seed and the stream.
  */
 public final class CounterRandom {
 
@@ -25,17 +25,17 @@ public final class CounterRandom {
         return start;
     }
 
-    /** 64 random bits. */
+    /** Returns the 64 random bits at a position. */
     public long bits(long position) {
         return Seed.mix(start + (position + 1) * GOLDEN);
     }
 
-    /** Uniform in [0, 1). */
+    /** Returns a uniformly distributed number in [0, 1). */
     public double uniform(long position) {
         return (bits(position) >>> (Long.SIZE - FRACTION_BITS)) * 0x1p-53;
     }
 
-    /** Standard normal (Box and Muller 1958); StrictMath gives the same bits on every JDK. */
+    /** Returns a standard normal number (Box and Muller 1958). StrictMath gives the same bits on every JDK. */
     public double gaussian(long position) {
         double radius = StrictMath.sqrt(-2 * StrictMath.log(1 - uniform(2 * position)));
         return radius * StrictMath.cos(2 * Math.PI * uniform(2 * position + 1));

@@ -5,8 +5,8 @@ import java.util.Arrays;
 /**
  * A batch of feature maps [B, C, H, W] on the heap, row-major, reused from pass to pass.
  *
- * <p>Mutable and shared between the layers it connects; never leaves the engine. One map (b, c) is a
- * row of {@link #plane()} elements, and there are {@link #planes()} of them.
+ * <p>It is mutable, shared by the layers it connects, and internal to the engine. One map (b, c) is a row of
+ * {@link #plane()} elements, and there are {@link #planes()} of them.
  */
 public final class FeatureMaps {
 

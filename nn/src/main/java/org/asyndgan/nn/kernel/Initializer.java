@@ -6,7 +6,7 @@ public sealed interface Initializer {
     /** The value at a position of the tensor. */
     double at(CounterRandom random, long position);
 
-    /** N(mean, deviation²). */
+    /** Samples values from the normal distribution N(mean, deviation²). */
     record Normal(double mean, double deviation) implements Initializer {
 
         @Override

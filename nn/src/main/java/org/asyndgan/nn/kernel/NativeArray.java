@@ -57,7 +57,7 @@ final class NativeArray implements AutoCloseable {
         return buffer.capacity();
     }
 
-    /** Copies {@code length} elements in. */
+    /** Copies {@code length} elements from {@code source} into this array. */
     void load(int position, float[] source, int from, int length) {
         buffer.put(position, source, from, length);
         if (NativeLibrary.isOnGpu()) {
@@ -69,7 +69,7 @@ final class NativeArray implements AutoCloseable {
         ParallelFor.share(source.length, source.length, (from, to) -> load(from, source, from, to - from));
     }
 
-    /** Copies {@code length} elements out. */
+    /** Copies {@code length} elements from this array into {@code target}. */
     void store(int position, float[] target, int from, int length) {
         if (NativeLibrary.isOnGpu()) {
             Nd4j.getAffinityManager().ensureLocation(array, AffinityManager.Location.HOST);

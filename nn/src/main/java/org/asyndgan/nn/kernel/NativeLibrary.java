@@ -30,7 +30,7 @@ public final class NativeLibrary {
     /** The thread count last set from this thread; OpenMP stores it per calling thread. */
     private static final ThreadLocal<Integer> OMP_THREADS = ThreadLocal.withInitial(() -> 0);
 
-    /** Cached, because it reads /proc/cpuinfo and every convolution needs it. */
+    /** The best build for this CPU. Cached, because finding it reads /proc/cpuinfo and every convolution needs it. */
     private static final String BEST_BUILD = bestBuild();
 
     /** Set to false by nn/pom.xml in the tests' double-precision copy, because oneDNN has no 64-bit kernels. */
@@ -38,7 +38,7 @@ public final class NativeLibrary {
 
     private NativeLibrary() {}
 
-    /** One line for a start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx512, 2 threads}. */
+    /** Returns a line for the start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx512, 2 threads}. */
     public static String describe() {
         String engine = fingerprint();
         return engine + (Native.OPS.isOptimalRequirementsMet() ? "" : " (not the best build)");
@@ -56,7 +56,7 @@ public final class NativeLibrary {
         return USE_BLOCKED_KERNEL && build().equals("onednn-avx512");
     }
 
-    /** Whether convolutions run on a GPU, so that their operands are copied there and back. */
+    /** Whether convolutions run on a GPU, in which case their operands are copied to and from the device. */
     static boolean isOnGpu() {
         return Native.ON_GPU;
     }
@@ -68,7 +68,7 @@ public final class NativeLibrary {
     }
 
     /**
-     * An error message if the CUDA build does not support a device.
+     * Returns an error message if the CUDA build does not support a device.
      *
      * <p>nd4j-cuda-11.6 has binaries for compute capabilities 3.7 to 8.6 and no PTX for later ones; code for 8.6 also
      * runs on 8.9.

@@ -3,7 +3,7 @@ package org.asyndgan.nn.kernel;
 import org.asyndgan.nn.kernel.ConvolutionShape.Pair;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
-/** A convolution by ND4J's {@code conv2d} and {@code conv2d_bp}. */
+/** A convolution implemented with ND4J's {@code conv2d} and {@code conv2d_bp}. */
 final class Nd4jConvolution implements ConvolutionKernel {
 
     private static final int NO_DILATION = 1;

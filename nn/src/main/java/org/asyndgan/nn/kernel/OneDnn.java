@@ -17,7 +17,7 @@ final class OneDnn {
 
     static final String VERSION = "1.6.2";
 
-    /** In bytes; some SIMD instructions need cache-line alignment. */
+    /** The buffer alignment in bytes. Some SIMD instructions require cache-line alignment. */
     private static final int ALIGNMENT = 64;
 
     static final engine ENGINE = load();

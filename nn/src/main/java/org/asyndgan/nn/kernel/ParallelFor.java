@@ -8,12 +8,12 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * Runs a loop in parallel on the engine's threads.
  *
- * <p>The calling thread also takes parts, so a helper that wakes late costs little. Parts write disjoint elements, so
- * results do not depend on scheduling or thread count.
+ * <p>The calling thread also executes parts, so a helper thread that starts late adds little delay. Parts write
+ * disjoint elements, so results do not depend on scheduling or thread count.
  */
 public final class ParallelFor {
 
-    /** Less work than this (about 40 µs of a vectorised loop) is not worth waking a thread for. */
+    /** The minimum number of elements (about 40 µs of vectorised work) for which waking a thread pays off. */
     private static final long MIN_PARALLEL_ELEMENTS = 1 << 17;
 
     private static final int PARTS_PER_THREAD = 4;

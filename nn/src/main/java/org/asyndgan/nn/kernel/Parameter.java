@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * A named tensor within a network's parameter vector.
  *
- * @param name as in the reference's PyTorch state dictionary, such as {@code model.1.weight}
+ * @param name as in the reference PyTorch state dictionary, such as {@code model.1.weight}
  * @param offset of its first element
- * @param shape row-major; a convolution's weight is [kH, kW, in, out], the layout oneDNN is fast with
+ * @param shape row-major; a convolution's weight is [kH, kW, in, out], an efficient layout for oneDNN
  */
 public record Parameter(String name, int offset, List<Integer> shape) {
 

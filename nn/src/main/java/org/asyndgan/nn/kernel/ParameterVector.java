@@ -25,7 +25,7 @@ public final class ParameterVector implements AutoCloseable {
     private long version;
     private long published = -1;
 
-    /** Adds a tensor at the end. */
+    /** Appends a tensor to the parameter vector. */
     public Parameter declare(String name, Initializer initializer, Integer... shape) {
         double size = Arrays.stream(shape).mapToDouble(side -> side).reduce(1, (a, b) -> a * b);
         var parameter = new Parameter(name, count, List.of(shape));
@@ -85,7 +85,7 @@ public final class ParameterVector implements AutoCloseable {
         return gradients;
     }
 
-    /** Incremented on every change of the values. */
+    /** Returns a counter that is incremented whenever the values change. */
     public long version() {
         return version;
     }

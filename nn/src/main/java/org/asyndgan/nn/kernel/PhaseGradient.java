@@ -6,9 +6,9 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 /**
  * Computes only ∂L/∂x of a convolution of stride 2 and even kernel k, by polyphase decomposition.
  *
- * <p>Row h of x meets only kernel rows u ≡ h + p (mod 2), so each of the four phases (even or odd row and column) uses
- * a quarter of the kernel. One k/2 × k/2 convolution of ∂L/∂y with stride 1, from O to 4 · I channels, computes all
- * phases. They are then interleaved.
+ * <p>Row h of x is multiplied only by kernel rows u ≡ h + p (mod 2), so each of the four phases (even or odd row and
+ * column) uses a quarter of the kernel. One k/2 × k/2 convolution of ∂L/∂y with stride 1, from O to 4 · I channels,
+ * computes all phases. They are then interleaved.
  */
 final class PhaseGradient {
 
@@ -82,7 +82,7 @@ final class PhaseGradient {
         return shape.outputWidth() + shape.kernel().across() / 2 - 1;
     }
 
-    /** Whether a convolution of this shape can be backpropagated by phases. */
+    /** Whether polyphase decomposition can compute the input gradient for this shape. */
     static boolean fits(ConvolutionShape shape) {
         Pair kernel = shape.kernel();
         var two = new Pair(2, 2);
@@ -92,7 +92,7 @@ final class PhaseGradient {
                 && covers(shape.width(), phaseWidth(shape), shape.padding().across());
     }
 
-    /** Whether every row of x lies within the rows that the convolution by phases computes. */
+    /** Whether the polyphase convolution's output covers every row of x. */
     private static boolean covers(int size, int rows, int padding) {
         return window(size - 1, padding) < rows;
     }
@@ -149,7 +149,7 @@ final class PhaseGradient {
         ParallelFor.share(half * half, weightScratch.length, (from, to) -> {
             for (int t = from; t < to; t++) {
                 for (int phase = 0; phase < PHASES; phase++) {
-                    // The last tap of a window is the first row of the kernel: it is rotated by 180°.
+                    // The kernel is rotated by 180°, so the last tap of a window is the kernel's first row.
                     int u = (phase / 2 + shape.padding().down()) % 2 + 2 * (half - 1 - t / half);
                     int v = (phase % 2 + shape.padding().across()) % 2 + 2 * (half - 1 - t % half);
                     int source = weight.offset() + (u * 2 * half + v) * inputs * shape.outputs();

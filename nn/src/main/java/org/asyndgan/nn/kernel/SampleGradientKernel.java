@@ -38,7 +38,7 @@ public final class SampleGradientKernel {
                 "matmul",
                 new INDArray[] {columns.array(), outputGradient.array()},
                 new INDArray[] {parameters.nativeGradient(weight, rows, shape.outputs())},
-                /* transposed: the first, the second, the result */ 0,
+                /* transpose flags for the first operand, the second operand and the result */ 0,
                 1,
                 0));
     }

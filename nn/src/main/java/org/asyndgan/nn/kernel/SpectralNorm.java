@@ -12,7 +12,7 @@ import java.util.Arrays;
  */
 public final class SpectralNorm {
 
-    /** Enough to estimate σ of a trained weight to about 1%. */
+    /** The number of power iterations, enough to estimate σ of a trained weight to within about 1%. */
     public static final int ITERATIONS = 8;
 
     private static final double MIN_NORM = 1e-12;

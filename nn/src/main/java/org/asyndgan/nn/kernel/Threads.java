@@ -7,12 +7,12 @@ public final class Threads {
 
     private Threads() {}
 
-    /** Defaults to OMP_NUM_THREADS, or else the processor count. */
+    /** Returns the number of threads. Defaults to OMP_NUM_THREADS if set, otherwise the processor count. */
     public static int count() {
         return count;
     }
 
-    /** Sets the count, at least 1, from the next pass on. */
+    /** Sets the number of threads, which must be at least 1. Takes effect from the next pass. */
     public static void use(int wanted) {
         if (wanted < 1) {
             throw new IllegalArgumentException("The engine cannot run on " + wanted + " threads; set at least 1");

@@ -74,7 +74,7 @@ public final class Workspace implements AutoCloseable {
         return isMeasuring;
     }
 
-    /** Allocates dedicated feature maps. */
+    /** Allocates feature maps that are not shared with other layers. */
     public FeatureMaps maps(int batch, int channels, int height, int width) {
         var maps = new FeatureMaps(batch, channels, height, width, isMeasuring);
         heapBytes += (long) Float.BYTES * maps.size();
@@ -107,7 +107,7 @@ public final class Workspace implements AutoCloseable {
         return present;
     }
 
-    /** Allocates a dedicated native array. */
+    /** Allocates a native array that is not shared with other layers. */
     NativeArray array(long... shape) {
         nativeBytes += Float.BYTES * Arrays.stream(shape).reduce(1, Math::multiplyExact);
         return isMeasuring ? NativeArray.NONE : own(NativeArray.allocate(shape));

@@ -11,12 +11,12 @@ public enum Activation {
     NONE {
         @Override
         void forward(float[] x, int at, int length) {
-            // nothing to change
+            // The identity leaves the values unchanged.
         }
 
         @Override
         void backward(float[] y, float[] dy, int at, int length) {
-            // nothing to change
+            // The identity leaves the gradient unchanged.
         }
     },
 
@@ -37,7 +37,7 @@ public enum Activation {
         }
     },
 
-    /** y = max(x, 0.2 · x), the slope of the reference's discriminator. */
+    /** y = max(x, 0.2 · x), with the slope used by the reference implementation's discriminator. */
     LEAKY_RELU {
         @Override
         void forward(float[] x, int at, int length) {
@@ -50,7 +50,7 @@ public enum Activation {
         }
     },
 
-    /** y = max(x, 0.01 · x), the slope of nnU-Net (Isensee et al. 2021). */
+    /** y = max(x, 0.01 · x), with the slope used by nnU-Net (Isensee et al. 2021). */
     SLIGHTLY_LEAKY_RELU {
         @Override
         void forward(float[] x, int at, int length) {
@@ -84,10 +84,10 @@ public enum Activation {
     public static final float SLIGHT_SLOPE = 0.01f;
     private static final float HUGE = 1e38f;
 
-    /** Replaces x by y. */
+    /** Applies the activation in place, replacing x with y. */
     abstract void forward(float[] x, int at, int length);
 
-    /** Replaces ∂L/∂y by ∂L/∂x. */
+    /** Backpropagates in place, replacing ∂L/∂y with ∂L/∂x. */
     abstract void backward(float[] y, float[] dy, int at, int length);
 
     private static void leak(float slope, float[] x, int at, int length) {

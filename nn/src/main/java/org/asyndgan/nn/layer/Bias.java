@@ -27,7 +27,7 @@ record Bias(ParameterVector parameters, Optional<Parameter> parameter) {
         return parameter.isPresent() ? parameters.values()[parameter.get().offset() + channel] : 0;
     }
 
-    /** ∂L/∂bias[o] = Σ ∂L/∂y[b, o, i, j]. */
+    /** Accumulates the bias gradient, ∂L/∂bias[o] = Σ ∂L/∂y[b, o, i, j]. */
     void addGradient(FeatureMaps dy) {
         addGradient(dy, 0, dy.batch());
     }

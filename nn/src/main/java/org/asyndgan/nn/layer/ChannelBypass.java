@@ -7,8 +7,8 @@ import org.asyndgan.nn.kernel.Workspace;
  * Routes the last N channels around a layer: y = [f(a), b] for x = [a, b], [B, C + N, H, W] → [B, F + N, n · H, n · W].
  * If f upsamples, b is upsampled by nearest neighbour.
  *
- * @param inner f; multiplies height and width by the same integer n ≥ 1
- * @param bypassed N
+ * @param inner the layer f, which multiplies height and width by the same integer n ≥ 1
+ * @param bypassed the number of bypassed channels N
  */
 public record ChannelBypass(Layer inner, int bypassed) implements Layer {
 

@@ -11,7 +11,7 @@ import org.asyndgan.nn.kernel.Workspace;
  * <p>Re-injects the generator's mask after instance norm has removed its information; a lightweight alternative to
  * SPADE (Park et al. 2019).
  *
- * @param inner f; divides height and width by the same n, 1 or more
+ * @param inner the layer f, which divides height and width by the same integer n ≥ 1
  */
 public record ConcatInput(Layer inner) implements Layer {
 

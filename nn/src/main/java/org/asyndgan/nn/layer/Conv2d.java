@@ -74,7 +74,7 @@ public final class Conv2d implements Layer {
                     maps.batch(), inputs, outputs, maps.height(), maps.width(), kernel, stride, zeros);
         }
 
-        /** Uses zero padding. */
+        /** Creates a strided convolution's geometry with zero padding. */
         public static Geometry strided(int inputs, int outputs, int kernel, int stride, int padding) {
             return new Geometry(inputs, outputs, kernel, stride, padding, Padding.ZERO);
         }
@@ -114,7 +114,7 @@ public final class Conv2d implements Layer {
 
         private final Signal input;
         private final Signal output;
-        /** Present only for reflection padding; the native convolution does zero padding itself. */
+        /** Applies reflection padding. Empty for zero padding, which the native convolution handles itself. */
         private final Optional<Padder> border;
 
         private final Convolution convolution;

@@ -11,7 +11,7 @@ import org.asyndgan.nn.kernel.Workspace;
  * <p>A sample's mask depends only on its seed and this layer's number, not on the batch or the thread count.
  *
  * @param rate p in [0, 1), a multiple of 2⁻¹⁶ after rounding
- * @param number of this layer, distinct within its network
+ * @param number this layer's identifier, unique within its network
  */
 public record Dropout(double rate, int number) implements Layer {
 
@@ -50,7 +50,7 @@ public record Dropout(double rate, int number) implements Layer {
     }
 
     /**
-     * The factors of elements {@code first} to {@code first + length} of one sample.
+     * Writes the dropout factors of elements {@code first} to {@code first + length} of one sample.
      *
      * <p>Each 64-bit random word serves four elements. An element is kept if its 16 bits are at least p · 2¹⁶.
      */
@@ -119,7 +119,7 @@ public record Dropout(double rate, int number) implements Layer {
 
         @Override
         public void addSampleGradients(int row) {
-            // has no parameters
+            // This layer has no parameters.
         }
 
         private void multiply(float[] values, int at, int length) {

@@ -12,12 +12,12 @@ import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * A convolution with few input channels, computed as a k × 1 convolution on k times as many. Channel c · k + v is
- * channel c shifted by v columns and subsampled by the stride.
+ * A convolution with few input channels, computed as a k × 1 convolution on k times as many channels. Channel c · k + v
+ * is channel c shifted by v columns and subsampled by the stride.
  */
 final class FewChannelInput implements Stage {
 
-    /** With more channels, the native convolution vectorises well without packing. */
+    /** The channel limit for packing. Above it, the native convolution vectorises well without packing. */
     static final int MAX_CHANNELS = 8;
 
     private final Signal input;

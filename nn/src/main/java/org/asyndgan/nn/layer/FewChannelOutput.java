@@ -13,12 +13,12 @@ import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * A stride-1 convolution with few output channels, computed as a k × 1 convolution to k times as many. Channel v · O +
- * o is shifted by v columns and added to output channel o.
+ * A stride-1 convolution with few output channels, computed as a k × 1 convolution with k times as many output
+ * channels. Channel v · O + o is shifted by v columns and added to output channel o.
  */
 final class FewChannelOutput implements Stage {
 
-    /** With more channels, the native convolution vectorises well without packing. */
+    /** The channel limit for packing. Above it, the native convolution vectorises well without packing. */
     static final int MAX_CHANNELS = 4;
 
     private final Signal input;

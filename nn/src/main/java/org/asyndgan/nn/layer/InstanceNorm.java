@@ -9,8 +9,8 @@ import org.asyndgan.nn.kernel.Workspace;
 
 /**
  * Instance norm (Ulyanov et al. 2016) with a per-channel affine transform and a fused activation: y = act(γ[c] · (x −
- * μ) / √(σ² + ε) + β[c]), ε = 10⁻⁵, μ and σ² the mean and biased variance of each map (b, c) alone, so that samples are
- * independent.
+ * μ) / √(σ² + ε) + β[c]), where ε = 10⁻⁵, and μ and σ² are the mean and biased variance of each map (b, c), so samples
+ * are independent.
  *
  * <p>Backward, with x̂ = (x − μ) / √(σ² + ε), g = ∂L/∂(γx̂ + β) and n elements per map: ∂L/∂β = Σg, ∂L/∂γ = Σg·x̂,
  * ∂L/∂x = γ / √(σ² + ε) · (g − Σg / n − x̂ · Σg·x̂ / n).
@@ -25,7 +25,7 @@ public final class InstanceNorm implements Layer {
     private final Parameter scale;
     private final Parameter shift;
 
-    /** Declares {@code name.weight} (γ) and {@code name.bias} (β, 0). */
+    /** Declares {@code name.weight} (γ) and {@code name.bias} (β, initialised to 0). */
     public InstanceNorm(
             ParameterVector parameters, String name, int channels, Activation activation, Initializer scales) {
         this.channels = channels;
@@ -105,7 +105,7 @@ public final class InstanceNorm implements Layer {
             int at = map * plane;
             double n = plane;
             double mu = Sums.sum(x, at, plane) / n;
-            // Centred on a rounded mean; the remainder is corrected for exactly.
+            // Centre on the mean rounded to float; the variance is then corrected for the rounding error.
             float centre = (float) mu;
             double squares = Sums.centredSquares(x, centre, at, plane);
             double variance = Math.max(0, squares / n - (mu - centre) * (mu - centre));

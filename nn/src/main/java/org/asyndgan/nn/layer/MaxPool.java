@@ -84,7 +84,7 @@ public record MaxPool() implements Layer {
 
         @Override
         public void addSampleGradients(int row) {
-            // has no parameters
+            // This layer has no parameters.
         }
     }
 }

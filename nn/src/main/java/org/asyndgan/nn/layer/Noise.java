@@ -8,10 +8,10 @@ import org.asyndgan.nn.kernel.Workspace;
 /**
  * Appends channels of standard normal noise to its input: [B, C, H, W] → [B, C + Z, H, W].
  *
- * <p>The noise of a sample depends on its seed and this layer's number alone. Without seeds it is 0, the mean.
+ * <p>The noise of a sample depends on its seed and this layer's number alone. Without seeds, the noise is 0.
  *
- * @param maps Z, at least 1
- * @param number of this layer, distinct within its network
+ * @param maps the number of noise channels Z, at least 1
+ * @param number this layer's identifier, unique within its network
  */
 public record Noise(int maps, int number) implements Layer {
 
@@ -84,7 +84,7 @@ public record Noise(int maps, int number) implements Layer {
 
         @Override
         public void addSampleGradients(int row) {
-            // has no parameters
+            // This layer has no parameters.
         }
     }
 }

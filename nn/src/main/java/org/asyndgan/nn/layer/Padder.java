@@ -12,12 +12,12 @@ import org.asyndgan.nn.kernel.Workspace;
  * <p>Both run map by map, so that a map is still in the cache when it is copied to or from the convolution.
  *
  * @param kind the padding mode
- * @param padding p; for {@link Padding#REFLECT} smaller than H and W
- * @param padded scratch of the padded shape
+ * @param padding the padding width p, which must be smaller than H and W for {@link Padding#REFLECT}
+ * @param padded a scratch buffer with the padded shape
  */
 record Padder(Padding kind, int padding, FeatureMaps padded) {
 
-    /** Creates a padder for maps shaped like x, with scratch for {@code rows} samples. */
+    /** Creates a padder for maps shaped like x, with a scratch buffer for {@code rows} samples. */
     static Padder around(Workspace workspace, Conv2d.Geometry geometry, FeatureMaps x, int rows) {
         int padding = geometry.padding();
         return new Padder(
@@ -48,12 +48,12 @@ record Padder(Padding kind, int padding, FeatureMaps padded) {
         });
     }
 
-    /** Writes map p of x into map p of the scratch. */
+    /** Pads map p of x and writes it to map p of the scratch buffer. */
     void pad(FeatureMaps x, int p) {
         pad(x, p, p);
     }
 
-    /** Writes map p of x into map q of the scratch. */
+    /** Pads map p of x and writes it to map q of the scratch buffer. */
     void pad(FeatureMaps x, int p, int q) {
         if (kind == Padding.REFLECT) {
             mirrorOut(x, p, q);
@@ -82,12 +82,12 @@ record Padder(Padding kind, int padding, FeatureMaps padded) {
         }
     }
 
-    /** The offset of an unpadded row in the scratch. */
+    /** Returns the offset of an unpadded row in the scratch buffer. */
     private int inner(int p, int row) {
         return p * padded.plane() + (row + padding) * padded.width() + padding;
     }
 
-    /** Backpropagates the gradient in map p of the scratch through the padding into dx. */
+    /** Backpropagates the gradient in map p of the scratch buffer through the padding into dx. */
     void unpadGradient(FeatureMaps dx, int p) {
         int start = p * dx.plane();
         for (int row = 0; row < dx.height(); row++) {

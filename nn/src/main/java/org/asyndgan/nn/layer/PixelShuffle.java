@@ -38,7 +38,7 @@ public record PixelShuffle() implements Layer {
 
         @Override
         public void addSampleGradients(int row) {
-            // has no parameters
+            // This layer has no parameters.
         }
 
         private void move(float[] maps, float[] shuffled, boolean forwards) {

@@ -31,7 +31,7 @@ public record Pointwise(Activation activation) implements Layer {
 
         @Override
         public void addSampleGradients(int row) {
-            // has no parameters
+            // This layer has no parameters.
         }
     }
 }

@@ -7,8 +7,8 @@ import org.asyndgan.nn.kernel.Workspace;
 /**
  * A residual connection, y = x + f(x), added in place to f's output.
  *
- * @param inner f; keeps the shape, and its last layer neither reads its own result in its backward pass nor writes to
- *     that result's gradient (an {@link InstanceNorm} without activation)
+ * @param inner the shape-preserving layer f. The backward pass of its last layer must neither read its own output nor
+ *     modify the output gradient; an {@link InstanceNorm} without activation meets this requirement
  */
 public record Residual(Layer inner) implements Layer {
 

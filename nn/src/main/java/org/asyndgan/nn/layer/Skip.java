@@ -7,7 +7,7 @@ import org.asyndgan.nn.kernel.Workspace;
 /**
  * A skip connection by channel concatenation: y = [x, f(x)], [B, C, H, W] → [B, C + F, H, W].
  *
- * @param inner f; keeps batch, height and width
+ * @param inner the layer f, which must preserve the batch size, height and width
  */
 public record Skip(Layer inner) implements Layer {
 

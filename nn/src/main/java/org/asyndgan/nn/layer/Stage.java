@@ -9,7 +9,7 @@ public interface Stage {
     /**
      * Computes the output's value from the input's.
      *
-     * @param sampleSeeds one per sample, or none to turn dropout off
+     * @param sampleSeeds one per sample, or an empty array to disable dropout
      */
     void forward(long[] sampleSeeds);
 
@@ -22,7 +22,7 @@ public interface Stage {
     /** Accumulates one sample's parameter gradients, after a backward pass with {@link Wanted#ROWS}. */
     void addSampleGradients(int row);
 
-    /** Which gradients a backward pass is for. */
+    /** Specifies which gradients a backward pass must compute. */
     enum Wanted {
         INPUT,
         PARAMETERS,
@@ -39,7 +39,7 @@ public interface Stage {
             return this == PARAMETERS || this == BOTH;
         }
 
-        /** The request for every stage but the first, which must also produce its input gradient. */
+        /** Returns this request with the input gradient added, as every stage except the first requires. */
         public Wanted withInput() {
             return parameters() ? BOTH : INPUT;
         }

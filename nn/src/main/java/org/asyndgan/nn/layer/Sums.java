@@ -12,7 +12,7 @@ final class Sums {
 
     private Sums() {}
 
-    /** Σ xᵢ over {@code length} elements. */
+    /** Returns Σ xᵢ over {@code length} elements. */
     static double sum(float[] x, int from, int length) {
         double total = 0;
         for (int start = from; start < from + length; start += BLOCK) {
@@ -47,7 +47,7 @@ final class Sums {
         return (double) (a + b) + (c + d) + ((double) (e + f) + (g + h));
     }
 
-    /** Σ (xᵢ − centre) · (yᵢ) over {@code length} elements from the same position of both. */
+    /** Returns Σ (xᵢ − centre) · yᵢ over {@code length} elements, starting at the same index in both arrays. */
     static double centredDot(float[] x, float centre, float[] y, int from, int length) {
         double total = 0;
         for (int start = from; start < from + length; start += BLOCK) {
@@ -74,7 +74,7 @@ final class Sums {
         return (double) (a + b) + (c + d);
     }
 
-    /** Σ (xᵢ − centre)² over {@code length} elements. */
+    /** Returns Σ (xᵢ − centre)² over {@code length} elements. */
     static double centredSquares(float[] x, float centre, int from, int length) {
         double total = 0;
         for (int start = from; start < from + length; start += BLOCK) {

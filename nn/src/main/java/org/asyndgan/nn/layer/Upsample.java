@@ -33,7 +33,7 @@ public record Upsample() implements Layer {
             });
         }
 
-        /** ∂L/∂x is the sum over the square. */
+        /** Computes each element of ∂L/∂x as the sum of ∂L/∂y over the corresponding 2 × 2 block. */
         @Override
         public void backward(Wanted wanted) {
             if (!wanted.input()) {
@@ -56,7 +56,7 @@ public record Upsample() implements Layer {
 
         @Override
         public void addSampleGradients(int row) {
-            // has no parameters
+            // This layer has no parameters.
         }
     }
 }

@@ -6,7 +6,7 @@ import org.asyndgan.nn.backend.Weights;
  * Adam (Kingma and Ba 2015, algorithm 1), computed in backend memory.
  *
  * <p>m ← β₁m + (1 − β₁)g, v ← β₂v + (1 − β₂)g², θ ← θ − lr · m̂ / (√v̂ + ε) with m̂ = m / (1 − β₁ᵗ) and v̂ = v / (1 −
- * β₂ᵗ): ε is added to the corrected root, as in PyTorch.
+ * β₂ᵗ): ε is added after bias correction, as in PyTorch.
  */
 public final class Adam implements Optimizer {
 

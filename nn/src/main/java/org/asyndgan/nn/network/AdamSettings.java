@@ -9,7 +9,7 @@ package org.asyndgan.nn.network;
  */
 public record AdamSettings(double beta1, double beta2, double epsilon) {
 
-    /** β = (0.5, 0.999), the choice of AsynDGAN's code for both networks. */
+    /** β = (0.5, 0.999), which the original AsynDGAN code uses for both networks. */
     public static final AdamSettings GAN = new AdamSettings(0.5, 0.999, 1e-8);
 
     /** β = (0.9, 0.999), the usual choice for supervised training. */

@@ -3,7 +3,7 @@ package org.asyndgan.nn.network;
 /**
  * Adam's optimiser state.
  *
- * @param steps taken so far, t
+ * @param steps the number of steps taken so far, t
  * @param firstMoment m, one element per parameter
  * @param secondMoment v, one element per parameter
  */

@@ -4,9 +4,9 @@ package org.asyndgan.nn.network;
  * A learning-rate schedule: constant, then polynomial decay to zero. AsynDGAN's code decays linearly; nnU-Net decays
  * from the first step with power 0.9 (Isensee et al. 2021).
  *
- * @param initial above 0
+ * @param initial the initial learning rate, greater than 0
  * @param decayFrom fraction of the run at which decay starts, in [0, 1]; 1 for no decay
- * @param power above 0; 1 is linear
+ * @param power the exponent of the decay, greater than 0; 1 gives linear decay
  */
 public record LearningRate(double initial, double decayFrom, double power) {
 
@@ -25,7 +25,7 @@ public record LearningRate(double initial, double decayFrom, double power) {
         this(initial, decayFrom, 1);
     }
 
-    /** The rate of step {@code step} (from 0) of {@code steps}; above 0 for every step of the run. */
+    /** Returns the rate at zero-based {@code step} out of {@code steps}. It is positive throughout the run. */
     public double at(long step, long steps) {
         double start = decayFrom * steps;
         if (step < start) {

@@ -8,13 +8,13 @@ import org.asyndgan.nn.backend.Engine;
 /**
  * The estimated memory to train a network with Adam on one input shape.
  *
- * <p>On the nd4j backend, with P parameters, L of them in the largest tensor, A the elements of all feature maps and N
- * those of all operands of convolutions: heap 4 · (5P + L + A) bytes (values, gradient, two moments and a rotated copy;
- * A includes the maps' gradients), native 4 · (2P + L + N) bytes (weights, and a rotated copy for input gradients).
- * oneDNN's temporary memory is extra: about the size of the largest convolution's operands.
+ * <p>On the nd4j backend, the heap needs 4 · (5P + L + A) bytes and native memory 4 · (2P + L + N) bytes. P, L, A and N
+ * count the elements of all parameters, the largest tensor, all feature maps with their gradients, and all convolution
+ * operands. Both hold the weights and a rotated copy; the heap also holds the gradient and Adam's moments. oneDNN also
+ * needs temporary memory about the size of the largest convolution's operands.
  *
- * @param heapBytes on the Java heap
- * @param nativeBytes outside it
+ * @param heapBytes bytes on the Java heap
+ * @param nativeBytes bytes outside the heap
  */
 public record MemoryEstimate(long heapBytes, long nativeBytes) {
 
@@ -34,12 +34,12 @@ public record MemoryEstimate(long heapBytes, long nativeBytes) {
         return new MemoryEstimate(heapBytes - part.heapBytes, nativeBytes - part.nativeBytes);
     }
 
-    /** Adds heap memory for images. */
+    /** Returns this estimate plus the given heap memory for images. */
     public MemoryEstimate plusImages(long bytes) {
         return new MemoryEstimate(heapBytes + bytes, nativeBytes);
     }
 
-    /** An error message if this process has too little memory. GPU memory is not checked. */
+    /** Returns an error message if this process has too little memory. GPU memory is not checked. */
     public Optional<String> shortage() {
         return shortage(Runtime.getRuntime().maxMemory(), physicalBytes());
     }
@@ -83,7 +83,7 @@ public record MemoryEstimate(long heapBytes, long nativeBytes) {
         return mebibytes(heapBytes) + " of heap and " + mebibytes(nativeBytes) + " of native memory";
     }
 
-    /** Adds 25% headroom and rounds up. */
+    /** Converts bytes to GiB, adding 25% headroom and rounding up. */
     private static long gibibytes(long bytes) {
         return (long) Math.ceil(bytes * 1.25 / MEBIBYTE / 1024);
     }

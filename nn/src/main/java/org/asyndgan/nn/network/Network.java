@@ -13,19 +13,19 @@ import org.asyndgan.nn.backend.SampleGradientConsumer;
 public interface Network extends AutoCloseable {
 
     /**
-     * Runs a forward pass. Its activations serve {@link #inputGradient} and {@link #accumulateGradients} until the next
-     * forward pass or parameter change.
+     * Runs a forward pass. Its activations remain available to {@link #inputGradient} and {@link #accumulateGradients}
+     * until the next forward pass or parameter change.
      *
      * @param input [B, C, H, W]; any B ≥ 1
-     * @param sampleSeeds one dropout seed per sample, so that its mask does not depend on the batch; none turns dropout
-     *     off
+     * @param sampleSeeds one dropout seed per sample, so that its mask does not depend on the batch; omit them to
+     *     disable dropout
      */
     FloatTensor forward(FloatTensor input, long... sampleSeeds);
 
     /** Computes ∂L/∂input from ∂L/∂output of the last forward pass. Does not change the parameter gradients. */
     FloatTensor inputGradient(FloatTensor outputGradient);
 
-    /** Adds ∂L/∂parameters from ∂L/∂output of the last forward pass to the parameter gradients. */
+    /** Computes ∂L/∂parameters from ∂L/∂output of the last forward pass and adds it to the parameter gradients. */
     void accumulateGradients(FloatTensor outputGradient);
 
     /**
@@ -38,7 +38,7 @@ public interface Network extends AutoCloseable {
      * Saves the activations of the last forward pass for later. A backward pass then needs {@link SavedPass#resume} or
      * a new forward pass.
      *
-     * @return empty if memory is short or there is no pass; otherwise the caller resumes or closes it
+     * @return empty if memory is short or there is no pass; otherwise a pass that the caller must resume or close
      */
     default Optional<SavedPass> keep() {
         return Optional.empty();

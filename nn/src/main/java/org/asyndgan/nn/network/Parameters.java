@@ -74,7 +74,7 @@ public interface Parameters {
                 .map(tensor -> new NonFinite(tensor.name(), false));
     }
 
-    /** {@link #firstNonFinite} as a message suffix in parentheses; empty if all values are finite. */
+    /** Formats {@link #firstNonFinite} as a message suffix in parentheses; empty if all values are finite. */
     default String originOfNonFinite() {
         return firstNonFinite()
                 .map(first -> " (originating in the " + first + ")")

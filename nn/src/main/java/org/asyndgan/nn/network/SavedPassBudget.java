@@ -32,7 +32,7 @@ final class SavedPassBudget {
         return ofNetwork.leavesRoomFor(taken.plus(more));
     }
 
-    /** Reserves memory for one pass and returns the amount. */
+    /** Reserves memory for one pass and returns the amount reserved. */
     MemoryEstimate take(int... input) {
         MemoryEstimate more = ofPass(input);
         taken = taken.plus(more);

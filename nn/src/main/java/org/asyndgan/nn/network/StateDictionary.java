@@ -10,7 +10,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.network.Parameters.ParameterTensor;
 
 /**
- * Converts parameters to and from the {@code state_dict} of the reference's PyTorch modules.
+ * Converts parameters to and from the {@code state_dict} of the reference implementation's PyTorch modules.
  *
  * <p>Convolution weights are [out, in, kH, kW] in PyTorch and [kH, kW, in, out] here; transposed convolutions swap in
  * and out on both sides. All other tensors have the same layout.
@@ -26,7 +26,7 @@ public final class StateDictionary {
         return of(parameters.layout(), parameters.values());
     }
 
-    /** A vector of the parameters' layout, such as a gradient, as named tensors. */
+    /** Splits a vector with the parameters' layout, such as a gradient, into named tensors. */
     public static Map<String, FloatTensor> of(List<ParameterTensor> layout, float[] vector) {
         var tensors = new LinkedHashMap<String, FloatTensor>();
         for (ParameterTensor tensor : layout) {
@@ -89,20 +89,20 @@ public final class StateDictionary {
         return new int[] {own[3], own[2], own[0], own[1]};
     }
 
-    /** [kH, kW, a, b] to [b, a, kH, kW]. */
+    /** Permutes a weight from [kH, kW, a, b] to PyTorch's layout [b, a, kH, kW]. */
     private static FloatTensor toReference(FloatTensor own) {
         int area = own.dim(0) * own.dim(1);
         return transpose(own, area, own.dim(2), own.dim(3)).reshape(referenceShape(own.shape()));
     }
 
-    /** [b, a, kH, kW] to [kH, kW, a, b]. */
+    /** Permutes a weight from PyTorch's layout [b, a, kH, kW] to [kH, kW, a, b]. */
     private static FloatTensor fromReference(FloatTensor reference) {
         int[] shape = {reference.dim(2), reference.dim(3), reference.dim(1), reference.dim(0)};
         return transpose(reference, reference.dim(0), reference.dim(1), shape[0] * shape[1])
                 .reshape(shape);
     }
 
-    /** [p, q, r] to [r, q, p]. */
+    /** Permutes a tensor from [p, q, r] to [r, q, p]. */
     private static FloatTensor transpose(FloatTensor tensor, int p, int q, int r) {
         float[] transposed = new float[tensor.size()];
         for (int i = 0; i < p; i++) {

@@ -100,7 +100,7 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    /** Moves the masks into place after all are computed, so that an earlier failure leaves none. */
+    /** Moves the masks into place only after all are computed, so that a failed prediction leaves no output. */
     private void publish(List<Path> files, Path staging) {
         try {
             for (Path file : files) {

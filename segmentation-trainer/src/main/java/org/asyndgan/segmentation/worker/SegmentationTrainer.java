@@ -25,7 +25,7 @@ public final class SegmentationTrainer implements WorkerRole {
     /** File in the state folder with the U-Net trained on synthetic data. */
     public static final String NETWORK_FILE = "network.safetensors";
 
-    /** File with that U-Net's {@link UNetScore}, written after the network file. */
+    /** File with the {@link UNetScore} of the U-Net trained on synthetic data, written after the network file. */
     public static final String SCORE_FILE = "score.json";
 
     private final SegmenterProperties properties;
