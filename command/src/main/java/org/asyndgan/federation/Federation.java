@@ -228,7 +228,7 @@ public final class Federation {
 
     private static void require(boolean condition, String message) {
         if (!condition) {
-            throw new CodedException(ErrorCode.FEDERATION_MISMATCH, message, null);
+            throw new CodedException(ErrorCode.FEDERATION_MISMATCH, message);
         }
     }
 }

@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Set;
 import java.util.zip.CRC32C;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.imaging.image.EightBit;
-import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.page.Drawing;
 
 /**
@@ -35,7 +35,7 @@ public final class TensorBoardFile implements AutoCloseable {
     private final Path folder;
     private final OutputStream out;
 
-    /** Creates the file. All methods of this class throw {@link WorkerException} ADG-512 if a write fails. */
+    /** Creates the file. All methods of this class throw {@link CodedException} ADG-512 if a write fails. */
     public TensorBoardFile(Path folder) {
         this.folder = folder;
         try {
@@ -120,8 +120,8 @@ public final class TensorBoardFile implements AutoCloseable {
         }
     }
 
-    private WorkerException writeFailure(IOException cause) {
-        return new WorkerException(
+    private CodedException writeFailure(IOException cause) {
+        return new CodedException(
                 ErrorCode.TENSORBOARD_NOT_WRITTEN,
                 "The TensorBoard file in " + folder + " cannot be written (" + FileErrors.reason(cause)
                         + "). Free up disk space or specify another folder with --tensorboard.",

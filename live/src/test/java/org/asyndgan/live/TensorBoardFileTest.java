@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.worker.WorkerException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -98,7 +98,7 @@ class TensorBoardFileTest {
         TensorBoardFile file = new TensorBoardFile(folder);
 
         assertThatThrownBy(file::flush)
-                .isInstanceOf(WorkerException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll(folder.toString(), "No space left on device", "--tensorboard", "ADG-512");
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
@@ -53,7 +54,7 @@ final class DataFolder {
     /**
      * Creates the folder if needed and locks it.
      *
-     * @throws LocalStackException if the folder is not writable or is already locked
+     * @throws CodedException if the folder is not writable or is already locked
      */
     Lock lock() {
         if (!LOCKED.add(path)) {
@@ -69,7 +70,7 @@ final class DataFolder {
             file.close();
         } catch (IOException e) {
             LOCKED.remove(path);
-            throw new LocalStackException(
+            throw new CodedException(
                     ErrorCode.FOLDER_NOT_WRITABLE,
                     "The local " + owner + " cannot write to its data folder " + path + " ("
                             + FileErrors.reason(e)
@@ -88,12 +89,11 @@ final class DataFolder {
         }
     }
 
-    private LocalStackException inUse() {
-        return new LocalStackException(
+    private CodedException inUse() {
+        return new CodedException(
                 ErrorCode.FOLDER_IN_USE,
                 "The data folder " + path + " is in use by another local " + owner
-                        + ". Stop that one or choose another folder.",
-                null);
+                        + ". Stop that one or choose another folder.");
     }
 
     /** The lock on the folder; closing releases it. */

@@ -17,6 +17,7 @@ import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
 /**
@@ -63,7 +64,7 @@ public final class LocalBroker implements AutoCloseable {
      *
      * @param folder data folder; created if missing, and existing data is reused
      * @param port the port to listen on at 127.0.0.1
-     * @throws LocalStackException if the port is taken, the folder is locked or not writable, or start-up fails
+     * @throws CodedException if the port is taken, the folder is locked or not writable, or start-up fails
      */
     public static LocalBroker open(Path folder, int port) {
         var broker = new LocalBroker(folder, port, Optional.empty());
@@ -76,7 +77,7 @@ public final class LocalBroker implements AutoCloseable {
      *
      * @param security folder with {@code broker.properties}, whose listeners are SITES, ADMIN and CONTROLLER, and the
      *     key stores that it names
-     * @throws LocalStackException for the same reasons as {@link #open(Path, int)}
+     * @throws CodedException for the same reasons as {@link #open(Path, int)}
      */
     public static LocalBroker secured(Path folder, Path security) {
         var broker = new LocalBroker(folder, LoopbackPort.free(), Optional.of(security));
@@ -113,7 +114,7 @@ public final class LocalBroker implements AutoCloseable {
      * Starts a stopped broker again, on the same port and data.
      *
      * @throws IllegalStateException if it is running
-     * @throws LocalStackException for the same reasons as {@link #open(Path, int)}
+     * @throws CodedException for the same reasons as {@link #open(Path, int)}
      */
     public void start() {
         if (server != null) {
@@ -141,7 +142,7 @@ public final class LocalBroker implements AutoCloseable {
     /**
      * Checks that the broker has had no fatal error since it started.
      *
-     * @throws LocalStackException ADG-112 after a fatal error, which happens when it cannot write to its folder
+     * @throws CodedException ADG-112 after a fatal error, which happens when it cannot write to its folder
      */
     public void requireHealthy() {
         if (BrokerExitGuard.isExitRequested()) {
@@ -251,19 +252,18 @@ public final class LocalBroker implements AutoCloseable {
         settings.put("advertised.listeners", parties);
     }
 
-    private LocalStackException writeFailure() {
-        return new LocalStackException(
+    private CodedException writeFailure() {
+        return new CodedException(
                 ErrorCode.FOLDER_NOT_WRITABLE,
                 "The local broker cannot write to its folder " + folder.path() + " and has stopped" + folder.space()
-                        + ". Free up space, or move the run to a larger disk, and start it again.",
-                null);
+                        + ". Free up space, or move the run to a larger disk, and start it again.");
     }
 
-    private LocalStackException notStarted(Exception cause) {
+    private CodedException notStarted(Exception cause) {
         if (BrokerExitGuard.isExitRequested()) {
             return writeFailure();
         }
-        return new LocalStackException(
+        return new CodedException(
                 ErrorCode.BROKER_NOT_STARTED,
                 "The local broker did not start on " + bootstrapServers() + " with its data in " + folder.path() + ": "
                         + cause + ". If the folder was written by another version of Kafka, choose a new one.",

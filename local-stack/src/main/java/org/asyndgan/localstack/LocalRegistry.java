@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
 /**
@@ -54,7 +55,7 @@ public final class LocalRegistry implements AutoCloseable {
      *
      * @param folder the folder for its data and log, created if missing; existing data is reused
      * @param port the port to listen on at 127.0.0.1
-     * @throws LocalStackException if the port is taken, the folder is not writable, the registry's jar is missing,
+     * @throws CodedException if the port is taken, the folder is not writable, the registry's jar is missing,
      *     or the registry does not respond within 3 minutes
      */
     public static LocalRegistry open(Path folder, int port) {
@@ -72,7 +73,7 @@ public final class LocalRegistry implements AutoCloseable {
      * Starts a stopped registry again, on the same port and data.
      *
      * @throws IllegalStateException if it is running
-     * @throws LocalStackException for the same reasons as {@link #open(Path, int)}
+     * @throws CodedException for the same reasons as {@link #open(Path, int)}
      */
     public void start() {
         if (process != null) {
@@ -204,8 +205,8 @@ public final class LocalRegistry implements AutoCloseable {
         return folder.resolve("registry.log");
     }
 
-    private LocalStackException notStarted(String why, Exception cause) {
-        return new LocalStackException(
+    private CodedException notStarted(String why, Exception cause) {
+        return new CodedException(
                 ErrorCode.REGISTRY_NOT_STARTED,
                 "The local schema registry did not start: " + why + ". See its log at " + log() + ".",
                 cause);

@@ -3,6 +3,7 @@ package org.asyndgan.localstack;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.asyndgan.base.CodedException;
 
 /**
  * A local broker and a local schema registry, started in parallel.
@@ -22,7 +23,7 @@ public final class LocalStack implements AutoCloseable {
     /**
      * Starts both servers on free ports, with their data in the subfolders {@code broker} and {@code registry}.
      *
-     * @throws LocalStackException if either fails to start, in which case the other is stopped
+     * @throws CodedException if either fails to start, in which case the other is stopped
      */
     public static LocalStack open(Path folder) {
         LocalStack stack = prepare(folder);
@@ -39,13 +40,13 @@ public final class LocalStack implements AutoCloseable {
     /**
      * Starts the broker and the registry in parallel.
      *
-     * @throws LocalStackException if either fails to start, in which case the other is stopped
+     * @throws CodedException if either fails to start, in which case the other is stopped
      */
     public void start() {
         var registryStarts = CompletableFuture.runAsync(registry::start);
         try {
             broker.start();
-        } catch (LocalStackException e) {
+        } catch (CodedException e) {
             closeOnceStarted(registryStarts);
             throw e;
         }
@@ -53,7 +54,7 @@ public final class LocalStack implements AutoCloseable {
             registryStarts.join();
         } catch (CompletionException e) {
             broker.close();
-            throw e.getCause() instanceof LocalStackException known ? known : e;
+            throw e.getCause() instanceof CodedException known ? known : e;
         }
     }
 

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
 /** Finds free ports on 127.0.0.1. */
@@ -35,21 +36,19 @@ final class LoopbackPort {
                 return port;
             }
         }
-        throw new LocalStackException(
+        throw new CodedException(
                 ErrorCode.PORT_TAKEN,
                 "No free port was found on 127.0.0.1 between " + MIN_PORT + " and " + MAX_PORT + " in " + ATTEMPTS
-                        + " attempts. Stop programs that listen there, or specify a port.",
-                null);
+                        + " attempts. Stop programs that listen there, or specify a port.");
     }
 
-    /** Throws a {@link LocalStackException} if another program listens on the port. */
+    /** Throws a {@link CodedException} if another program listens on the port. */
     static void requireFree(int port, String owner) {
         if (!isFree(port)) {
-            throw new LocalStackException(
+            throw new CodedException(
                     ErrorCode.PORT_TAKEN,
                     "Port " + port + " on 127.0.0.1, needed for the local " + owner
-                            + ", is already in use by another program. Stop that program or choose another port.",
-                    null);
+                            + ", is already in use by another program. Stop that program or choose another port.");
         }
     }
 

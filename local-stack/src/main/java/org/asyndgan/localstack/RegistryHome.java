@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
 /**
@@ -24,17 +25,17 @@ final class RegistryHome {
     /**
      * Returns the registry's launcher jar.
      *
-     * @throws LocalStackException if the jar cannot be found
+     * @throws CodedException if the jar cannot be found
      */
     static Path runner() {
         var named = System.getProperty(PROPERTY);
         var found = named != null ? runnerIn(Path.of(named)) : runnerAbove(classes());
-        return found.orElseThrow(() -> new LocalStackException(
+        return found.orElseThrow(() -> new CodedException(
                 ErrorCode.REGISTRY_MISSING,
                 "The schema registry's jar was not found "
                         + (named != null ? "in " + named : "above " + classes())
-                        + ". Build it with ./mvnw -DskipTests package, or specify its folder with -D" + PROPERTY + ".",
-                null));
+                        + ". Build it with ./mvnw -DskipTests package, or specify its folder with -D" + PROPERTY
+                        + "."));
     }
 
     /** Returns the jar or directory from which this class was loaded. */

@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Exit;
+import org.asyndgan.base.CodedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,7 +62,7 @@ class LocalBrokerIT {
             assertThatThrownBy(() -> Exit.halt(1, "No space left on device")).isInstanceOf(IllegalStateException.class);
 
             assertThatThrownBy(broker::requireHealthy)
-                    .isInstanceOf(LocalStackException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageContainingAll(folder.toString(), "has stopped", "ADG-112");
 
             // The broker is in fact healthy, so shut it down gracefully before its folder is deleted.
@@ -87,7 +88,7 @@ class LocalBrokerIT {
             int port = other.getLocalPort();
 
             assertThatThrownBy(() -> LocalBroker.open(folder, port))
-                    .isInstanceOf(LocalStackException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageContainingAll("Port " + port, "broker", "ADG-111");
         }
     }
@@ -100,7 +101,7 @@ class LocalBrokerIT {
 
             try (var other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 assertThatThrownBy(broker::start)
-                        .isInstanceOf(LocalStackException.class)
+                        .isInstanceOf(CodedException.class)
                         .hasMessageContainingAll("Port " + other.getLocalPort(), "controller", "ADG-111");
             }
         }
@@ -111,7 +112,7 @@ class LocalBrokerIT {
         var file = Files.createFile(folder.resolve("file"));
 
         assertThatThrownBy(() -> LocalBroker.open(file.resolve("data")))
-                .isInstanceOf(LocalStackException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll(file.resolve("data").toString(), "Not a directory", "ADG-112");
     }
 
@@ -119,7 +120,7 @@ class LocalBrokerIT {
     void saysThatItsFolderIsInUse() {
         try (var first = LocalBroker.open(folder)) {
             assertThatThrownBy(() -> LocalBroker.open(folder))
-                    .isInstanceOf(LocalStackException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageContainingAll(folder.toString(), "ADG-116");
             assertThat(first.bootstrapServers()).startsWith("127.0.0.1:");
         }
@@ -133,7 +134,7 @@ class LocalBrokerIT {
         int port = LoopbackPort.free();
 
         assertThatThrownBy(() -> LocalBroker.open(folder, port))
-                .isInstanceOf(LocalStackException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith(
                         "The local broker did not start on 127.0.0.1:" + port + " with its data in " + folder)
                 .hasMessageContaining("node id 7")

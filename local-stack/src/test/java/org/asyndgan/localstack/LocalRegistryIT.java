@@ -13,6 +13,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.asyndgan.base.CodedException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +48,7 @@ class LocalRegistryIT {
             int port = other.getLocalPort();
 
             assertThatThrownBy(() -> LocalRegistry.open(folder, port))
-                    .isInstanceOf(LocalStackException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageContainingAll("Port " + port, "registry", "ADG-111");
         }
     }
@@ -58,7 +59,7 @@ class LocalRegistryIT {
         Files.writeString(folder.resolve("registry.mv.db"), "not a database");
 
         assertThatThrownBy(() -> LocalRegistry.open(folder))
-                .isInstanceOf(LocalStackException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll(
                         "status 1", folder.resolve("registry.log").toString(), "ADG-113");
     }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.checkpoint.NetworkFile;
@@ -54,7 +55,7 @@ public final class InitialWeights {
         return new InitialWeights(state, setting, file, false);
     }
 
-    /** Throws a {@link WorkerException} ADG-616 unless the file holds finite weights. */
+    /** Throws a {@link CodedException} ADG-616 unless the file holds finite weights. */
     public static void requireReadable(String setting, Path file) {
         read(file, setting + " names " + file);
     }
@@ -64,7 +65,7 @@ public final class InitialWeights {
      *
      * @param shapeSettings names of the settings that determine the network's shape, for error messages
      * @return the hexadecimal checksum of the weights; empty if there is neither a copy nor a file
-     * @throws WorkerException ADG-616 if the file is unreadable or not finite, ADG-617 if it belongs to another
+     * @throws CodedException ADG-616 if the file is unreadable or not finite, ADG-617 if it belongs to another
      *     network, ADG-618 if training has already started without it, ADG-511 if the copy cannot be written
      */
     public Optional<String> assignTo(Parameters parameters, String shapeSettings) {
@@ -79,7 +80,7 @@ public final class InitialWeights {
         try {
             StateDictionary.assignExactly(parameters, weights.tensors());
         } catch (IllegalArgumentException e) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.INITIAL_WEIGHTS_MISMATCH,
                     subject + ", which does not match the network. " + e.getMessage() + ". Set " + shapeSettings
                             + " to the values these weights were trained with, or use another file"
@@ -124,9 +125,9 @@ public final class InitialWeights {
         return weights;
     }
 
-    private static WorkerException unusable(String subject, String why, Exception cause) {
+    private static CodedException unusable(String subject, String why, Exception cause) {
         String reason = why.endsWith(".") ? why : why + ". Use a file written by ./asyndgan export.";
-        return new WorkerException(
+        return new CodedException(
                 ErrorCode.INITIAL_WEIGHTS_UNREADABLE, subject + ", which cannot be used: " + reason, cause);
     }
 
@@ -142,17 +143,16 @@ public final class InitialWeights {
 
     private void keep(NetworkFile weights, String subject) {
         if (SnapshotFolder.isUsed(state)) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.INITIAL_WEIGHTS_TOO_LATE,
                     subject + ", but the training in the state folder " + state + " started from other weights: it has"
                             + " snapshots and no " + COPY + ". Remove the setting to resume it, or use a new state"
-                            + " folder and a new run to start over.",
-                    null);
+                            + " folder and a new run to start over.");
         }
         try {
             weights.writeTo(state.resolve(COPY));
         } catch (IOException e) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.STATE_FOLDER_UNUSABLE,
                     "The initial weights cannot be copied to " + state + " (" + FileErrors.reason(e)
                             + "). Free up disk space or fix the folder's permissions.",

@@ -1,5 +1,6 @@
 package org.asyndgan.worker;
 
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.nn.network.MemoryEstimate;
 
@@ -11,11 +12,11 @@ public final class MemoryCheck {
     /**
      * Compares an estimate with the heap limit and with the memory of the machine or container.
      *
-     * @throws WorkerException if there is not enough memory
+     * @throws CodedException if there is not enough memory
      */
     public static void require(MemoryEstimate estimate) {
         estimate.shortage().ifPresent(message -> {
-            throw new WorkerException(ErrorCode.OUT_OF_MEMORY, message + ".", null);
+            throw new CodedException(ErrorCode.OUT_OF_MEMORY, message + ".");
         });
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
@@ -46,7 +47,7 @@ final class RunChoice {
         this.telemetry = telemetry;
     }
 
-    /** Selects a run. Throws a {@link WorkerException} ADG-505 if the named run does not meet the conditions. */
+    /** Selects a run. Throws a {@link CodedException} ADG-505 if the named run does not meet the conditions. */
     Optional<RunSettings> select(RunCatalog catalog) {
         List<RunStatus> latestFirst = catalog.runs();
         if (role.site().isPresent()) {
@@ -110,8 +111,8 @@ final class RunChoice {
     private boolean accepts(RunSettings run) {
         Optional<String> mismatch = arguments.unmetCondition(run);
         if (mismatch.isPresent() && only.isPresent()) {
-            throw new WorkerException(
-                    ErrorCode.RUN_MISMATCH, "Run " + run.name() + " does not match. " + mismatch.get(), null);
+            throw new CodedException(
+                    ErrorCode.RUN_MISMATCH, "Run " + run.name() + " does not match. " + mismatch.get());
         }
         mismatch.ifPresent(why -> telemetry
                 .event(DECLINED)

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.RunSettings;
@@ -18,7 +19,7 @@ public final class StateFolder {
      * Creates the folder with owner-only permissions and saves the run's settings as {@code run.json}. Later calls only
      * compare the settings, so they succeed on a full disk.
      *
-     * @throws WorkerException ADG-511 if it cannot be written, ADG-507 if it was created for other settings
+     * @throws CodedException ADG-511 if it cannot be written, ADG-507 if it was created for other settings
      */
     public static Path open(Path folder, RunSettings run) {
         Path file = folder.resolve("run.json");
@@ -31,16 +32,15 @@ public final class StateFolder {
                 AtomicFile.write(file, written -> Files.writeString(written, run.toJson()));
             }
             if (!matches(file, run)) {
-                throw new WorkerException(
+                throw new CodedException(
                         ErrorCode.RUN_NAME_REUSED,
                         "Run " + run.name() + " has settings that differ from " + file
                                 + ", but a run's settings are immutable."
-                                + " If the name was reused for a new run, move or delete that folder.",
-                        null);
+                                + " If the name was reused for a new run, move or delete that folder.");
             }
             return folder;
         } catch (IOException e) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.STATE_FOLDER_UNUSABLE,
                     "The folder " + folder + " cannot be written (" + FileErrors.reason(e)
                             + "). Set --state to a writable folder.",

@@ -112,7 +112,7 @@ public final class Worker {
                 server.start();
                 LOG.info("Serving /health and /prometheus url={}", server.getURI());
             } catch (RuntimeException e) {
-                throw new WorkerException(
+                throw new CodedException(
                         ErrorCode.HTTP_BIND_FAILED,
                         "The HTTP server cannot listen on " + http.host() + ":" + http.port()
                                 + ". Set asyndgan.http.port to a free port (0 picks one), and asyndgan.http.host"

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongFunction;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
@@ -138,7 +139,7 @@ class InitialWeightsTest {
             Files.createDirectory(file);
 
             assertThatThrownBy(InitialWeightsTest.this::begun)
-                    .isInstanceOf(WorkerException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageStartingWith(SETTING + " names " + file + ", which cannot be used: ")
                     .hasMessageEndingWith(" (ADG-616)");
         }
@@ -216,7 +217,7 @@ class InitialWeightsTest {
 
         private void refused(Path named, String... facts) {
             assertThatThrownBy(InitialWeightsTest.this::begun)
-                    .isInstanceOf(WorkerException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageContaining(named.toString())
                     .hasMessageContainingAll(facts);
         }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.Sha256;
@@ -66,11 +67,10 @@ final class LedgerFile implements AutoCloseable {
             channel = FileChannel.open(
                     path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             if (isLocked(channel)) {
-                throw new LedgerException(
+                throw new CodedException(
                         ErrorCode.LEDGER_UNUSABLE,
                         "Ledger " + path + " is in use by another process. Only one run at a time can write to a"
-                                + " data set's ledger; wait for the other run, or stop it.",
-                        null);
+                                + " data set's ledger; wait for the other run, or stop it.");
             }
             Content content = content(path, whole(channel));
             channel.truncate(content.bytes());
@@ -81,7 +81,7 @@ final class LedgerFile implements AutoCloseable {
         } catch (IOException e) {
             closeQuietly(channel);
             throw unusable(path, e);
-        } catch (LedgerException e) {
+        } catch (CodedException e) {
             closeQuietly(channel);
             throw e;
         }
@@ -152,17 +152,16 @@ final class LedgerFile implements AutoCloseable {
         }
     }
 
-    private static LedgerException damaged(Path path, int line, String why) {
-        return new LedgerException(
+    private static CodedException damaged(Path path, int line, String why) {
+        return new CodedException(
                 ErrorCode.LEDGER_UNUSABLE,
                 "Line " + line + " of ledger " + path + " " + why
                         + ", so the spent budget is unknown. Restore it from a backup that is not older than the"
-                        + " last run.",
-                null);
+                        + " last run.");
     }
 
-    private static LedgerException unusable(Path path, IOException why) {
-        return new LedgerException(
+    private static CodedException unusable(Path path, IOException why) {
+        return new CodedException(
                 ErrorCode.LEDGER_UNUSABLE,
                 "Ledger " + path + " cannot be read or written (" + FileErrors.reason(why)
                         + "), so private training cannot continue. Free space, or fix the folder's permissions.",

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.asyndgan.base.CodedException;
 
 /**
  * The totals of a ledger's entries.
@@ -35,7 +36,7 @@ public final class LedgerState {
     /**
      * Reads a folder's ledger, which another process may be writing to.
      *
-     * @throws LedgerException ADG-422 if the ledger is missing or was modified
+     * @throws CodedException ADG-422 if the ledger is missing or was modified
      */
     public static LedgerState read(Path folder) {
         LedgerState state = new LedgerState();

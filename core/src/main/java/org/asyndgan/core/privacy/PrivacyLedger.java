@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 
 /**
@@ -43,7 +44,7 @@ public final class PrivacyLedger implements AutoCloseable {
      *
      * @param unit the unit of privacy, {@code image} or {@code patient}
      * @param secret the source of the noise
-     * @throws LedgerException ADG-422 if the ledger is unusable, was modified, has another unit or is a copy
+     * @throws CodedException ADG-422 if the ledger is unusable, was modified, has another unit or is a copy
      */
     public static PrivacyLedger open(Path folder, String unit, KeyedRandom secret, InstantSource clock) {
         List<LedgerEntry> entries = new ArrayList<>();
@@ -54,7 +55,7 @@ public final class PrivacyLedger implements AutoCloseable {
             PrivacyLedger ledger = new PrivacyLedger(file, state, secret, clock);
             ledger.take(unit);
             return ledger;
-        } catch (LedgerException e) {
+        } catch (CodedException e) {
             file.close();
             throw e;
         }
@@ -63,7 +64,7 @@ public final class PrivacyLedger implements AutoCloseable {
     /**
      * Accepts a copied or restored ledger as the original. Use it only if the original is lost.
      *
-     * @throws LedgerException ADG-422 if the ledger is unusable or was modified
+     * @throws CodedException ADG-422 if the ledger is unusable or was modified
      */
     public static void adopt(Path folder) {
         try (LedgerFile file = LedgerFile.open(folder, new ArrayList<>())) {
@@ -76,21 +77,19 @@ public final class PrivacyLedger implements AutoCloseable {
         if (state.unit().isEmpty()) {
             add(new LedgerEntry.Begun(unit));
         } else if (!state.unit().equals(unit)) {
-            throw new LedgerException(
+            throw new CodedException(
                     ErrorCode.LEDGER_UNUSABLE,
                     "Ledger " + file.path() + " counts by " + state.unit() + " and cannot switch to " + unit
                             + ": budgets of different units cannot be added. Set"
-                            + " asyndgan.site.privacy-unit=" + state.unit() + ".",
-                    null);
+                            + " asyndgan.site.privacy-unit=" + state.unit() + ".");
         }
         String place = file.place();
         if (state.place().filter(before -> !before.equals(place)).isPresent()) {
-            throw new LedgerException(
+            throw new CodedException(
                     ErrorCode.LEDGER_UNUSABLE,
                     "Ledger " + file.path() + " is a copy, or was restored from a backup: it may lack later charges"
                             + " of the original. Use the original. If it is permanently lost and this copy is not"
-                            + " older than the last run, run ./asyndgan privacy ledger --adopt.",
-                    null);
+                            + " older than the last run, run ./asyndgan privacy ledger --adopt.");
         }
         if (!place.isEmpty() && !state.place().equals(Optional.of(place))) {
             add(new LedgerEntry.Placed(place));
@@ -145,7 +144,7 @@ public final class PrivacyLedger implements AutoCloseable {
      *
      * @param history history of the last of these steps
      * @param steps steps taken up to the snapshot; a power failure may lose a step's entry, but never its charge
-     * @throws LedgerException ADG-421 if a step was not charged, which means that the ledger is older than the snapshot
+     * @throws CodedException ADG-421 if a step was not charged, which means that the ledger is older than the snapshot
      */
     public void requireCharged(String run, byte[] history, long steps) {
         if (state.stepsOf(run) < steps) {
@@ -157,7 +156,7 @@ public final class PrivacyLedger implements AutoCloseable {
     /**
      * Checks that an answered step was charged.
      *
-     * @throws LedgerException ADG-421 if it was not, because the ledger is outdated or the step has changed
+     * @throws CodedException ADG-421 if it was not, because the ledger is outdated or the step has changed
      */
     public void requireCharged(byte[] history) {
         String mark = mark(history);
@@ -171,14 +170,13 @@ public final class PrivacyLedger implements AutoCloseable {
         add(new LedgerEntry.Drew(mark));
     }
 
-    private LedgerException behind() {
-        return new LedgerException(
+    private CodedException behind() {
+        return new CodedException(
                 ErrorCode.LEDGER_OUTDATED,
                 "Ledger " + file.path() + " is missing a step that this site has answered: it is older than the"
                         + " answers, or the images, settings or noise secret have changed. Restore the"
                         + " ledger and secret as they were at the last answer. If that is not possible, join a new"
-                        + " run with an empty state folder, and treat this run's privacy loss as unknown.",
-                null);
+                        + " run with an empty state folder, and treat this run's privacy loss as unknown.");
     }
 
     private String mark(byte[] history) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.asyndgan.base.CodedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,7 +93,7 @@ class PrivacyLedgerTest {
                             ledger.requireCharged(history(step));
                         }
                     })
-                    .isInstanceOf(LedgerException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageContaining("is missing a step")
                     .hasMessageEndingWith("(ADG-421)");
         }
@@ -117,10 +118,10 @@ class PrivacyLedgerTest {
         cutTo(older);
         try (PrivacyLedger ledger = open()) {
             assertThatThrownBy(() -> ledger.requireCharged("run", history(17), 17))
-                    .isInstanceOf(LedgerException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageEndingWith("(ADG-421)");
             assertThatThrownBy(() -> ledger.requireCharged("another run", history(3), 3))
-                    .isInstanceOf(LedgerException.class);
+                    .isInstanceOf(CodedException.class);
         }
     }
 
@@ -132,7 +133,7 @@ class PrivacyLedgerTest {
         cutTo(Files.readString(file()).replace("\t16\t", "\t1\t"));
 
         assertThatThrownBy(this::open)
-                .isInstanceOf(LedgerException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith("Line 4 of ledger " + file() + " has a wrong hash");
     }
 
@@ -146,7 +147,7 @@ class PrivacyLedgerTest {
         Files.copy(file(), other.resolve("ledger.log"));
 
         assertThatThrownBy(() -> open(other))
-                .isInstanceOf(LedgerException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageContaining("is a copy, or was restored from a backup");
         PrivacyLedger.adopt(other);
         open(other).close();
@@ -156,7 +157,7 @@ class PrivacyLedgerTest {
     void servesOneProcessAtATime() {
         try (PrivacyLedger ledger = open()) {
             assertThatThrownBy(this::open)
-                    .isInstanceOf(LedgerException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageContaining("is in use by another process");
             charge(ledger, 1);
         }
@@ -191,7 +192,7 @@ class PrivacyLedgerTest {
         open().close();
 
         assertThatThrownBy(() -> PrivacyLedger.open(folder, "patient", secret(1), () -> Instant.EPOCH))
-                .isInstanceOf(LedgerException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll("patient", "privacy-unit=image");
     }
 
@@ -201,7 +202,7 @@ class PrivacyLedgerTest {
             charge(ledger, 1, 2, 3);
         }
         try (PrivacyLedger ledger = PrivacyLedger.open(folder, "image", secret(2), () -> Instant.EPOCH)) {
-            assertThatThrownBy(() -> ledger.requireCharged(history(1))).isInstanceOf(LedgerException.class);
+            assertThatThrownBy(() -> ledger.requireCharged(history(1))).isInstanceOf(CodedException.class);
             charge(ledger, 1, 2, 3);
         }
 
@@ -308,7 +309,7 @@ class PrivacyLedgerTest {
         public static void main(String[] arguments) {
             try {
                 open(Path.of(arguments[0])).close();
-            } catch (LedgerException e) {
+            } catch (CodedException e) {
                 System.exit(e.getMessage().contains("is in use by another process") ? IN_USE : 1);
             }
         }
@@ -326,7 +327,7 @@ class PrivacyLedgerTest {
                             charge(ledger, step);
                         }
                     })
-                    .isInstanceOf(LedgerException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageContaining("cannot be read or written");
             String self = Long.toString(ProcessHandle.current().pid());
             new ProcessBuilder("/usr/bin/prlimit", "--fsize=unlimited", "--pid", self)

@@ -18,16 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
-import org.asyndgan.worker.WorkerException;
 import org.slf4j.LoggerFactory;
 
 /**
  * An append-only file of JSON lines, one {@link AuditEntry} per line.
  *
  * <p>Several processes may append: each entry is one synchronous write in append mode. Every query first reads any
- * newly appended entries. Thread-safe. All methods throw {@link WorkerException} ADG-434 if the file cannot be read.
+ * newly appended entries. Thread-safe. All methods throw {@link CodedException} ADG-434 if the file cannot be read.
  */
 public final class AuditLog {
 
@@ -52,7 +52,7 @@ public final class AuditLog {
      * Opens the log that a site's worker has created in a state folder.
      *
      * @param site may be empty if the folder contains only one site's log
-     * @throws WorkerException ADG-435 unless exactly one log matches
+     * @throws CodedException ADG-435 unless exactly one log matches
      */
     public static AuditLog existing(Path state, Optional<String> site) {
         List<String> sites = sitesIn(state);
@@ -60,13 +60,12 @@ public final class AuditLog {
                 .filter(name -> site.map(name::equals).orElse(true))
                 .toList();
         if (matching.size() != 1) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.AUDIT_LOG_NOT_FOUND,
                     "The folder " + state.toAbsolutePath()
                             + (sites.isEmpty()
                                     ? " contains no audit log. Start the site's worker first, and use the same --state."
-                                    : " has the audit logs of the sites " + sites + ". Choose one with --name."),
-                    null);
+                                    : " has the audit logs of the sites " + sites + ". Choose one with --name."));
         }
         return new AuditLog(state, matching.get(0));
     }
@@ -92,7 +91,7 @@ public final class AuditLog {
     /**
      * Appends an entry and returns once it is on disk.
      *
-     * @throws WorkerException ADG-434 if it cannot be written; it then has no effect
+     * @throws CodedException ADG-434 if it cannot be written; it then has no effect
      */
     public synchronized void append(AuditEntry entry) {
         refresh();
@@ -117,7 +116,7 @@ public final class AuditLog {
         try {
             append(entry);
             return true;
-        } catch (WorkerException e) {
+        } catch (CodedException e) {
             LoggerFactory.getLogger(AuditLog.class)
                     .warn("Not saved, and lost on restart: entry={} because={}", entry, e.getMessage());
             entries.add(entry);
@@ -188,8 +187,8 @@ public final class AuditLog {
         }
     }
 
-    private static WorkerException unusable(Path path, String verb, IOException cause) {
-        return new WorkerException(
+    private static CodedException unusable(Path path, String verb, IOException cause) {
+        return new CodedException(
                 ErrorCode.AUDIT_LOG_UNUSABLE,
                 "The audit log at " + path + " cannot be " + verb + ": " + FileErrors.reason(cause)
                         + ". Run the command as the same user as the site's worker, and check the free disk space.",

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.worker.WorkerException;
 
 /**
  * Approvals and pauses of a site, read from its audit log and written to it. Thread-safe.
@@ -34,23 +34,21 @@ public record SiteDecisions(AuditLog log) {
      * Approves a run under the terms of its latest review.
      *
      * @param sha256 hash of the run file that the person has read
-     * @throws WorkerException ADG-436 if no run has this name or the latest one has a different hash, ADG-437
+     * @throws CodedException ADG-436 if no run has this name or the latest one has a different hash, ADG-437
      *     if the site cannot join it, ADG-434 if the log cannot be written
      */
     public void approve(String run, String sha256, String by) {
         AuditEntry seen = seen(run);
         if (!seen.sha256().equalsIgnoreCase(sha256)) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.RUN_NOT_SEEN,
                     "The run file of " + run + " does not have the SHA-256 " + sha256
-                            + ". Read it again with `asyndgan runs" + " show " + run + "`, and pass the full hash.",
-                    null);
+                            + ". Read it again with `asyndgan runs" + " show " + run + "`, and pass the full hash.");
         }
         if (seen.details().isEmpty()) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.RUN_NOT_APPROVABLE,
-                    "Run " + run + " cannot be approved, because the site cannot join it: " + seen.text(),
-                    null);
+                    "Run " + run + " cannot be approved, because the site cannot join it: " + seen.text());
         }
         log.append(AuditEntry.of(AuditEvent.APPROVED, by, "")
                 .about(run, seen.sha256())
@@ -61,7 +59,7 @@ public record SiteDecisions(AuditLog log) {
      * Declines a run, or withdraws its approval.
      *
      * @param note a comment, which is never published
-     * @throws WorkerException ADG-436 if the site has seen no such run, ADG-434 if the log cannot be written
+     * @throws CodedException ADG-436 if the site has seen no such run, ADG-434 if the log cannot be written
      */
     public void decline(String run, String by, String note) {
         log.append(AuditEntry.of(AuditEvent.DECLINED, by, note)
@@ -71,12 +69,11 @@ public record SiteDecisions(AuditLog log) {
     private AuditEntry seen(String run) {
         return log.latest(
                         entry -> entry.type() == AuditEvent.SEEN && entry.run().equals(run))
-                .orElseThrow(() -> new WorkerException(
+                .orElseThrow(() -> new CodedException(
                         ErrorCode.RUN_NOT_SEEN,
                         "The site has not seen run " + run + "; known runs are "
                                 + reviews().stream().map(RunReview::run).toList()
-                                + ". A run appears once the centre has opened it and the site's worker is running.",
-                        null));
+                                + ". A run appears once the centre has opened it and the site's worker is running."));
     }
 
     /** Whether a person's latest decision on this run file is to decline it. */

@@ -1,6 +1,7 @@
 package org.asyndgan.discriminator.worker;
 
 import java.nio.file.Path;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
@@ -28,7 +29,7 @@ public final class DiscriminatorWorker {
      * @param arguments the worker's arguments; their run flags are applied to the defaults to define the run
      * @param folder must be missing or empty
      * @return a summary for the person who approves runs
-     * @throws WorkerException ADG-424 if the folder is not empty or cannot be written
+     * @throws CodedException ADG-424 if the folder is not empty or cannot be written
      */
     public static String dryRun(WorkerArguments arguments, Path folder) {
         return Settings.withBean(KIND, arguments, DryRun.class, dryRun -> dryRun.write(folder.toAbsolutePath()));

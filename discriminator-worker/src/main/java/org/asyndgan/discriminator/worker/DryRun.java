@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.privacy.LedgerState;
@@ -35,7 +36,6 @@ import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.imaging.dataset.LabelFile;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
-import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.page.Drawing;
 import org.asyndgan.worker.setting.EngineProperties;
 import org.asyndgan.worker.setting.SettingsLine;
@@ -174,7 +174,7 @@ final class DryRun {
             policy.check(run);
             policy.checkPatients(images.patientCount());
             return "The run is within the site's policy.";
-        } catch (WorkerException e) {
+        } catch (CodedException e) {
             return "The site would decline the run. " + e.getMessage();
         }
     }
@@ -270,8 +270,8 @@ final class DryRun {
         return value instanceof Instant ? value.toString() : value;
     }
 
-    private static WorkerException unusable(Path folder, String why, IOException cause) {
-        return new WorkerException(
+    private static CodedException unusable(Path folder, String why, IOException cause) {
+        return new CodedException(
                 ErrorCode.DRY_RUN_FOLDER,
                 "Folder " + folder + " of the dry run " + why + ". Specify another with --dry-run.",
                 cause);

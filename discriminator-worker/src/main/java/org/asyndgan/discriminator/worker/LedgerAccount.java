@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.worker;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.privacy.LedgerState;
@@ -14,7 +15,6 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.InputHashChain;
 import org.asyndgan.core.site.PrivacyAccount;
-import org.asyndgan.worker.WorkerException;
 
 /** Charges one run's steps to the site's privacy ledger, which spans all runs. */
 final class LedgerAccount implements PrivacyAccount, AutoCloseable {
@@ -45,7 +45,7 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
      *
      * <p>It plans for all steps even in async mode, because a site cannot know what share of them it will answer.
      *
-     * @throws WorkerException ADG-425 if too little budget remains
+     * @throws CodedException ADG-425 if too little budget remains
      */
     static DpSgdSettings plan(SiteProperties properties, SiteImages images, LedgerState book) {
         RunSettings run = images.run();
@@ -71,12 +71,11 @@ final class LedgerAccount implements PrivacyAccount, AutoCloseable {
         return unspent.withNoise(noise);
     }
 
-    static WorkerException spent(PrivacyStatement statement) {
-        return new WorkerException(
+    static CodedException spent(PrivacyStatement statement) {
+        return new CodedException(
                 ErrorCode.BUDGET_SPENT,
                 "The site's remaining privacy budget is too small: " + statement.description()
-                        + ". To take part again, restart the site with a larger --privacy-epsilon.",
-                null);
+                        + ". To take part again, restart the site with a larger --privacy-epsilon.");
     }
 
     LedgerState state() {

@@ -18,7 +18,6 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.imaging.volume.SliceCache;
 import org.asyndgan.worker.MemoryCheck;
-import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;
@@ -106,17 +105,16 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
      */
     static CodedException withoutFileNames(SiteProperties properties, RuntimeException error) {
         boolean isSafe = error instanceof SettingsException
-                || error instanceof WorkerException
+                || error instanceof CodedException
                 || !Files.isDirectory(Path.of(properties.data()));
         if (isSafe && error instanceof CodedException coded) {
             return coded;
         }
-        return new WorkerException(
+        return new CodedException(
                 CodedException.in(error).map(CodedException::code).orElse(ErrorCode.RUN_UNSUITABLE),
                 "The files in " + properties.data()
                         + " cannot be used, or do not fit the run. Logs omit patient file names. For details, run"
-                        + " `asyndgan inspect`, or `asyndgan site --dry-run` with the run file.",
-                null);
+                        + " `asyndgan inspect`, or `asyndgan site --dry-run` with the run file.");
     }
 
     /** Returns the number of patients. If any patient id is missing, each image counts as one patient. */

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
-import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.setting.Settings;
 
 /**
@@ -90,10 +90,9 @@ final class SitePolicy {
             violations.add("the site's run flags contradict its other settings");
         }
         if (!violations.isEmpty()) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.OUTSIDE_POLICY,
-                    "The run is outside the site's policy: " + String.join("; ", violations) + ".",
-                    null);
+                    "The run is outside the site's policy: " + String.join("; ", violations) + ".");
         }
     }
 
@@ -110,10 +109,9 @@ final class SitePolicy {
      */
     void checkPatients(long patients) {
         if (approval() != Approval.DANGEROUSLY_UNCHECKED && patients < properties.minPatients()) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.TOO_FEW_PATIENTS,
-                    "The site has fewer patients than its policy requires (--min-patients).",
-                    null);
+                    "The site has fewer patients than its policy requires (--min-patients).");
         }
     }
 

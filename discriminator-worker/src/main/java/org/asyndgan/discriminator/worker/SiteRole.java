@@ -36,7 +36,6 @@ import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.RunContext;
 import org.asyndgan.worker.RunSelector;
 import org.asyndgan.worker.RunTask;
-import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.WorkerRole;
 import org.asyndgan.worker.setting.EffectiveSettings;
 import org.asyndgan.worker.setting.SettingsLine;
@@ -141,7 +140,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         } catch (CodedException | IllegalArgumentException e) {
             CodedException error = e instanceof CodedException coded
                     ? coded
-                    : new WorkerException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
+                    : new CodedException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
             Participation participation =
                     switch (error.code()) {
                         case BUDGET_SPENT -> Participation.BUDGET_SPENT;

@@ -24,7 +24,6 @@ import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.worker.RunSelector;
-import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,8 +132,8 @@ final class SiteRuns implements RunSelector {
                 announce(run, run.target);
             }
             if (onlyRun.isPresent() && run.review instanceof Refusal refusal) {
-                throw new WorkerException(
-                        ErrorCode.RUN_MISMATCH, "Cannot join run " + settings.name() + ". " + refusal.message(), null);
+                throw new CodedException(
+                        ErrorCode.RUN_MISMATCH, "Cannot join run " + settings.name() + ". " + refusal.message());
             }
         }
         return selected;

@@ -8,10 +8,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.worker.WorkerException;
 
 /**
  * 32 random bytes in a file that only its owner may read.
@@ -79,8 +79,8 @@ public final class SiteSecret {
         }
     }
 
-    private static WorkerException unusable(Path file, String why, Exception cause) {
-        return new WorkerException(
+    private static CodedException unusable(Path file, String why, Exception cause) {
+        return new CodedException(
                 ErrorCode.SECRET_UNUSABLE,
                 "The secret " + file + " cannot be used: " + why + ". Check the folder's permissions, or restore"
                         + " it from a"

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.asyndgan.worker.WorkerException;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +50,7 @@ class DryRunTest {
         Files.writeString(there.resolve("older.png"), "");
 
         assertThatThrownBy(() -> run(Map.of()))
-                .isInstanceOf(WorkerException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll(there.toString(), "not empty", "--dry-run", "ADG-424");
     }
 
@@ -59,7 +59,7 @@ class DryRunTest {
         Files.writeString(folder.resolve("leaves"), "in the way");
 
         assertThatThrownBy(() -> run(Map.of()))
-                .isInstanceOf(WorkerException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith("Folder " + folder.resolve("leaves") + " of the dry run cannot be written: ")
                 .hasMessageContainingAll("--dry-run", "ADG-424");
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
@@ -20,7 +21,6 @@ import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
-import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,7 +136,7 @@ class SiteRunsTest implements SiteRuns.Site {
         SiteRuns runs = joined(OLD);
         published.clear();
 
-        runs.giveUp(OLD, new WorkerException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images.", null));
+        runs.giveUp(OLD, new CodedException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images."));
         runs.deactivate();
         runs.reconnected();
 

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.BatchId;
@@ -20,7 +21,6 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.discriminator.page.SiteView;
-import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.telemetry.Meters;
 import org.asyndgan.worker.telemetry.Telemetry;
 import org.asyndgan.worker.telemetry.WorkerHealth;
@@ -58,8 +58,7 @@ class SiteTelemetryTest {
     @Test
     void publishesNoPathOfTheSite() {
         telemetry(false).snapshotFailed(6, "/srv/ward-3 is full");
-        telemetry(false)
-                .retired(new WorkerException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images.", null));
+        telemetry(false).retired(new CodedException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images."));
 
         assertThat(events.toString()).contains("snapshotFailed", "ADG-306").doesNotContain("ward-3");
     }

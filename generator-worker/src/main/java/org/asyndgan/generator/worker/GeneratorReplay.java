@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
@@ -19,7 +20,6 @@ import org.asyndgan.transport.link.JournalReader;
 import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.InitialWeights;
-import org.asyndgan.worker.WorkerException;
 import org.asyndgan.worker.setting.EngineProperties;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.WorkerArguments;
@@ -44,7 +44,7 @@ public final class GeneratorReplay {
      * @param initialWeights the run's initial weights file; null if it had none or the state folder has a copy
      * @param fromSnapshot whether to start from the oldest snapshot in the state folder instead of step 0
      * @param lines receives the report
-     * @throws WorkerException ADG-320 if the weights differ, ADG-324 if a snapshot is from a different engine
+     * @throws CodedException ADG-320 if the weights differ, ADG-324 if a snapshot is from a different engine
      */
     public static void run(
             WorkerArguments arguments, String initialWeights, boolean fromSnapshot, Consumer<String> lines) {
@@ -76,13 +76,12 @@ public final class GeneratorReplay {
     private static void requireSameEngine(TrainingIdentity training) {
         String original = training.entries().get(TrainingIdentity.ENGINE);
         if (!Engine.fingerprint().equals(original)) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.REPLAY_ENGINE_MISMATCH,
                     "Run " + training.run().name() + " was trained with " + original + ", but this replay uses "
                             + Engine.fingerprint()
                             + ", which rounds differently. Use the same --engine and number of threads as the original"
-                            + " run, on the same type of machine.",
-                    null);
+                            + " run, on the same type of machine.");
         }
     }
 
@@ -100,13 +99,12 @@ public final class GeneratorReplay {
                 result.replayed(),
                 result.parted().map(step -> "diverged at step " + step).orElse("equal at every step")));
         result.parted().ifPresent(step -> {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.REPLAY_DIFFERS,
                     "The replay of run " + run + " diverged from the journal at step " + step
                             + ". Use the same "
                             + (step == 0 ? "--initial-weights" : "version, machine type and --threads")
-                            + " as the original run.",
-                    null);
+                            + " as the original run.");
         });
     }
 }

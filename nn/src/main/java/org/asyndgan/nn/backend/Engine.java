@@ -62,7 +62,7 @@ public final class Engine {
     }
 
     private static CodedException refused(String why) {
-        return new CodedException(ErrorCode.UNKNOWN_ENGINE, why, null);
+        return new CodedException(ErrorCode.UNKNOWN_ENGINE, why);
     }
 
     /** ND4J has no device option: it uses CUDA automatically if its CUDA build is on the class path. */

@@ -148,7 +148,7 @@ public final class NativeLibrary {
                 Optional<String> error =
                         deviceError(ops.getDeviceName(device), ops.getDeviceMajor(device), ops.getDeviceMinor(device));
                 if (error.isPresent()) {
-                    throw new CodedException(ErrorCode.GPU_UNSUPPORTED, error.get(), null);
+                    throw new CodedException(ErrorCode.GPU_UNSUPPORTED, error.get());
                 }
             }
         }

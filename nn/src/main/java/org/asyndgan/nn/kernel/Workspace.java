@@ -64,8 +64,7 @@ public final class Workspace implements AutoCloseable {
             throw new CodedException(
                     ErrorCode.NETWORK_TOO_LARGE,
                     "A network needs an array of " + (long) elements + " elements, over the limit of "
-                            + Integer.MAX_VALUE + "; use smaller batches, images or networks.",
-                    null);
+                            + Integer.MAX_VALUE + "; use smaller batches, images or networks.");
         }
         return (int) elements;
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.checkpoint.NetworkFile;
@@ -27,7 +28,6 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.worker.InitialWeights;
 import org.asyndgan.worker.RunTask;
-import org.asyndgan.worker.WorkerException;
 
 /**
  * Collects a run's synthetic data set, then trains and evaluates U-Nets sequentially, one step per poll.
@@ -152,7 +152,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                 score.writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
             }
         } catch (IOException e) {
-            throw new WorkerException(
+            throw new CodedException(
                     ErrorCode.TRAINER_RESULT_NOT_WRITTEN,
                     "The training result cannot be written to " + state + " (" + FileErrors.reason(e)
                             + "). Free up disk space or fix the folder's permissions, then restart the trainer.",
