@@ -10,5 +10,5 @@ case $code in
     *) exit $code ;;
 esac
 sleep 2147483647 &
-echo "The worker exited with code $code. Upgrade the release or delete the pod to start it again."
+echo "The worker stopped with exit code $code. Upgrade the release or delete the pod to start it again."
 wait $!
