@@ -60,10 +60,11 @@ class ComposeStackIT {
     private static final Pattern NAME = Pattern.compile("\\basyndgan_[a-z_0-9]+");
 
     /** Counters that exist only after an error. */
-    private static final Set<String> ERROR_COUNTERS = Set.of(
+    private static final Set<String> ERROR_METRICS = Set.of(
             "asyndgan_generator_drops_total",
             "asyndgan_generator_refused_total",
             "asyndgan_generator_snapshot_failures_total",
+            "asyndgan_generator_stalled",
             "asyndgan_site_refused_total",
             "asyndgan_site_snapshot_failures_total");
 
@@ -141,7 +142,7 @@ class ComposeStackIT {
 
         up("generator", "segmenter");
         awaitEnd("generator", "segmenter");
-        assertThat(log("generator")).contains("Finished step=" + STEPS).doesNotContain("Stepped", "Released");
+        assertThat(log("generator")).contains("Finished step=" + STEPS).doesNotContain("Stepped", "Published");
         assertThat(scores()).isEqualTo(score);
     }
 
@@ -171,7 +172,7 @@ class ComposeStackIT {
         Set<String> shown = new TreeSet<>();
         queries.forEach(query -> addNames(query, shown));
         addNames(Files.readString(INFRA.resolve("prometheus/rules.yml")), shown);
-        shown.removeAll(ERROR_COUNTERS);
+        shown.removeAll(ERROR_METRICS);
         // This stack has no certificates.
         shown.remove("asyndgan_certificate_left_days");
         assertThat(scraped).containsAll(shown);
