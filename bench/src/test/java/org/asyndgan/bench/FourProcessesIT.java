@@ -100,6 +100,6 @@ class FourProcessesIT {
         assertThat(attendance.get("site-west", "/prometheus")).contains("asyndgan_site_answers_total{site=\"west\"");
         attendance.until(
                 "the trainer's wait",
-                () -> attendance.get(ManagedWorkers.SEGMENTER, "/health").contains("release"));
+                () -> attendance.get(ManagedWorkers.SEGMENTER, "/health").contains("synthetic data set"));
     }
 }
