@@ -104,10 +104,10 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
      * readers contain file names and patient ids, so only the error code is kept.
      */
     static CodedException withoutFileNames(SiteProperties properties, RuntimeException error) {
-        boolean isSafe = error instanceof SettingsException
-                || error instanceof CodedException
-                || !Files.isDirectory(Path.of(properties.data()));
-        if (isSafe && error instanceof CodedException coded) {
+        if (error instanceof CodedException coded
+                && (coded instanceof SettingsException
+                        || coded.code() == ErrorCode.OUT_OF_MEMORY
+                        || !Files.isDirectory(Path.of(properties.data())))) {
             return coded;
         }
         return new CodedException(
