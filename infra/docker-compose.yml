@@ -129,7 +129,7 @@ services:
       - --sites=cytology,fluorescence-a,fluorescence-b,tissue
       - --steps=${STEPS:-800}
       - --segmentation-steps=${SEGMENTATION_STEPS:-1000}
-      - --image-channels=3
+      - --image-channels=R,G,B
       - --discriminator-kind=segmenting_patch
       # Sites on one machine are equally fast. Omit this flag for remote sites.
       - --mode=sync

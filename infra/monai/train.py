@@ -1,4 +1,4 @@
-"""Trains a small MONAI U-Net on four fifths of a synthetic data set and prints its Dice on the rest.
+"""Trains a small MONAI U-Net on four fifths of a synthetic data set of pictures and prints its Dice on the rest.
 
     micromamba create -y -p monai -c conda-forge monai pytorch-cpu pillow
     micromamba run -p monai python infra/monai/train.py runs/demo/synthetic
@@ -21,8 +21,11 @@ STEPS = 60
 folder = Path(sys.argv[1])
 dataset = json.loads((folder / "dataset.json").read_text())
 classes, ending = len(dataset["labels"]), dataset["file_ending"]
+if ending != ".png" or "regions_class_order" in dataset:
+    sys.exit("This example reads pictures with plain classes. For volumes or regions, use nnU-Net.")
+# A case has one file per channel, or one RGB file.
 cases = [
-    {"image": folder / "imagesTr" / f"{label.name.removesuffix(ending)}_0000{ending}", "label": label}
+    {"image": sorted((folder / "imagesTr").glob(f"{label.stem}_000?{ending}")), "label": label}
     for label in sorted((folder / "labelsTr").glob("*" + ending))
 ]
 assert len(cases) == dataset["numTraining"]

@@ -11,6 +11,8 @@ flags:
   threads: 2
   # A site joins a run only after someone approves it (docs/hospital.md). To approve all runs within its policy instead:
   # approval: automatic
+  # To keep body masks, which show each patient's outline, at the site:
+  # withhold-body: true
 # Required for site and segment: the claim with the real images, and the folder in it. It is mounted read-only.
 data: {claim: "", folder: ""}
 # The worker's user and group id. It must be allowed to read the images.

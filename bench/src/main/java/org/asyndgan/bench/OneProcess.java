@@ -9,7 +9,6 @@ import org.asyndgan.base.FolderTree;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.experiment.InProcessTraining;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.nn.backend.Engine;
@@ -35,8 +34,7 @@ public class OneProcess {
         chosen.writeSites(folder);
         try (Stream<Path> folders = Files.list(folder)) {
             List<SiteDataset> datasets = folders.sorted()
-                    .map(site -> SiteDataset.load(
-                            SiteFolder.open(site), new ClassTable(run.image().labels()), run.dataset()))
+                    .map(site -> SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset()))
                     .toList();
             training = new InProcessTraining(run, datasets);
         } finally {

@@ -56,6 +56,7 @@ class PrivateSiteIT {
         assertThat(book.unnamed()).isLessThanOrEqualTo(16);
         StringWriter out = new StringWriter();
         Asyndgan.commandLine().setOut(new PrintWriter(out, true)).execute("privacy", "ledger", ledger.toString());
-        assertThat(out.toString()).contains("by image").containsPattern("killed +[\\d.]+ +0\\.25\\d* +" + book.steps());
+        // Batches of 2 out of the 7 training images.
+        assertThat(out.toString()).contains("by image").containsPattern("killed +[\\d.]+ +0\\.2857 +" + book.steps());
     }
 }

@@ -26,7 +26,6 @@ import org.asyndgan.experiment.audit.AuditedSite;
 import org.asyndgan.experiment.audit.PrivacyAudit;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.nn.network.Network;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -80,8 +79,7 @@ public final class AuditCommand implements Runnable {
         for (SiteFolder site : data.sites()) {
             SiteDataset images = data.load(site, folder.run());
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                PrivacyAudit audit =
-                        attack(folder, images, site.patientOfEach(Split.TRAIN), run -> data.load(site, run));
+                PrivacyAudit audit = attack(folder, images, images.patients(), run -> data.load(site, run));
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
                 out.println(audit.otherTable().markdown());

@@ -4,17 +4,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.command.report.CombinedFolder;
 import org.asyndgan.command.report.SyntheticFolder;
 import org.asyndgan.command.run.PublishedSamples;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.log.LinkSettings;
@@ -22,6 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code asyndgan dataset}: writes a federation's synthetic data set to files. */
@@ -31,10 +35,14 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Writes a run's synthetic images and masks as an nnU-Net v2 data set, with a data card.",
-            "demo and train do this automatically, in runs/RUN/synthetic."
+            "demo and train do this automatically, in runs/RUN/synthetic.",
+            "With --own, a hospital's real cases are added, converted to the form of the synthetic ones."
         },
         footerHeading = "%nExample:%n",
-        footer = "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic")
+        footer = {
+            "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic",
+            "  ./asyndgan dataset --from synthetic --own /data/mercy --out combined"
+        })
 public final class DatasetCommand implements Callable<Integer> {
 
     @Spec
@@ -58,26 +66,58 @@ public final class DatasetCommand implements Callable<Integer> {
             description = "The trainer's score.json, for the data card; by default the one in state/RUN/segmenter.")
     private Path scores;
 
+    @Option(names = "--own", paramLabel = "DIR", description = "Adds the real cases of this site or folder of sites.")
+    private Path own;
+
+    @Option(
+            names = "--from",
+            paramLabel = "DIR",
+            description = "With --own, an existing synthetic data set; by default it is downloaded to OUT-synthetic.")
+    private Path from;
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
     @Override
     public Integer call() {
         LogFile.anywhere();
-        SyntheticFolder folder = new SyntheticFolder(out.toAbsolutePath().normalize());
+        Path target = out.toAbsolutePath().normalize();
+        if (own == null) {
+            if (from != null || !labels.rules().isEmpty()) {
+                throw new ParameterException(spec.commandLine(), "--from and --label-map need --own");
+            }
+            download(target);
+            return 0;
+        }
+        DatasetFolder sites = DatasetFolder.open(own).with(labels.mapping());
+        SyntheticFolder synthetic = from != null
+                ? new SyntheticFolder(from)
+                : download(target.resolveSibling(target.getFileName() + "-synthetic"));
+        new CombinedFolder(synthetic).write(sites, target).forEach(this::print);
+        return 0;
+    }
+
+    private SyntheticFolder download(Path target) {
+        SyntheticFolder folder = new SyntheticFolder(target);
         LinkSettings link = cluster.link(kit);
         RunSettings run;
         try (RunCatalog runs = new RunCatalog(link)) {
             run = runs.require(name).settings();
         }
-        List<SyntheticSample> samples = PublishedSamples.read(link, run);
-        if (folder.exists()) {
-            folder.requireWrittenFrom(samples, run.name());
-            print(folder.path() + " already contains the data set of run " + run.name() + "; nothing was changed.");
-            return 0;
+        List<UNetScore> known = scores(run);
+        try (SampleFile samples =
+                PublishedSamples.read(link, run, Objects.requireNonNullElse(target.getParent(), target))) {
+            if (folder.exists()) {
+                folder.requireWrittenFrom(samples, run);
+                print(target + " already contains the data set of run " + run.name() + "; nothing was changed.");
+            } else {
+                folder.write(samples, run, known);
+                print(samples.expected() + " synthetic images with their masks are in " + target
+                        + "; to train nnU-Net on them:");
+                print(folder.nnUNet(run));
+            }
         }
-        folder.write(samples, run.name(), scores(run), List.of());
-        print(samples.size() + " synthetic images with their masks are in " + folder.path()
-                + "; to train nnU-Net on them:");
-        print(folder.nnUNet(run.name()));
-        return 0;
+        return folder;
     }
 
     private List<UNetScore> scores(RunSettings run) {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.command.plan.DataSettings;
 import org.asyndgan.command.plan.RunForecast;
 import org.asyndgan.command.plan.StepTimes;
 import org.asyndgan.command.progress.LogFile;
@@ -21,7 +22,6 @@ import org.asyndgan.experiment.TrainingSet;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
-import org.asyndgan.imaging.volume.SliceCache;
 import org.asyndgan.nn.backend.Engine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,7 +77,7 @@ public final class ExperimentCommand implements Runnable {
             description = "Sites to train on (default: all with training data).")
     private List<String> sites = List.of();
 
-    @Option(names = "--tuning", description = "Evaluates on every fifth training patient, not on the test set.")
+    @Option(names = "--tuning", description = "Evaluates on a fifth of the training patients, not on the test set.")
     private boolean tuning;
 
     @Option(names = "--target", paramLabel = "N", split = ",", description = "Labels to score; default: all but 0.")
@@ -110,7 +110,7 @@ public final class ExperimentCommand implements Runnable {
 
     @Mixin
     private final RunFlags flags = new RunFlags(DEFAULTS, "name", "mode", "quorum", "deadline", "maxStaleness")
-            .showing("from the data", "image.channels", "image.labels")
+            .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new))
             .showing("true if each image is seen at least 40 times", AUGMENTED);
 
     @Override
@@ -136,19 +136,20 @@ public final class ExperimentCommand implements Runnable {
             ScoreTable scores = experiment.run(sets, screen);
             screen.stage("Done: " + out.resolve("report.html"));
             scores.table().markdown().lines().forEach(screen::note);
+            if (scores.scores().get(0).score().classes().size() > 1) {
+                scores.byClass().markdown().lines().forEach(screen::note);
+            }
         }
     }
 
     /** Derives labels, channels and discriminator augmentation from the data, unless the user set them. */
     private ExperimentSettings settings(RunSettings given, Screen screen) {
-        Path slices = SliceCache.of(
-                data, out.resolve("slices"), report -> report.lines().forEach(screen::note));
-        DatasetFolder all = DatasetFolder.open(slices).with(labels.mapping());
+        DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
         DatasetFolder files = tuning ? all.forTuning() : all;
         DatasetSummary summary = DatasetSummary.of(files);
-        RunSettings run = withDefault(given, "image.labels", summary.classes().values());
-        run = withDefault(run, "image.channels", summary.channels());
-        var settings = new ExperimentSettings(run, files, sites, target, minObjectSize, maskSource, epsilon);
+        RunSettings run = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
+        screen.note(DataSettings.describe(run));
+        var settings = new ExperimentSettings(run, files, summary, sites, target, minObjectSize, maskSource, epsilon);
         screen.show(Inspection.of(files, summary), warnings.areIgnored());
         double timesSeen =
                 (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realSamples();

@@ -1,32 +1,31 @@
 package org.asyndgan.command;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.command.progress.LogFile;
-import org.asyndgan.imaging.volume.ImportSettings;
-import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.imaging.volume.VolumeImport;
+import org.asyndgan.imaging.dataset.SiteImport;
+import org.asyndgan.imaging.hdf5.Hdf5Import;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan import}: converts volumes and HDF5 files to a site folder of slices. */
+/** {@code asyndgan import}: converts an HDF5 file or a folder of volumes to a plain site folder. */
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Converts NIfTI volumes, DICOM series or the paper's HDF5 files to 2D slices for one site. A manifest"
-                    + " records the patients, so that no patient is in both the training and the test set.",
-            "The input folder contains images/PATIENT.nii.gz or a DICOM series images/PATIENT/, and a matching labels/"
-                    + " folder. Patient names and ids inside DICOM files are never read.",
-            "Labels are aligned with images in patient coordinates. Skipped files are listed. See docs/data.md."
+            "Converts one of the paper's HDF5 files to a site folder of slices, or a folder of volumes to a site folder"
+                    + " of NIfTI files. A manifest records the patients and the split.",
+            "Only HDF5 files need this: all commands read volumes directly. See docs/data.md."
         },
         footerHeading = "%nExample:%n",
         footer = {
-            "  ./asyndgan import --from /data/brats --site ours --out /data/brain --outline",
+            "  ./asyndgan import --from brats.h5 --site ours --out /data/brain",
             "  ./asyndgan inspect --data /data/brain"
         })
 public final class ImportCommand implements Callable<Integer> {
@@ -38,7 +37,7 @@ public final class ImportCommand implements Callable<Integer> {
             names = "--from",
             required = true,
             paramLabel = "PATH",
-            description = "Folder of volumes or series, or HDF5 file.")
+            description = "HDF5 file, or site folder of volumes.")
     private Path from;
 
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "Parent of the new site folder.")
@@ -48,32 +47,10 @@ public final class ImportCommand implements Callable<Integer> {
     private String site;
 
     @Option(
-            names = "--min-labelled",
-            paramLabel = "PIXELS",
-            description = "Skips slices with fewer labelled pixels, as in the paper (${DEFAULT-VALUE}).")
-    private int minLabelled = ImportSettings.MIN_LABELLED;
-
-    @Option(names = "--outline", description = "Labels the outline of the head as a separate class, value 255.")
-    private boolean outline;
-
-    @Option(names = "--per-slice", description = "Scales intensities per slice instead of per volume.")
-    private boolean perSlice;
-
-    @Option(
             names = "--modality",
             paramLabel = "NAME",
-            description = "Data set to read from an HDF5 brain file (${DEFAULT-VALUE}).")
-    private String modality = "t2";
-
-    @Option(
-            names = "--plane",
-            paramLabel = "NAME",
-            description = "Slicing plane: axial, coronal or sagittal. By default the acquisition plane, which must be"
-                    + " the same for all volumes.")
-    private Plane plane;
-
-    @Option(names = "--by-index", description = "Aligns labels by voxel index if neither file has patient coordinates.")
-    private boolean byIndex;
+            description = "Name or number of the only channel to keep (default: all; t2 for an HDF5 brain file).")
+    private Optional<String> modality = Optional.empty();
 
     @Option(names = "--overwrite", description = "Replaces the site folder from an earlier import.")
     private boolean overwrite;
@@ -81,11 +58,12 @@ public final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         LogFile.anywhere();
-        var settings = new ImportSettings(
-                site, minLabelled, outline, !perSlice, modality, Optional.ofNullable(plane), byIndex, overwrite);
-        new VolumeImport(settings, out).take(from).lines().forEach(line -> spec.commandLine()
-                .getOut()
-                .println(line));
+        List<String> lines = Files.isRegularFile(from)
+                ? new Hdf5Import(site, modality.orElse("t2"), out, overwrite)
+                        .take(from)
+                        .lines()
+                : new SiteImport(site, modality, out, overwrite).take(from);
+        lines.forEach(spec.commandLine().getOut()::println);
         spec.commandLine().getOut().flush();
         return 0;
     }

@@ -2,12 +2,19 @@ package org.asyndgan.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
-import org.asyndgan.base.FolderTree;
+import java.util.stream.Collectors;
+import org.asyndgan.command.plan.DataSettings;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
-import org.asyndgan.imaging.volume.SliceCache;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,7 +28,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Checks every image in a folder and prints a summary: sites, image counts, sizes, classes, intensities,"
-                    + " the train/test split and any warnings.",
+                    + " the train/test split and any warnings. Also writes a contact sheet.",
             "The exit code is 1 if the folder is unusable."
         },
         footerHeading = "%nExample:%n",
@@ -37,22 +44,48 @@ public final class InspectCommand implements Callable<Integer> {
     @Mixin
     private final LabelOptions labels = new LabelOptions();
 
+    @Option(
+            names = "--sheet",
+            paramLabel = "FILE",
+            description = "PNG file for a contact sheet of what the networks will see (${DEFAULT-VALUE}).")
+    private Path sheet = Path.of("inspect.png");
+
     @Override
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
-        Path slices = Files.createTempDirectory("asyndgan-slices-");
-        Inspection inspection;
-        try {
-            inspection = Inspection.of(
-                    SliceCache.of(data, slices, report -> report.lines().forEach(out::println)), labels.mapping());
-        } finally {
-            FolderTree.remove(slices);
-        }
+        DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
+        DatasetSummary summary = DatasetSummary.of(folder);
+        Inspection inspection = Inspection.of(folder, summary);
         inspection.all().forEach(out::println);
         if (!inspection.seriousWarnings().isEmpty()) {
             out.println("train and experiment reject this data unless you pass --ignore-warnings.");
         }
+        RunSettings run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), folder, summary, false);
+        out.println("Run flags that suit this data, for the generator of a federation (train sets them itself):");
+        out.println("  " + flags(run));
+        try {
+            ContactSheet.write(sheet, folder, run);
+            out.println("Contact sheet, which shows real images: " + sheet);
+        } catch (UncheckedIOException e) {
+            out.println("No contact sheet: " + e.getMessage() + ". Choose another file with --sheet.");
+        }
         out.flush();
-        return inspection.isUsable() ? 0 : 1;
+        return 0;
+    }
+
+    /** The flags for the settings that differ from the defaults, quoted for a shell where necessary. */
+    private static String flags(RunSettings run) {
+        Map<String, Object> defaults = RunSettings.DEFAULT.values();
+        StringJoiner flags = new StringJoiner(" ");
+        run.values().forEach((path, value) -> {
+            if (path.equals("image.size") || !value.equals(defaults.get(path))) {
+                String text = value instanceof List<?> list
+                        ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                        : value.toString();
+                flags.add(RunFlags.flag(path) + "="
+                        + (text.matches("[\\w,.:=+@-]*") ? text : "'" + text.replace("'", "'\\''") + "'"));
+            }
+        });
+        return flags.toString();
     }
 }

@@ -58,8 +58,8 @@ final class LocalOptions {
 
     static RunFlags runFlags(RunSettings defaults) {
         return new RunFlags(defaults)
-                .showing(
-                        "from the data", "image.channels", "image.labels", "image.symmetry", "discriminator.augmented");
+                .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new))
+                .showing("from the data", "discriminator.augmented");
     }
 
     /**
@@ -96,8 +96,9 @@ final class LocalOptions {
             screen.note(data.describe());
             screen.show(data.inspection(), warnings.areIgnored());
             RunSettings run = RunFlags.checked(plan.settle(requested, data, screen::note));
-            if (plan.given().contains("image.labels")) {
-                // Loading fails if the data contains a label value that the run does not define.
+            if (data.summary().images().lacksChannels()
+                    || plan.given().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
+                // Loading fails if a label value or a channel does not fit the run.
                 data.folder().sites().forEach(site -> data.load(site, run));
             }
             RunMemory memory = RunMemory.of(run, data.sites().size());

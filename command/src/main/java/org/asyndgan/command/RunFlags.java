@@ -3,6 +3,7 @@ package org.asyndgan.command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SampleAugmentation;
@@ -28,6 +30,21 @@ import picocli.CommandLine.Spec;
 public final class RunFlags {
 
     private static final List<String> PRESETS = List.of("private", "paper-brain", "paper-nuclei");
+
+    /** The settings that {@code train} and {@code experiment} derive from the data. */
+    static final List<String> FROM_DATA = Stream.of(
+                    "channels",
+                    "labels",
+                    "classNames",
+                    "regions",
+                    "plane",
+                    "spacing",
+                    "body",
+                    "sourceSize",
+                    "symmetry",
+                    "views")
+            .map(name -> "image." + name)
+            .toList();
 
     private final RunSettings defaults;
     private final Map<String, Object> shownDefaults;
@@ -103,7 +120,9 @@ public final class RunFlags {
                     "--run-file " + file + " cannot be read: " + FileErrors.reason(e) + "; pass a readable JSON file",
                     e);
         }
-        options.forEach((path, option) -> Optional.ofNullable(option.getValue()).ifPresent(v -> given.put(path, v)));
+        // A flag with an empty value clears a list.
+        options.forEach((path, option) -> Optional.ofNullable(option.getValue())
+                .ifPresent(value -> given.put(path, value.equals(List.of("")) ? List.of() : value)));
         return given;
     }
 
@@ -146,14 +165,17 @@ public final class RunFlags {
     private OptionSpec option(String path, RecordComponent setting) {
         // Boxed, so that the value is null if the flag was not given.
         Class<?> type = MethodType.methodType(setting.getType()).wrap().returnType();
+        Class<?> element = setting.getGenericType() instanceof ParameterizedType list
+                ? (Class<?>) list.getActualTypeArguments()[0]
+                : type;
         OptionSpec.Builder option = OptionSpec.builder(flag(path))
                 .type(type)
                 .arity(type == Boolean.class ? "0..1" : "1")
                 .fallbackValue("true")
-                .paramLabel(Number.class.isAssignableFrom(type) || type == List.class ? "N" : "WORD")
+                .paramLabel(Number.class.isAssignableFrom(element) ? "N" : "WORD")
                 .description(setting.getAnnotation(RunSettings.Help.class).value()
                         + (type.isEnum() ? ": ${COMPLETION-CANDIDATES}" : "")
                         + (path.equals("name") ? "." : " (" + shownDefaults.get(path) + ")."));
-        return (type == List.class ? option.auxiliaryTypes(Integer.class).splitRegex(",") : option).build();
+        return (type == List.class ? option.auxiliaryTypes(element).splitRegex(",") : option).build();
     }
 }

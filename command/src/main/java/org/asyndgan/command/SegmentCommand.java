@@ -8,9 +8,7 @@ import org.asyndgan.command.progress.Screen;
 import org.asyndgan.command.run.TrainerReport;
 import org.asyndgan.imaging.volume.UnusedFiles;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.segmentation.prediction.ImageKind;
 import org.asyndgan.segmentation.prediction.Prediction;
-import org.asyndgan.segmentation.prediction.RasterImages;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.segmentation.worker.SegmenterProperties;
 import picocli.CommandLine.Command;
@@ -43,8 +41,9 @@ public final class SegmentCommand implements Callable<Integer> {
 
     @Option(
             names = "--predict",
-            paramLabel = "DIR",
-            description = "Folder of PNG, TIFF, JPEG or NIfTI files to segment; requires --weights and --out.")
+            paramLabel = "PATH",
+            description =
+                    "A picture, a volume, a DICOM series or a folder of them to segment; requires --weights and --out.")
     private Path predict;
 
     @Option(names = "--weights", paramLabel = "FILE", description = "For --predict: a trainer's network.safetensors.")
@@ -55,6 +54,12 @@ public final class SegmentCommand implements Callable<Integer> {
 
     @Option(names = "--overwrite", description = "For --predict: replaces existing masks.")
     private boolean overwrite;
+
+    @Option(
+            names = "--keep-scale",
+            description =
+                    "For --predict: pictures have the magnification of the training pictures, whatever their size.")
+    private boolean keepScale;
 
     /** Used by {@code train}, which runs the baselines and writes the report itself. */
     @Option(names = "--score-only", hidden = true)
@@ -71,10 +76,10 @@ public final class SegmentCommand implements Callable<Integer> {
             LogFile.anywhere();
             return predict();
         }
-        if (weights != null || out != null || overwrite) {
+        if (weights != null || out != null || overwrite || keepScale) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--weights, --out and --overwrite require --predict. Add --predict DIR, or remove them to train.");
+                    "--weights, --out, --overwrite and --keep-scale require --predict. Add --predict DIR, or remove them to train.");
         }
         return SegmentationTrainer.run(
                 WorkerFlags.start(spec), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
@@ -82,9 +87,7 @@ public final class SegmentCommand implements Callable<Integer> {
 
     private int predict() {
         try (Screen screen = Screen.open()) {
-            NiftiVolumes volumes = new NiftiVolumes();
-            ImageKind kind = volumes.areIn(predict) ? volumes : new RasterImages();
-            var outcome = new Prediction(kind, predict, weights, out, overwrite).run((done, all) -> {
+            var outcome = new Prediction(predict, weights, out, overwrite, keepScale).run((done, all) -> {
                 if (done == 0) {
                     screen.stage("Segmenting " + all + " images in " + predict + " with " + Engine.describe());
                 } else {
@@ -92,8 +95,9 @@ public final class SegmentCommand implements Callable<Integer> {
                 }
             });
             screen.stage("The masks are in " + out + ", with the values " + outcome.classes());
+            outcome.warnings().forEach(warning -> screen.stage("Warning: " + warning));
             if (!outcome.skipped().isEmpty()) {
-                screen.stage("Skipped, because they are not " + kind.description() + " files: "
+                screen.stage("Skipped, because they are not images: "
                         + outcome.skipped().size() + " ("
                         + UnusedFiles.some(outcome.skipped()) + ")");
             }

@@ -31,10 +31,10 @@ import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.metric.KernelDistance;
 import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.imaging.metric.SegmentationScore;
@@ -66,7 +66,7 @@ public final class Comparison {
         this.folder = folder;
         requireMemory(settings, sets);
         this.real = SegmentationData.load(run, settings.data().sites(), settings.sites());
-        this.test = new TestSet(real.test(), real.classes(), settings.minObjectSize());
+        this.test = new TestSet(run, settings.data().sites(), settings.minObjectSize());
     }
 
     /**
@@ -74,8 +74,9 @@ public final class Comparison {
      *
      * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
      */
-    public static Comparison ofBaselines(RunSettings run, DatasetFolder data, Path results) {
-        var settings = new ExperimentSettings(run, data, List.of(), List.of(), 0, MaskSource.OWN, Optional.empty());
+    public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
+        var settings =
+                new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, MaskSource.OWN, Optional.empty());
         return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
     }
 
@@ -112,16 +113,19 @@ public final class Comparison {
 
     private UNetScore ofTarget(UNetScore all) {
         List<String> target =
-                settings.targetClasses().stream().map(test.classes()::name).toList();
+                settings.targetClasses().stream().map(run.classTable()::name).toList();
+        if (target.size() == run.image().labels().size() - 1) {
+            return all;
+        }
         Map<String, SegmentationScore> sites = new TreeMap<>();
         all.sites().forEach((site, score) -> sites.put(site, score.of(target)));
-        return new UNetScore(all.name(), all.pairs(), all.score().of(target), sites);
+        return new UNetScore(all.name(), all.samples(), all.score().of(target), sites);
     }
 
     /** Renders the segmentations of test images in which the target covers more than 1 % of the pixels. */
     private List<String> segmentations(SegmentationTraining uNet) {
         Set<Integer> target = settings.targetClasses();
-        List<TrainingSample> showing = real.test().values().stream()
+        List<TrainingSample> showing = real.examples().values().stream()
                 .flatMap(List::stream)
                 .filter(sample -> 100
                                 * target.stream()
@@ -133,6 +137,7 @@ public final class Comparison {
                 showing,
                 sample -> Picture.of(
                         sample.image(),
+                        run.isRgb(),
                         sample.labels(),
                         uNet.predict(List.of(sample.image())).get(0),
                         target));
@@ -160,7 +165,7 @@ public final class Comparison {
                     training.losses(),
                     KernelDistance.of(features(real.training()), features(samples)),
                     pictures(samples, sample -> Picture.of(sample.labels())),
-                    pictures(samples, sample -> Picture.of(sample.image(), "synthetic")));
+                    pictures(samples, sample -> Picture.of(sample.image(), run.isRgb(), "synthetic")));
             folder.writeJson(GanResult.file(gan, run.seed()), result);
             observer.note(
                     gan + ", seed " + run.seed() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
@@ -178,21 +183,22 @@ public final class Comparison {
     }
 
     private InProcessTraining asyndgan() {
-        List<LocalSite> sites = settings.siteFolders().stream().map(this::open).toList();
+        List<SiteDataset> images =
+                settings.siteFolders().stream().map(this::load).toList();
+        List<LocalSite> sites = images.stream().map(this::open).toList();
         CopyCheck.Mode mode = settings.epsilon().isEmpty() ? CopyCheck.Mode.REPORT : CopyCheck.Mode.OFF;
         Map<SiteId, CopyCheck> copyChecks = new TreeMap<>();
         for (int i = 0; i < sites.size(); i++) {
             SharedMasks masks = sites.get(i).masks();
-            CopyCheck.of(mode, run, masks, settings.siteFolders().get(i).patientOfEach(Split.TRAIN))
+            CopyCheck.of(mode, run, masks, images.get(i).patients())
                     .ifPresent(check -> copyChecks.put(masks.site(), check));
         }
         return new InProcessTraining(run, CentralGenerator.network(run), sites, copyChecks);
     }
 
-    private LocalSite open(SiteFolder site) {
-        SiteDataset images = load(site);
-        byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
-        List<String> patients = site.patientOfEach(Split.TRAIN);
+    private LocalSite open(SiteDataset images) {
+        byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(images.site()));
+        List<String> patients = images.patients();
         Optional<PrivacyAccount> account = settings.epsilon()
                 .map(epsilon -> DpSgdSettings.plan(
                         images.trainSize(), patients, PRIVACY_BATCH, epsilon, PRIVACY_DELTA, run.steps()))
@@ -201,11 +207,12 @@ public final class Comparison {
     }
 
     private SiteDataset load(SiteFolder site) {
-        return SiteDataset.load(site, real.classes(), run.dataset());
+        return SiteDataset.load(site, run.classTable(), run.dataset());
     }
 
     private List<double[]> features(List<TrainingSample> samples) {
-        RandomFeatures features = new RandomFeatures(run.image().channels(), run.classes());
+        RandomFeatures features =
+                new RandomFeatures(run.channels(), run.image().labels().size());
         return samples.stream()
                 .map(sample -> features.of(sample.image(), sample.labels()))
                 .toList();
@@ -267,8 +274,8 @@ public final class Comparison {
         TrainingSample decode(RunSettings run) {
             int side = run.image().size();
             return new TrainingSample(
-                    EightBit.decode(image, run.image().channels(), side, side),
-                    LabelMap.adopt(side, side, run.classes(), labels));
+                    EightBit.decode(image, run.channels(), side, side),
+                    LabelMap.adopt(side, side, run.image().labels().size(), labels));
         }
     }
 }

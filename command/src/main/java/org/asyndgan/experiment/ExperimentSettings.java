@@ -13,6 +13,7 @@ import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.backend.Engine;
 
 /**
@@ -20,6 +21,7 @@ import org.asyndgan.nn.backend.Engine;
  *
  * @param run run settings that include the labels and channels of the data
  * @param data the data set; the test cases of all sites are used, including sites that do not train
+ * @param summary the statistics of that data set
  * @param sites the sites to train on; empty for all that have training cases
  * @param target label values to score; empty for all except the background
  * @param minObjectSize minimum object size in pixels for the object-level metrics
@@ -29,6 +31,7 @@ import org.asyndgan.nn.backend.Engine;
 public record ExperimentSettings(
         RunSettings run,
         DatasetFolder data,
+        DatasetSummary summary,
         List<String> sites,
         List<Integer> target,
         int minObjectSize,
@@ -58,7 +61,8 @@ public record ExperimentSettings(
                     ErrorCode.SITE_NAME_INVALID,
                     "Site all in " + data.root() + " uses a reserved name. Rename its folder.");
         }
-        List<Integer> foreground = run.image().labels().subList(1, run.classes());
+        List<Integer> foreground =
+                run.image().labels().subList(1, run.image().labels().size());
         target = target.isEmpty() ? foreground : List.copyOf(target);
         if (!foreground.containsAll(target)) {
             throw new CodedException(
@@ -69,13 +73,14 @@ public record ExperimentSettings(
     }
 
     public ExperimentSettings with(RunSettings other) {
-        return new ExperimentSettings(other, data, sites, target, minObjectSize, maskSource, epsilon);
+        return new ExperimentSettings(other, data, summary, sites, target, minObjectSize, maskSource, epsilon);
     }
 
     /** The number of training samples at the selected sites, counting each view of an image. */
     public long realSamples() {
-        long images = siteFolders().stream()
-                .mapToLong(site -> site.cases(Split.TRAIN).size())
+        long images = summary.sites().stream()
+                .filter(site -> sites.contains(site.name()))
+                .mapToLong(DatasetSummary.Site::trainImages)
                 .sum();
         return images * run.image().views();
     }
@@ -97,7 +102,7 @@ public record ExperimentSettings(
             int training = sites.contains(site.name()) ? site.cases(Split.TRAIN).size() : 0;
             all.put(
                     "site " + site.name(),
-                    training + " training, " + site.cases(Split.TEST).size() + " test images");
+                    training + " training, " + site.cases(Split.TEST).size() + " test cases");
         }
         all.put("target", target.toString());
         all.put("least-object", Integer.toString(minObjectSize));

@@ -15,7 +15,6 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -95,7 +94,7 @@ public final class Gaussians {
             images.add(new TrainingSample(
                     FloatTensor.adopt(values, 1, SIDE, SIDE), LabelMap.adopt(SIDE, SIDE, SITES, labels)));
         }
-        return SiteDataset.of("site-" + (site + 1), new ClassTable(RUN.image().labels()), RUN.dataset(), images);
+        return SiteDataset.of("site-" + (site + 1), RUN.dataset(), images);
     }
 
     private static double[] train(RunSettings run, List<SiteDataset> data, ExperimentObserver observer) {

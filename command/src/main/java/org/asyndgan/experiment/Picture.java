@@ -11,20 +11,23 @@ public final class Picture {
 
     private Picture() {}
 
-    public static String of(FloatTensor image, String altText) {
-        return element(Drawing.image(image), altText);
+    public static String of(FloatTensor image, boolean isRgb, String altText) {
+        return element(Drawing.image(image, isRgb), Drawing.tiles(image.dim(0), isRgb), altText);
     }
 
     public static String of(LabelMap labels) {
-        return element(Drawing.mask(labels), "mask");
+        return element(Drawing.mask(labels), 1, "mask");
     }
 
-    static String of(FloatTensor image, LabelMap truth, LabelMap prediction, Set<Integer> target) {
-        return element(Drawing.segmentation(image, truth, prediction, target), "segmentation");
+    static String of(FloatTensor image, boolean isRgb, LabelMap truth, LabelMap prediction, Set<Integer> target) {
+        return element(
+                Drawing.segmentation(image, isRgb, truth, prediction, target),
+                Drawing.tiles(image.dim(0), isRgb),
+                "segmentation");
     }
 
-    private static String element(byte[] png, String altText) {
-        return "<img alt=\"" + altText + "\" src=\"data:image/png;base64,"
-                + Base64.getEncoder().encodeToString(png) + "\">";
+    private static String element(byte[] png, int tiles, String altText) {
+        return "<img alt=\"" + altText + (tiles == 1 ? "" : "\" style=\"--tiles: " + tiles)
+                + "\" src=\"data:image/png;base64," + Base64.getEncoder().encodeToString(png) + "\">";
     }
 }

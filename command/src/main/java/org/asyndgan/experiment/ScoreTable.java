@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.asyndgan.core.segmentation.TestSet;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
@@ -36,7 +37,7 @@ public record ScoreTable(List<UNetScore> scores) {
         int sites = ours.get(0).sites().size();
         String dice = dice(UNetScore.ASYNDGAN);
         return "A U-Net trained on the synthetic images alone reaches Dice " + dice + " on held-out real images"
-                + (sites > 1 ? " of " + sites + " sites" : "")
+                + (sites > 1 ? " of " + sites + " sites" : "") + foreground()
                 + bestSite(UNetScore.REAL)
                         .map(this::dice)
                         .map(best -> "; the best single site’s own images give "
@@ -51,6 +52,24 @@ public record ScoreTable(List<UNetScore> scores) {
                         .orElse("");
     }
 
+    /** The Dice of all classes as one region, if it was scored. */
+    private String foreground() {
+        List<UNetScore> ours = seedsOf(UNetScore.ASYNDGAN);
+        return ours.get(0).score().classes().containsKey(TestSet.FOREGROUND)
+                ? " (mean over classes; "
+                        + TextTable.decimal(
+                                ScoreColumn.diceOf(TestSet.FOREGROUND).mean(ours), 2)
+                        + " for all classes as one region)"
+                : "";
+    }
+
+    /** Returns the Dice of each class and region. */
+    public TextTable byClass() {
+        return table(scores.get(0).score().classes().keySet().stream()
+                .map(ScoreColumn::diceOf)
+                .toList());
+    }
+
     private Optional<String> bestSite(String prefix) {
         return names().filter(name -> name.startsWith(prefix) && !name.equals(UNetScore.REAL_ALL))
                 .max(Comparator.comparing(this::dice));
@@ -63,15 +82,12 @@ public record ScoreTable(List<UNetScore> scores) {
     /** Renders the table, its legend and, if there are several classes, per-class Dice. Requires at least one score. */
     public String html() {
         SegmentationScore first = scores.get(0).score();
-        List<ScoreColumn> classes =
-                first.classes().keySet().stream().map(ScoreColumn::diceOf).toList();
-        String legend = "Every row is the same U-Net with the same settings, scored on the same " + first.images()
-                + " held-out real images. asyndgan was trained on AsynDGAN’s images, real-SITE on one site’s real"
-                + " images, and real-all on those of all sites. Scores are means over images and classes; HD95 is in"
-                + " pixels, and lower is better.";
-        String byClass = table(classes).html()
+        String legend = "Every row is the same U-Net with the same settings, scored on the same " + first.patients()
+                + " held-out patients. asyndgan was trained on AsynDGAN’s images, real-SITE on one site’s real"
+                + " images, and real-all on those of all sites. Scores are computed on the original label files, per patient (per picture without patient ids), and averaged over patients and classes. HD95 is in mm for volumes and in pixels for pictures; lower is better.";
+        String byClass = byClass().html()
                 + Html.note("A dash marks a class that appears in no test image; it is excluded from the means.");
-        return table().html() + Html.note(legend) + (classes.size() > 1 ? byClass : "");
+        return table().html() + Html.note(legend) + (first.classes().size() > 1 ? byClass : "");
     }
 
     /** Returns the table as CSV, with a mean column and a standard deviation column for each metric. */
@@ -100,11 +116,11 @@ public record ScoreTable(List<UNetScore> scores) {
             Stream<String> start = Stream.of(
                     name,
                     String.valueOf(seeds.size()),
-                    String.valueOf(seeds.get(0).pairs()));
+                    String.valueOf(seeds.get(0).samples()));
             rows.add(Stream.concat(start, cells.apply(seeds)).toList());
         }
         return new TextTable(
-                Stream.concat(Stream.of("U-Net trained on", "seeds", "pairs"), titles)
+                Stream.concat(Stream.of("U-Net trained on", "seeds", "samples"), titles)
                         .toList(),
                 rows);
     }
@@ -120,7 +136,7 @@ public record ScoreTable(List<UNetScore> scores) {
     private record ScoreColumn(String title, int places, ToDoubleFunction<SegmentationScore> measure) {
 
         static ScoreColumn diceOf(String className) {
-            return new ScoreColumn("Dice of class " + className, 3, score -> score.of(List.of(className))
+            return new ScoreColumn("Dice of " + className, 3, score -> score.of(List.of(className))
                     .dice());
         }
 

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,7 @@ class DatasetCommandIT {
             String registry = "--registry=" + stack.registry().url();
             LinkSettings link = LinkSettings.plain(
                     stack.broker().bootstrapServers(), stack.registry().url());
-            RunSettings run = RunSettings.DEFAULT.with("name", "tiny").with("image.size", 2);
+            RunSettings run = RunSettings.DEFAULT.with("name", "tiny").with("image.size", 8);
             List<SiteId> sites = List.of(new SiteId("mercy"), new SiteId("st-mary"));
             RunAdmin.open(link, run, sites);
             Path scores = folder.resolve("score.json");
@@ -82,8 +83,8 @@ class DatasetCommandIT {
                         "sample-" + i,
                         i,
                         count,
-                        LabelMap.of(2, 2, 2, new byte[] {0, 1, 0, 1}),
-                        FloatTensor.of(new float[] {-1, 1, -1, 1}, 1, 2, 2),
+                        LabelMap.of(8, 8, 2, Arrays.copyOf(new byte[] {0, 1, 0, 1}, 64)),
+                        FloatTensor.of(Arrays.copyOf(new float[] {-1, 1, -1, 1}, 64), 1, 8, 8),
                         new SampleOrigin(7, 2, false, 0, 0, Optional.empty(), Optional.empty())))
                 .toList();
     }

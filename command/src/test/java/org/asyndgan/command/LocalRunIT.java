@@ -46,7 +46,7 @@ class LocalRunIT {
         var scoredAt = Files.getLastModifiedTime(score("real-all"));
         Files.delete(first.report());
         Files.delete(score("real-mercy"));
-        // In front of the others: it would make another one the fifth, which is for testing.
+        // In a new run, a case of this name would become the test case.
         tiny.write("mercy", -1);
 
         TinyTraining.succeed(resume("--no-live"));

@@ -1,13 +1,12 @@
 package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,15 +15,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.zip.GZIPInputStream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.NetworkFile;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationTraining;
+import org.asyndgan.core.segmentation.TestSet;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
+import org.asyndgan.imaging.dataset.HeldOut;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.metric.SegmentationScore;
+import org.asyndgan.segmentation.prediction.Prediction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +43,13 @@ class PredictionTest {
     private static final int DARK = 40;
     private static final int BRIGHT = 210;
     private static final int TINGE = 10;
+
+    /** {@link #DARK} and {@link #BRIGHT} in the default CT window. */
+    private static final int DARK_HU = -143;
+
+    private static final int BRIGHT_HU = 213;
+    private static final int MARGIN = 3;
+    private static final List<Integer> MM = List.of(1, 1, 3);
 
     /** The square of every image that is predicted: from here, so many pixels. */
     private static final int FROM = 9;
@@ -95,38 +108,17 @@ class PredictionTest {
         assertFindsTheSquare("grey.png", SIDE * 2, SIDE * 2, 300);
     }
 
-    /** Two slices of 32 x 32 voxels in LPS, as the pictures are, with the square in the second. */
     @Test
-    void writesAVolumeOfMasksForAVolume() throws IOException {
-        learn(1, Fit.CROP, 0, 0, 3);
-        int side = 2 * SIDE;
-        ByteBuffer nifti = ByteBuffer.allocate(352 + 2 * side * side).order(ByteOrder.LITTLE_ENDIAN);
-        nifti.putInt(0, 348).putShort(40, (short) 3).putShort(42, (short) side).putShort(44, (short) side);
-        nifti.putShort(46, (short) 2)
-                .putShort(70, (short) 2)
-                .putShort(72, (short) 8)
-                .putFloat(108, 352);
-        nifti.putShort(254, (short) 1).putFloat(280, -1).putFloat(300, -1).putFloat(320, 5);
-        nifti.put(344, new byte[] {'n', '+', '1', 0});
-        for (int p = 0; p < 2 * side * side; p++) {
-            boolean isBright = p >= side * side && isInside(p % side, p / side % side);
-            // A corner of the first slice has the range that the network's images had, for an import stretches what is
-            // there
-            nifti.put(352 + p, (byte) (p < 16 ? 0 : p < side ? 255 : isBright ? BRIGHT : DARK));
-        }
-        Files.write(images.resolve("p1.nii"), nifti.array());
+    void aNetworkOfPicturesWritesAVolumeOfMasksForAVolumeAndWarns() throws IOException {
+        learn(settings(Modality.GREY, 0, 3).with("image.fit", Fit.CROP), 0);
+        scan(2).write(images.resolve("p1.nii"));
         Files.writeString(images.resolve("notes.txt"), "of no kind that is read");
 
-        Told told = predict();
+        assertThat(warnings()).anyMatch(warning -> warning.contains("trained on pictures"));
 
-        assertThat(told.exitCode()).as(told.error()).isZero();
-        byte[] mask = new GZIPInputStream(Files.newInputStream(out.resolve("p1.nii.gz"))).readAllBytes();
-        int right = 0;
-        for (int p = side * side; p < 2 * side * side; p++) {
-            boolean isBright = isInside(p % side, p / side % side);
-            right += mask[352 + p] == (isBright ? 3 : 0) ? 1 : 0;
-        }
-        assertThat((double) right / side / side).isGreaterThan(0.95);
+        TestVolume mask = TestVolume.readLabels(out.resolve("p1.nii.gz"));
+        assertThat(Set.copyOf(mask.voxels())).containsExactlyInAnyOrder(0, 3);
+        assertThat(mask.dice(truth(2, 0))).isGreaterThan(0.9);
     }
 
     @Test
@@ -170,29 +162,144 @@ class PredictionTest {
         learn(1, Fit.CROP, 0, 0, 255);
         save(square(SIDE, SIDE, true), "colour.png");
 
-        assertThat(predict())
-                .isEqualTo(
-                        failure("Image " + images.resolve("colour.png") + " is in colour, but the network takes images"
-                                + " of 1 channel. Convert it to grey, or use a network trained in colour. (ADG-210)"));
+        assertThat(predict().error())
+                .contains(images.resolve("colour.png").toString(), "[R, G, B]", "[grey]", "ADG-210");
     }
 
     @Test
-    void refusesAnImageSmallerThanTheNetworksWindow() throws IOException {
+    void padsAnImageSmallerThanTheNetworksWindow() throws IOException {
         learn(1, Fit.CROP, 0, 0, 255);
         save(square(SIDE - 1, SIDE, false), "small.png");
 
-        assertThat(predict())
-                .isEqualTo(failure("Image " + images.resolve("small.png") + " is " + (SIDE - 1) + " x " + SIDE
-                        + " pixels, too small for a crop of " + SIDE + " x " + SIDE
-                        + ", which the network was trained on."
-                        + " Enlarge it, or use a network trained with --image-fit resize. (ADG-209)"));
+        assertThat(predict().exitCode()).isZero();
+
+        assertFindsTheSquare("small.png", SIDE - 1, SIDE, 255);
+    }
+
+    @Test
+    void warnsOfALargerFieldAndSegmentsItAtTheTrainingScaleOnRequest() throws IOException {
+        learn(
+                settings(List.of("grey:none"), 0, 1)
+                        .with(Map.of("image.sourceSize", 2 * SIDE, "image.symmetry", "NONE")),
+                MARGIN);
+        int side = 8 * SIDE;
+        List<Integer> size = List.of(side, side, 1);
+        TestVolume field =
+                TestVolume.of(size, MM, (x, y, z) -> isInside(x % (2 * SIDE), y % (2 * SIDE)) ? BRIGHT : DARK);
+        TestVolume truth = TestVolume.of(size, MM, (x, y, z) -> label(x % (2 * SIDE), y % (2 * SIDE), 2 * MARGIN));
+        PngFile.write(
+                images.resolve("field.png"),
+                field.voxels().stream().mapToInt(v -> v).toArray(),
+                1,
+                side,
+                side);
+
+        assertThat(warnings()).singleElement().asString().contains("32 pixels", "--keep-scale");
+        assertThat(picture("field.png").dice(truth)).isLessThan(0.5);
+
+        assertThat(predict("--keep-scale", "--overwrite").exitCode()).isZero();
+        assertThat(picture("field.png").dice(truth)).isGreaterThan(0.75);
+        assertThat(new Prediction(images, weights, out, true, true)
+                        .run((done, all) -> {})
+                        .warnings())
+                .isEmpty();
+
+        Files.delete(images.resolve("field.png"));
+        save(square(2 * SIDE, 2 * SIDE, false), "usual.png");
+        assertThat(warnings()).isEmpty();
+    }
+
+    /** The network leaves out a square's first rows. They are anterior in an axial slice, but not in a sagittal one. */
+    @Test
+    void cutsThickSagittalSlicesInThePlaneOfTrainingAndKeepsTheirGrid() throws IOException {
+        learn(ofVolumes("CT").with("image.symmetry", "NONE"), MARGIN);
+        List<Integer> size = List.of(8, 2 * SIDE, 12);
+        List<Integer> spacing = List.of(4, 1, 1);
+        TestVolume.of(size, spacing, (x, y, z) -> isInside(4 * x, y) ? BRIGHT_HU : DARK_HU)
+                .write(images.resolve("p.nii"));
+
+        assertThat(warnings()).anyMatch(warning -> warning.contains("axial"));
+
+        TestVolume mask = TestVolume.readLabels(out.resolve("p.nii.gz"));
+        assertThat(mask.size()).isEqualTo(size);
+        assertThat(mask.spacing()).isEqualTo(spacing);
+        // With the first rows, the Dice score would be 0.88 at most.
+        assertThat(mask.dice(TestVolume.of(size, spacing, (x, y, z) -> label(4 * x, y, MARGIN))))
+                .isGreaterThan(0.92);
+    }
+
+    @Test
+    void takesOneFileAFolderOfNrrdFilesAndADicomSeries() throws IOException {
+        learn(ofVolumes("CT"), 0);
+        Path file = scan(3).write(folder.resolve("single/a.nii"));
+        scan(3).write(folder.resolve("single/ignored.nii"));
+        scan(3).write(folder.resolve("nrrd/b.nrrd"));
+        scan(3).write(folder.resolve("nrrd/c.nhdr"));
+        Path series = scan(3).write(folder.resolve("dicom/d"));
+
+        for (Path input : List.of(file, folder.resolve("nrrd"), series)) {
+            images = input;
+            assertThat(predict()).as(input.toString()).isEqualTo(new Told(0, ""));
+        }
+
+        assertThat(out.toFile().list()).containsExactlyInAnyOrder("a.nii.gz", "b.nii.gz", "c.nii.gz", "d.nii.gz");
+        TestVolume mask = TestVolume.readLabels(out.resolve("a.nii.gz"));
+        assertThat(mask.dice(truth(3, 0))).isGreaterThan(0.9);
+        for (String name : out.toFile().list()) {
+            assertThat(TestVolume.readLabels(out.resolve(name))).as(name).isEqualTo(mask);
+        }
+    }
+
+    @Test
+    void writesOneMaskForAllChannelsOfACaseAndRefusesACaseThatLacksOne() throws IOException {
+        learn(ofVolumes("native:-160..240", "contrast:-160..240"), 0);
+        scan(2).write(images.resolve("case_7_0000.nii"));
+        assertThat(predict().error()).contains("case_7_0000.nii", "contrast", "ADG-210");
+
+        scan(2).write(images.resolve("case_7_0001.nii"));
+        scan(2).write(images.resolve("case_8_0001.nii"));
+        assertThat(predict().error()).contains("case_8_0001.nii", "native", "ADG-210");
+        assertThat(out).isEmptyDirectory();
+
+        Files.delete(images.resolve("case_8_0001.nii"));
+        assertThat(predict()).isEqualTo(new Told(0, ""));
+        assertThat(out.toFile().list()).containsExactly("case_7.nii.gz");
+        assertThat(TestVolume.readLabels(out.resolve("case_7.nii.gz")).dice(truth(2, 0)))
+                .isGreaterThan(0.9);
+    }
+
+    @Test
+    void theReportedDiceIsTheMeanOverPatientsOfTheWrittenMasks() throws IOException {
+        // The spacing differs from the files', and the patients differ in size and in their agreement with the network.
+        RunSettings run = ofVolumes("CT").with("image.spacing", 1.5);
+        Map<String, TestVolume> labels = Map.of("a", truth(2, 0), "b", truth(5, 8));
+        for (var patient : labels.entrySet()) {
+            scan(patient.getValue().size().get(2)).write(folder.resolve("mercy/images/" + patient.getKey() + ".nii"));
+            patient.getValue().write(folder.resolve("mercy/labels/" + patient.getKey() + ".nii"));
+        }
+        images = folder.resolve("mercy/images");
+        SegmentationScore reported;
+        try (var training = new SegmentationTraining(run, List.of())) {
+            learn(training, run, 0);
+            List<SiteFolder> sites =
+                    DatasetFolder.open(folder.resolve("mercy"), HeldOut.ALL).sites();
+            reported = training.score("test", new TestSet(run, sites, 0)).score();
+        }
+
+        assertThat(predict().exitCode()).isZero();
+
+        double first = TestVolume.readLabels(out.resolve("a.nii.gz")).dice(labels.get("a"));
+        double second = TestVolume.readLabels(out.resolve("b.nii.gz")).dice(labels.get("b"));
+        assertThat(second).isBetween(0.3, first - 0.1);
+        assertThat(reported.patients()).isEqualTo(2);
+        assertThat(reported.dice()).isCloseTo((first + second) / 2, within(1e-9));
     }
 
     @Test
     void refusesAFolderThatIsNotThereOrHoldsNoImage() throws IOException {
         learn(1, Fit.CROP, 0, 0, 255);
 
-        assertThat(predict().error()).contains(images.toString(), "no PNG, TIFF or JPEG", "--predict", "ADG-627");
+        assertThat(predict().error()).contains(images.toString(), "PNG", "NIfTI", "DICOM", "ADG-627");
 
         Files.delete(images);
         assertThat(predict().error()).contains(images + " does not exist", "--predict", "ADG-627");
@@ -204,9 +311,7 @@ class PredictionTest {
         save(square(SIDE, SIDE, false), "one.png");
         save(square(SIDE, SIDE, false), "one.tif");
 
-        assertThat(predict())
-                .isEqualTo(failure("Images " + images.resolve("one.png")
-                        + " and one.tif would have the same mask, one.png." + " Rename one of them. (ADG-627)"));
+        assertThat(predict().error()).contains(images.resolve("one.png").toString(), "one.tif", "ADG-213");
     }
 
     @Test
@@ -252,34 +357,80 @@ class PredictionTest {
 
     /** Trains a network on squares until it finds them, and writes it as a trainer would. */
     private void learn(int channels, Fit fit, int loadSize, int background, int value) throws IOException {
-        RunSettings run = RunSettings.DEFAULT
-                .with(Map.of(
-                        "image.size", SIDE, "image.channels", channels, "image.labels", List.of(background, value)))
-                .with(Map.of("image.fit", fit, "image.loadSize", loadSize, "image.scaling", "NONE"))
-                .with(Map.of("image.symmetry", "DIHEDRAL", "segmentation.augmentation", "none"))
-                .with(Map.of("segmentation.width", 4, "segmentation.depth", 1, "segmentation.batchSize", 4))
-                .with(Map.of("segmentation.steps", 90, "segmentation.learningRate", 0.02));
+        List<String> names = channels == 1 ? List.of("grey:none") : List.of("R:none", "G:none", "B:none");
+        learn(settings(names, background, value).with(Map.of("image.fit", fit, "image.loadSize", loadSize)), 0);
+    }
+
+    private void learn(RunSettings run, int margin) throws IOException {
         try (var training = new SegmentationTraining(run, List.of())) {
-            training.learnFrom(squares(channels));
-            while (!training.isFinished()) {
-                training.step();
-            }
-            NetworkFile.write(weights, "segmentation", run, training.parameters(), Map.of());
+            learn(training, run, margin);
         }
     }
 
-    private static List<TrainingSample> squares(int channels) {
+    private void learn(SegmentationTraining training, RunSettings run, int margin) throws IOException {
+        training.learnFrom(squares(run.channels(), margin));
+        while (!training.isFinished()) {
+            training.step();
+        }
+        NetworkFile.write(weights, "segmentation", run, training.parameters(), Map.of());
+    }
+
+    private static RunSettings settings(List<String> channels, int background, int value) {
+        return RunSettings.DEFAULT
+                .with(Map.of(
+                        "image.size", SIDE, "image.channels", channels, "image.labels", List.of(background, value)))
+                .with(Map.of("image.symmetry", "DIHEDRAL", "segmentation.augmentation", "none"))
+                .with(Map.of("segmentation.width", 4, "segmentation.depth", 1, "segmentation.batchSize", 4))
+                .with(Map.of("segmentation.steps", 90, "segmentation.learningRate", 0.02));
+    }
+
+    private static RunSettings ofVolumes(String... channels) {
+        return settings(List.of(channels), 0, 1).with(Map.of("image.plane", "AXIAL", "image.spacing", 1.0));
+    }
+
+    /** Axial CT slices that all show the square. */
+    private static TestVolume scan(int slices) {
+        return TestVolume.of(
+                List.of(2 * SIDE, 2 * SIDE, slices), MM, (x, y, z) -> isInside(x, y) ? BRIGHT_HU : DARK_HU);
+    }
+
+    private static TestVolume truth(int slices, int margin) {
+        return TestVolume.of(List.of(2 * SIDE, 2 * SIDE, slices), MM, (x, y, z) -> label(x, y, margin));
+    }
+
+    /** The square without its first rows. */
+    private static int label(int x, int y, int margin) {
+        return isInside(x, y) && y >= FROM + margin ? 1 : 0;
+    }
+
+    private TestVolume picture(String name) throws IOException {
+        BufferedImage mask = ImageIO.read(out.resolve(name).toFile());
+        return TestVolume.of(List.of(mask.getWidth(), mask.getHeight(), 1), MM, (x, y, z) -> mask.getRaster()
+                .getSample(x, y, 0));
+    }
+
+    private List<String> warnings() {
+        return new Prediction(images, weights, out, true, false)
+                .run((done, all) -> {})
+                .warnings();
+    }
+
+    /** Bright rectangles, whose labels lack the first {@code margin} rows. */
+    private static List<TrainingSample> squares(int channels, int margin) {
         SplittableRandom random = new SplittableRandom(2);
         List<TrainingSample> pairs = new ArrayList<>();
-        for (int pair = 0; pair < 8; pair++) {
+        for (int pair = 0; pair < (margin == 0 ? 8 : 32); pair++) {
             float[] image = new float[channels * SIDE * SIDE];
             byte[] labels = new byte[SIDE * SIDE];
-            int left = random.nextInt(SIDE);
-            int top = random.nextInt(SIDE);
+            // A margin is learnt only from rectangles whose edges are inside the image.
+            int left = random.nextInt(margin == 0 ? SIDE : SIDE / 2 + 2);
+            int top = margin == 0 ? random.nextInt(SIDE) : random.nextInt(1, SIDE / 2 + 2);
+            int right = margin == 0 ? SIDE : left + random.nextInt(6, SIDE);
+            int bottom = margin == 0 ? SIDE : top + random.nextInt(6, SIDE);
             for (int i = 0; i < image.length; i++) {
                 int p = i % labels.length;
-                boolean inside = p % SIDE >= left && p / SIDE >= top;
-                labels[p] = (byte) (inside ? 1 : 0);
+                boolean inside = p % SIDE >= left && p / SIDE >= top && p % SIDE < right && p / SIDE < bottom;
+                labels[p] = (byte) (inside && p / SIDE >= top + margin ? 1 : 0);
                 image[i] = (inside ? BRIGHT : DARK) / 127.5f - 1;
             }
             pairs.add(new TrainingSample(
@@ -336,10 +487,6 @@ class PredictionTest {
         arguments.addAll(List.of(more));
         int code = command.execute(arguments.toArray(String[]::new));
         return new Told(code, error.toString().strip());
-    }
-
-    private static Told failure(String sentence) {
-        return new Told(1, sentence);
     }
 
     private record Told(int exitCode, String error) {}

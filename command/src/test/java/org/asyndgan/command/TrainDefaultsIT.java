@@ -43,7 +43,7 @@ class TrainDefaultsIT {
         assertThat(report.get("sites").findValuesAsText("gradients")).containsExactly("2", "2");
         assertThat(report.get("sites").findValues("bytesOut")).hasSize(2).allMatch(bytes -> bytes.asLong() > 0);
         assertThat(report.at("/training/generator/parameters").asLong()).isPositive();
-        // Two sites of six pairs each, the last of which is for testing.
+        // Two sites of six cases each, one of which is for testing.
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))
                 .hasSize(10);
         assertThat(Files.readString(folder.resolve("runs/defaults/report.html")))

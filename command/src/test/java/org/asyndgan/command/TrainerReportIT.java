@@ -39,9 +39,9 @@ class TrainerReportIT {
 
             JsonNode scores = scores(state);
             assertThat(scores).extracting(uNet -> uNet.get("name").asText()).containsExactlyElementsOf(TRAINING_SETS);
-            // Six pairs, of which the fifth is held out.
-            assertThat(scores.get(0).at("/score/images").asInt()).isEqualTo(1);
-            assertThat(scores.get(1).get("pairs").asInt()).isEqualTo(5);
+            // One of the six cases is held out.
+            assertThat(scores.get(0).at("/score/patients").asInt()).isEqualTo(1);
+            assertThat(scores.get(1).get("samples").asInt()).isEqualTo(5);
             assertThat(Files.readString(state.resolve("report.html")))
                     .contains("asyndgan+real-mercy", "Together with the real images of mercy they give", ">synthetic<")
                     .doesNotContain("Kafka traffic", "{{");

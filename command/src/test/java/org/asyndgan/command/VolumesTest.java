@@ -2,22 +2,29 @@ package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.base.FolderTree;
+import java.util.Set;
+import javax.imageio.ImageIO;
+import org.asyndgan.command.plan.DataSettings;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** A data set of nnU-Net with NIfTI volumes, given to commands as it is. */
 class VolumesTest {
@@ -34,8 +41,10 @@ class VolumesTest {
         data = folder.resolve("Dataset007_Mercy");
         for (String ending : List.of("Tr", "Ts")) {
             int shift = ending.equals("Tr") ? 0 : 5;
-            volume(data.resolve("images" + ending + "/p" + ending + "_0000.nii"), shift, 1);
-            volume(data.resolve("labels" + ending + "/p" + ending + ".nii"), shift, SIDE / 2);
+            volume((x, y, z) -> 10 * ((x + shift) % SIDE) - 100)
+                    .write(data.resolve("images" + ending + "/p" + ending + "_0000.nii"));
+            volume((x, y, z) -> (x + shift) % SIDE / (SIDE / 2))
+                    .write(data.resolve("labels" + ending + "/p" + ending + ".nii"));
         }
         Files.writeString(
                 data.resolve("dataset.json"),
@@ -46,11 +55,46 @@ class VolumesTest {
     }
 
     @Test
-    void inspectSaysWhatTheirSlicesWouldBeUsedAs() {
-        assertThat(said("inspect", "--data=" + data))
-                .contains("2 of 2 slices written to ")
-                .contains("  mercy: 1 train, 1 test (1 and 1 patients); 32 x 32 px; 16 bits")
-                .contains("  Classes: 0 background, 1 liver");
+    void inspectDescribesThemAndWritesAContactSheet() throws IOException {
+        assertThat(inspect())
+                .contains("  mercy: 1 train, 1 test", "32 x 32 px")
+                .contains(
+                        "  Classes: 0 background, 1 liver",
+                        folder.resolve("sheet.png").toString());
+
+        BufferedImage sheet = ImageIO.read(folder.resolve("sheet.png").toFile());
+        int side = 2 * RunSettings.DEFAULT.image().size();
+        // The first image gets brighter to the right, and the right half of the mask beside it is liver.
+        assertThat(sheet.getRGB(side / 4, side / 2) & 0xff).isLessThan(sheet.getRGB(3 * side / 4, side / 2) & 0xff);
+        assertThat(sheet.getRGB(side + side / 4, side / 2)).isNotEqualTo(sheet.getRGB(side + 3 * side / 4, side / 2));
+    }
+
+    @Test
+    void inspectPrintsFlagsThatGiveAGeneratorTheSettingsOfTrain() {
+        String flags = inspect()
+                .lines()
+                .filter(line -> line.contains("--image-size="))
+                .findFirst()
+                .orElseThrow();
+        CommandLine generator = Asyndgan.commandLine()
+                .parseArgs(("generator" + flags).split(" +"))
+                .subcommand()
+                .commandSpec()
+                .commandLine();
+
+        RunSettings run =
+                WorkerFlags.arguments(generator.getCommandSpec()).runFlags().apply(RunSettings.DEFAULT);
+
+        DatasetFolder found = DatasetFolder.open(data);
+        assertThat(run)
+                .isEqualTo(DataSettings.apply(RunSettings.DEFAULT, Set.of(), found, DatasetSummary.of(found), false));
+        assertThat(run.image().channels()).containsExactly("CT:-160..240");
+        assertThat(run.image().classNames()).containsExactly("background", "liver");
+        assertThat(run.image().spacing()).isEqualTo(0.5);
+    }
+
+    private String inspect() {
+        return said("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"));
     }
 
     @Test
@@ -62,25 +106,28 @@ class VolumesTest {
                 "--data=" + data,
                 "--state=" + folder.resolve("state"),
                 "--image-labels=0,1",
+                "--image-channels=CT",
+                "--image-plane=axial",
+                "--image-spacing=1",
                 "--image-size=" + SIDE,
                 "--dry-run=" + folder.resolve("leaves"));
 
         assertThat(said).contains("site mercy would publish 1 mask");
-        assertThat(folder.resolve("state")).isDirectoryRecursivelyContaining("glob:**/mercy/intake.txt");
     }
 
     @Test
-    void aRunKeepsTheirSlicesAndNeedsThemNoMore() throws IOException {
+    void aRunKeepsTheirSplitAndClassNames() {
         LocalSettings settings = new LocalSettings(data.toString(), List.of(), true, Map.of());
         RunFolder run = RunFolder.create(folder.resolve("runs"), "first");
         LocalData begun = LocalData.of(settings, run);
-        FolderTree.remove(data);
 
         LocalData resumed = LocalData.of(settings, run);
 
         assertThat(resumed.sites()).isEqualTo(begun.sites());
         assertThat(resumed.summary().classes().name(1)).isEqualTo("liver");
-        assertThat(run.path().resolve("slices")).doesNotExist();
+        assertThat(resumed.sites().get(0).cases(Split.TEST))
+                .extracting(CaseFiles::name)
+                .containsExactly("pTs");
     }
 
     private static String said(String... arguments) {
@@ -92,20 +139,7 @@ class VolumesTest {
         return said.toString();
     }
 
-    /** One slice whose columns are 0, 1, 2 and so on, each number for some of them. */
-    private static void volume(Path file, int shift, int columns) throws IOException {
-        ByteBuffer nifti = ByteBuffer.allocate(352 + SIDE * SIDE).order(ByteOrder.LITTLE_ENDIAN);
-        nifti.putInt(0, 348).putShort(40, (short) 3).putShort(42, (short) SIDE).putShort(44, (short) SIDE);
-        nifti.putShort(46, (short) 1)
-                .putShort(70, (short) 2)
-                .putShort(72, (short) 8)
-                .putFloat(108, 352);
-        nifti.putShort(254, (short) 1).putFloat(280, -1).putFloat(300, -1).putFloat(320, 5);
-        nifti.put(344, new byte[] {'n', '+', '1', 0});
-        for (int p = 0; p < SIDE * SIDE; p++) {
-            nifti.put(352 + p, (byte) ((p + shift) % SIDE / columns));
-        }
-        Files.createDirectories(file.getParent());
-        Files.write(file, nifti.array());
+    private static TestVolume volume(TestVolume.Values values) {
+        return TestVolume.of(List.of(SIDE, SIDE, 1), List.of(1, 1, 5), values);
     }
 }

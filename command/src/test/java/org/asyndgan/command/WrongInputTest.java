@@ -49,10 +49,12 @@ class WrongInputTest {
     void anImageWithoutItsLabel() throws IOException {
         Files.delete(data.resolve("mercy/labels/3.png"));
 
-        assertThat(train(data))
-                .isEqualTo(failure("Image " + data.resolve("mercy/images/3.png")
-                        + " has no label: there is no 3 with a PNG, TIFF or JPEG extension in "
-                        + data.resolve("mercy/labels") + ". Add the label, or remove the image. (ADG-204)"));
+        assertReported(
+                train(data),
+                1,
+                data.resolve("mercy/images/3.png") + " has no label",
+                data.resolve("mercy/labels").toString(),
+                "ADG-204");
     }
 
     @Test
@@ -71,10 +73,7 @@ class WrongInputTest {
             Files.delete(data.resolve("north/images/" + pair + ".png"));
         }
 
-        assertThat(train(data))
-                .isEqualTo(failure("Folder " + data.resolve("north/images")
-                        + " contains no PNG, TIFF or JPEG file. A site needs images, each with its label; ./asyndgan import creates"
-                        + " them from NIfTI and DICOM files. (ADG-203)"));
+        assertReported(train(data), 1, data.resolve("north/images").toString(), "PNG", "NIfTI", "ADG-203");
     }
 
     @Test

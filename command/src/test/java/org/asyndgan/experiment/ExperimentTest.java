@@ -18,6 +18,7 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.experiment.Comparison.GanResult;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.backend.Engine;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ class ExperimentTest {
 
         // 4 of each site's 5 pairs train. Beside the 8 synthetic pairs, a site's 4 count twice.
         assertThat(scores)
-                .extracting(UNetScore::name, UNetScore::pairs)
+                .extracting(UNetScore::name, UNetScore::samples)
                 .containsExactly(
                         tuple("real-all", 8),
                         tuple("real-east", 4),
@@ -93,13 +94,13 @@ class ExperimentTest {
 
         UNetScore score = run("a", 1, "real-all").get(0);
 
-        assertThat(score.pairs()).isEqualTo(4);
+        assertThat(score.samples()).isEqualTo(4);
         assertThat(score.sites()).containsOnlyKeys("east", "west");
     }
 
     @Test
     void baselinesTrainedAtOnceAfterAnInterruptionAreThoseOfAnExperiment() {
-        Comparison comparison = Comparison.ofBaselines(run, data(), folder.resolve("b"));
+        Comparison comparison = Comparison.ofBaselines(run, data(), DatasetSummary.of(data()), folder.resolve("b"));
         List<TrainingSet> baselines = TrainingSet.baselines(List.of("east", "west"));
         LongConsumer stop = step -> {
             throw new CancellationException();
@@ -194,7 +195,7 @@ class ExperimentTest {
     }
 
     private List<UNetScore> run(String out, int seeds, String... sets) {
-        var settings = new ExperimentSettings(run, data(), sites, target, 0, masks, epsilon);
+        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, 0, masks, epsilon);
         return new Experiment(settings, Experiment.seeds(run, seeds), results(out))
                 .run(TrainingSet.named(List.of(sets), settings.sites()), observer)
                 .scores();

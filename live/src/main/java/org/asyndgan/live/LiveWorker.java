@@ -76,7 +76,7 @@ public final class LiveWorker implements WorkerRole {
             view.record(record, entry.at());
         } else if (entry.value() instanceof Preview preview) {
             view.preview(preview, entry.at());
-            board.ifPresent(file -> file.preview(preview, entry.at()));
+            board.ifPresent(file -> file.preview(preview, view.isRgb(), entry.at()));
         }
     }
 }

@@ -71,7 +71,10 @@ record RunController(ShownRun shown, InstantSource clock) {
                 .previewAt(step, probe)
                 .flatMap(preview -> Drawing.of(kind)
                         .map(drawing -> drawing.png(
-                                preview.labels(), preview.image().dim(0), EightBit.encode(preview.image()))))
+                                preview.labels(),
+                                preview.image().dim(0),
+                                EightBit.encode(preview.image()),
+                                shown.view().isRgb())))
                 .map(png -> HttpResponse.ok(png).header("Cache-Control", "private, max-age=3600"))
                 .orElseGet(HttpResponse::notFound);
     }

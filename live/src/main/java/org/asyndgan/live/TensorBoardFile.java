@@ -62,13 +62,13 @@ public final class TensorBoardFile implements AutoCloseable {
         write(event(event.at(), (long) step).message(5, summary));
     }
 
-    public void preview(Preview preview, Instant at) {
+    public void preview(Preview preview, boolean isRgb, Instant at) {
         int channels = preview.image().dim(0);
         ProtoMessage image = new ProtoMessage()
                 .number(1, (long) preview.labels().height())
-                .number(2, (long) preview.labels().width())
-                .number(3, (long) channels)
-                .bytes(4, Drawing.IMAGE.png(preview.labels(), channels, EightBit.encode(preview.image())));
+                .number(2, (long) preview.labels().width() * Drawing.tiles(channels, isRgb))
+                .number(3, isRgb ? 3L : 1L)
+                .bytes(4, Drawing.IMAGE.png(preview.labels(), channels, EightBit.encode(preview.image()), isRgb));
         ProtoMessage value = new ProtoMessage()
                 .text(1, "probe/" + (preview.probe() + 1) + "-" + preview.site())
                 .message(4, image);

@@ -33,9 +33,9 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
-import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.EightBit;
@@ -215,7 +215,7 @@ class SitePageIT {
         SiteDataset dataset = SiteDataset.load(
                 SiteFolder.open(DATA).named("mercy"),
                 new ClassTable(List.of(0, 255)),
-                DatasetSettings.resized(SIDE).withChannels(1).with(Augmentation.NONE));
+                DatasetSettings.resized(SIDE, Modality.GREY));
         List<byte[]> lines = new ArrayList<>();
         for (int i = 0; i < dataset.trainSize(); i++) {
             byte[] pixels = EightBit.encode(dataset.sample(i, 0).image());

@@ -44,7 +44,7 @@ class TensorBoardFileTest {
     @Test
     void holdsScalarsAndImagesByStep() throws Exception {
         Instant at = Instant.parse("2026-11-01T10:00:00.500Z");
-        byte[] pixels = {0, 127, (byte) 255, 64};
+        byte[] pixels = {0, 127, (byte) 255, 64, 1, 2, 3, 4};
         try (TensorBoardFile file = new TensorBoardFile(folder)) {
             file.event(new RunEvent("generator", at, "stepped", 12, Map.of("adversarialLoss.mercy", 0.75), Map.of()));
             file.event(new RunEvent("generator", at, "member", 12, Map.of("images", 4.0), Map.of()));
@@ -61,7 +61,8 @@ class TensorBoardFileTest {
                             1,
                             new SiteId("mercy"),
                             LabelMap.of(2, 2, 2, new byte[] {0, 1, 1, 0}),
-                            EightBit.decode(pixels, 1, 2, 2)),
+                            EightBit.decode(pixels, 2, 2, 2)),
+                    false,
                     at);
         }
 
@@ -84,9 +85,10 @@ class TensorBoardFileTest {
         assertThat(text(value.get(1))).isEqualTo("probe/2-mercy");
         Map<Integer, List<Object>> image = fields((byte[]) value.get(4).get(0));
         assertThat(image.get(1)).containsExactly(2L);
-        assertThat(image.get(2)).containsExactly(2L);
+        assertThat(image.get(2)).containsExactly(4L);
         var shown = ImageIO.read(new ByteArrayInputStream((byte[]) image.get(4).get(0)));
         assertThat(shown.getRGB(1, 0) & 0xFF).isEqualTo(127);
+        assertThat(shown.getRGB(3, 1) & 0xFF).isEqualTo(4);
         assertThat(shown.getRGB(0, 1) & 0xFF).isEqualTo(255);
     }
 

@@ -1,9 +1,12 @@
 package org.asyndgan.localstack;
 
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 
 /**
  * A local broker and a local schema registry, started in parallel.
@@ -11,6 +14,9 @@ import org.asyndgan.base.CodedException;
  * <p>Not thread-safe.
  */
 public final class LocalStack implements AutoCloseable {
+
+    /** The registry's process keeps about 310 jars open; the rest is for sockets and the broker's log segments. */
+    private static final int MIN_OPEN_FILES = 640;
 
     private final LocalBroker broker;
     private final LocalRegistry registry;
@@ -31,10 +37,27 @@ public final class LocalStack implements AutoCloseable {
         return stack;
     }
 
-    /** Assigns the addresses without starting the servers, so that clients can be launched in parallel. */
+    /**
+     * Assigns the addresses without starting the servers, so that clients can be launched in parallel.
+     *
+     * @throws CodedException ADG-117 if the limit on open files is too low
+     */
     public static LocalStack prepare(Path folder) {
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
+            requireOpenFiles(unix.getMaxFileDescriptorCount());
+        }
         return new LocalStack(
                 LocalBroker.prepare(folder.resolve("broker")), LocalRegistry.prepare(folder.resolve("registry")));
+    }
+
+    private static void requireOpenFiles(long limit) {
+        // An unlimited count is reported as -1.
+        if (limit >= 0 && limit < MIN_OPEN_FILES) {
+            throw new CodedException(
+                    ErrorCode.TOO_FEW_OPEN_FILES,
+                    "A process may open only " + limit + " files, but the local broker and schema registry need "
+                            + MIN_OPEN_FILES + ". Raise the limit, for example with ulimit -n 4096.");
+        }
     }
 
     /**

@@ -2,22 +2,20 @@ package org.asyndgan.command.plan;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
-import org.asyndgan.imaging.volume.SliceCache;
 
 /** The data set of a local run. Every file has been validated, so workers never encounter an invalid one. */
 public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection inspection) {
@@ -33,16 +31,12 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         if (Files.exists(run.data())) {
             return inspect(local, RunData.open(run.data()));
         }
-        List<String> remarks = new ArrayList<>();
-        Path data = SliceCache.of(Path.of(local.data()), run.slices(), report -> remarks.addAll(report.lines()));
-        LocalData found = inspect(local, DatasetFolder.open(data));
+        LocalData found = inspect(local, DatasetFolder.open(Path.of(local.data())));
         RunData.keep(found.folder, run);
-        Inspection seen = found.inspection;
-        remarks.addAll(seen.remarks());
         return new LocalData(
                 DatasetFolder.open(run.data()).with(LabelMapping.parse(local.labelMap())),
                 found.summary,
-                new Inspection(seen.lines(), remarks, seen.warnings(), seen.refusal()));
+                found.inspection);
     }
 
     private static LocalData inspect(LocalSettings local, DatasetFolder found) {
@@ -53,7 +47,7 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
                     ErrorCode.EMPTY_SPLIT,
                     "None of the images under " + local.data() + " is a "
                             + (summary.cases(Split.TRAIN) == 0 ? "train" : "test")
-                            + " image. Without a manifest every fifth image of a site is held out for testing; add"
+                            + " image. Without a manifest a fifth of a site's patients is held out for testing; add"
                             + " images, or fill in the manifest's split column.");
         }
         LocalData data = new LocalData(folder, summary, Inspection.of(folder, summary));
@@ -70,8 +64,9 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
         String each = sites().stream()
                 .map(site -> site.name() + " " + site.cases(Split.TRAIN).size())
                 .collect(Collectors.joining(", "));
-        return sites().size() + (sites().size() == 1 ? " site" : " sites") + " with training images (" + each + "), "
-                + summary.cases(Split.TEST) + " held-out test images, " + (summary.channels() == 1 ? "grey" : "colour")
+        return sites().size() + (sites().size() == 1 ? " site" : " sites") + " with training cases (" + each + "), "
+                + summary.cases(Split.TEST) + " held-out test cases, " + "channels "
+                + String.join(", ", Modality.names(summary.images().channels()))
                 + ", " + summary.classes().classes() + " classes";
     }
 
@@ -90,6 +85,6 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
 
     /** Reads a site's cases into memory, as its worker does. */
     public SiteDataset load(SiteFolder site, RunSettings run) {
-        return SiteDataset.load(site, new ClassTable(run.image().labels()), run.dataset());
+        return SiteDataset.load(site, run.classTable(), run.dataset());
     }
 }

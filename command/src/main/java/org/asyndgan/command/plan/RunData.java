@@ -5,9 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.QuoteMode;
 import org.asyndgan.base.CodedException;
@@ -18,10 +22,12 @@ import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.dataset.ScanFiles;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
- * A run's fixed data set: links to the user's files, and the slices extracted from volumes.
+ * A run's fixed data set: links to the user's files.
  *
  * <p>A manifest records the split and {@code SHA256SUMS} records the checksums. Files added later are ignored, and a
  * changed or missing file is an error.
@@ -29,6 +35,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 final class RunData {
 
     private static final String SUMS = "SHA256SUMS";
+    private static final String COLOURS = "labelmap.txt";
     private static final String BETWEEN = "  ";
     private static final CSVFormat QUOTED =
             CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).build();
@@ -50,42 +57,70 @@ final class RunData {
             for (SiteFolder site : data.sites()) {
                 Files.createDirectories(fresh.resolve(site.name()).resolve("images"));
                 Files.createDirectories(fresh.resolve(site.name()).resolve("labels"));
-                for (CaseFiles pair : site.cases()) {
+                for (CaseFiles files : site.cases()) {
                     // A manifest may name an image in a subfolder of images/; labels are matched by file name only.
-                    String name = Path.of(pair.name()).getFileName().toString();
-                    String image = name + ending(pair.image());
-                    sums.add(keep(pair.image(), fresh, site.name() + "/images/" + image, run));
-                    sums.add(keep(pair.label(), fresh, site.name() + "/labels/" + name + ending(pair.label()), run));
-                    manifest.add(QUOTED.format(image) + "," + site.name() + "," + pair.split() + ","
-                            + QUOTED.format(pair.patient().orElse("")));
+                    String name = Path.of(files.name()).getFileName().toString();
+                    SortedMap<Integer, Path> channels = files.scan().files();
+                    for (Map.Entry<Integer, Path> channel : channels.entrySet()) {
+                        String suffix =
+                                channels.keySet().equals(Set.of(0)) ? "" : String.format("_%04d", channel.getKey());
+                        sums.addAll(link(channel.getValue(), fresh, site.name() + "/images/" + name + suffix));
+                    }
+                    sums.addAll(link(files.label(), fresh, site.name() + "/labels/" + name));
+                    manifest.add(QUOTED.format(name) + "," + site.name() + "," + files.split() + ","
+                            + QUOTED.format(files.patient().orElse("")));
                 }
-                if (!site.classes().isEmpty()) {
-                    new DatasetJson(
-                                    Map.of(0, "image"),
-                                    site.classes(),
-                                    site.cases().size(),
-                                    ".png")
-                            .writeTo(fresh.resolve(site.name()));
+                if (!site.description().equals(DatasetJson.NONE)) {
+                    site.description()
+                            .writeTo(fresh.resolve(site.name()), site.cases().size(), "", List.of());
+                }
+                Path parent =
+                        site.cases().get(0).label().toAbsolutePath().getParent().getParent();
+                for (Path colours : List.of(parent.resolve(COLOURS), parent.resolveSibling(COLOURS))) {
+                    Path copy = fresh.resolve(site.name()).resolve(COLOURS);
+                    if (Files.exists(colours) && !Files.exists(copy)) {
+                        Files.copy(colours, copy);
+                    }
                 }
             }
             Files.write(fresh.resolve("manifest.csv"), manifest);
             Files.write(fresh.resolve(SUMS), sums);
             Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
-            FolderTree.remove(run.slices());
         } catch (IOException e) {
             throw run.notWritable(e);
         }
     }
 
-    /** Links or moves a file into the folder and returns its line for the checksum file. */
-    private static String keep(Path original, Path folder, String file, RunFolder run) throws IOException {
-        Path real = original.toRealPath();
-        if (Files.exists(run.slices()) && real.startsWith(run.slices().toRealPath())) {
-            Files.move(real, folder.resolve(file));
-        } else {
-            Files.createSymbolicLink(folder.resolve(file), real);
+    /** Links a file or folder under a new base name and returns the checksum lines of its files. */
+    private static List<String> link(Path original, Path folder, String base) throws IOException {
+        String name = Normalizer.normalize(original.getFileName().toString(), Normalizer.Form.NFC);
+        String ending = name.substring(ScanFiles.baseName(original).orElse(name).length());
+        Path link = folder.resolve(base + ending);
+        if (!Files.isDirectory(original)) {
+            return linkFile(original, link, folder);
         }
-        return Sha256.hex(Files.readAllBytes(folder.resolve(file))) + BETWEEN + file;
+        // One link per file, so that slices or segments that are added later are ignored.
+        Files.createDirectory(link);
+        List<String> sums = new ArrayList<>();
+        try (Stream<Path> files = Files.list(original)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                sums.addAll(linkFile(file, link.resolve(file.getFileName()), folder));
+            }
+        }
+        return sums;
+    }
+
+    /** Links a file and returns its checksum line, and that of its data file if it is a detached header. */
+    private static List<String> linkFile(Path original, Path link, Path folder) throws IOException {
+        // If the original is a link itself, its data file may be beside it and not beside its target.
+        Path target = original.toAbsolutePath().getParent().toRealPath().resolve(original.getFileName());
+        Files.createSymbolicLink(link, target);
+        List<String> sums = new ArrayList<>();
+        sums.add(Sha256.hex(Files.readAllBytes(link)) + BETWEEN + folder.relativize(link));
+        for (Path data : VolumeFiles.dataFile(target).stream().toList()) {
+            sums.add(Sha256.hex(Files.readAllBytes(data)) + BETWEEN + data);
+        }
+        return sums;
     }
 
     /**
@@ -121,10 +156,5 @@ final class RunData {
                     ErrorCode.RUN_DATA_CHANGED,
                     "File " + original + problem + " since the run started. Restore it, or start a new run.");
         }
-    }
-
-    private static String ending(Path file) {
-        String name = file.getFileName().toString();
-        return name.substring(name.lastIndexOf('.'));
     }
 }

@@ -37,7 +37,7 @@ public record RunFolder(Path path) {
 
     /** The files and subfolders that may exist before the generator's first step. */
     private static final Set<String> BEFORE_FIRST_STEP =
-            Set.of("slices", "data", "data.new", "broker", "registry", "state", "logs", "run.json", LOCAL, MARKER);
+            Set.of("data", "data.new", "broker", "registry", "state", "logs", "run.json", LOCAL, MARKER);
 
     /**
      * Creates the folder of a new run, replacing a run that failed before its first step.
@@ -198,11 +198,6 @@ public record RunFolder(Path path) {
     /** Returns the log file of a child process's role, or of this process if the role is {@code command}. */
     public Path log(String role) {
         return path.resolve("logs").resolve(role + ".log");
-    }
-
-    /** The temporary folder for slices extracted from volumes. */
-    Path slices() {
-        return path.resolve("slices");
     }
 
     /** Writes a file in this folder atomically. */

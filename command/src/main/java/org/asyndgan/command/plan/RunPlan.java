@@ -1,16 +1,17 @@
 package org.asyndgan.command.plan;
 
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorAugmentation;
 import org.asyndgan.experiment.TrainingSet;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.Fit;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 
@@ -33,6 +34,9 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
 
     private static final List<Integer> SIZES = List.of(128, 96, 64);
 
+    /** The size at which the defaults were measured on volumes. Larger ones are chosen only with a time budget. */
+    private static final int VOLUME_SIZE = 64;
+
     public RunPlan {
         if (!(hours.orElse(1) > 0)) {
             throw new IllegalArgumentException("--hours must be above 0, such as 0.5");
@@ -47,9 +51,9 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     public RunSettings settle(RunSettings requested, LocalData data, Consumer<String> notes) {
         DatasetSummary images = data.summary();
         int sites = data.sites().size();
-        RunSettings run = choose(requested, "image.channels", images.channels());
-        run = choose(run, "image.labels", images.classes().values());
-        run = choose(run, "image.symmetry", images.symmetry());
+        UnaryOperator<RunSettings> fitted =
+                base -> DataSettings.apply(base, given, data.folder(), images, local.hasDifferentialPrivacy());
+        RunSettings run = fitted.apply(requested);
         if (!given.containsAll(Set.of("steps", "image.size"))) {
             int uNets = 1
                     + (local.baselines()
@@ -57,10 +61,14 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                             : 0);
             int cores = Runtime.getRuntime().availableProcessors();
             RunForecast forecast = new RunForecast(StepTimes.measure(run), sites, uNets, cores);
-            run = withSchedule(run, shorterSide(run, images), forecast);
+            // The spacing depends on the size, so the data's settings are applied again.
+            RunSettings scheduled = withSchedule(run, shorterSide(run, images), forecast);
+            run = fitted.apply(
+                    requested.with(Map.of("image.size", scheduled.image().size(), "steps", scheduled.steps())));
             notes.accept(forecast.describe(run) + "; adjust with --hours, --image-size or --steps");
         }
-        run = withAugmentation(run, sites, images.cases(Split.TRAIN));
+        run = withAugmentation(run, sites, images.trainImages());
+        notes.accept(DataSettings.describe(run));
         notes.accept("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
                 + (run.discriminator().augmented()
                         ? ", with discriminator augmentation (--discriminator-augmented)"
@@ -117,10 +125,15 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         return sizes.isEmpty() ? List.of(Math.max(Math.max(16, unit), shorterSide / unit * unit)) : sizes;
     }
 
-    private static int shorterSide(RunSettings run, DatasetSummary images) {
-        if (run.image().fit() == Fit.RESIZE) {
-            return images.medianShorterSide();
+    private int shorterSide(RunSettings run, DatasetSummary images) {
+        if (run.dataset().hasVolumes() && hours.isEmpty()) {
+            return Math.min(VOLUME_SIZE, images.images().shorterSide(0.5));
         }
-        return run.image().loadSize() > 0 ? run.image().loadSize() : images.minShorterSide();
+        if (run.image().fit() == Fit.RESIZE) {
+            return images.images().shorterSide(0.5);
+        }
+        return run.image().loadSize() > 0
+                ? run.image().loadSize()
+                : images.images().shorterSide(0);
     }
 }

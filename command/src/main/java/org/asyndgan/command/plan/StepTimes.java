@@ -47,7 +47,7 @@ public record StepTimes(double generation, double generator, double discriminato
                     Math.max(
                             1 << run.segmentation().depth(),
                             4 << run.discriminator().layers()));
-            int channels = run.image().channels();
+            int channels = run.channels();
             FloatTensor masks = images(BATCH, run.generatorNetwork().inputChannels(), side);
             FloatTensor both =
                     images(2 * BATCH, channels + (run.discriminator().kind().segments() ? 0 : run.classes()), side);

@@ -3,34 +3,41 @@ package org.asyndgan.command.report;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.TextTable;
+import org.asyndgan.imaging.dataset.Fit;
+import org.asyndgan.imaging.dataset.Modality;
 
 /**
  * The data card of a synthetic data set: contents, scores, privacy and limits of use.
  *
  * <p>It is read outside the federation, so it names no site.
  *
- * @param run the name of the run
- * @param samples all samples, at least one
+ * @param first any sample of the data set
  * @param scores the scores of the U-Net trained on this data set and of the baselines; empty if not evaluated yet
  */
-record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> scores) {
+record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) {
 
     private static final String UNBOUND = ", so there is no bound on what they may reveal about real images.";
+    private static final String BODY = " The generator was also conditioned on body outlines derived from patients'"
+            + " images. They are not labelled here, but the images show them.";
 
     /** The card in Markdown. */
     String text() {
-        SyntheticSample first = samples.get(0);
         SampleOrigin origin = first.origin();
         return """
                 # Synthetic data set of the run %s
 
-                %d synthetic images with their masks, %d x %d pixels, %s, 8 bits. The generator was trained for \
+                %d synthetic images with their masks, %d x %d pixels. The generator was trained for \
                 %d steps against the discriminators of %d %s, which did not share any real images.%s
+
+                ## Contents
+
+                %s
 
                 ## Utility
 
@@ -55,22 +62,81 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
                 Licence: not specified. Before sharing the data set, enter the terms that the sites agreed to.
                 """
                 .formatted(
-                        run,
-                        samples.size(),
-                        first.labels().width(),
-                        first.labels().height(),
-                        first.image().dim(0) == 1 ? "grey" : "RGB",
+                        run.name(),
+                        first.count(),
+                        SyntheticFolder.side(run),
+                        SyntheticFolder.side(run),
                         first.generatedBy().step(),
                         origin.sites(),
                         origin.sites() == 1 ? "site" : "sites",
                         origin.initialWeights().map(DataCard::initialWeights).orElse(""),
+                        labels() + "\n" + channels() + "\n" + (run.dataset().hasVolumes() ? volumes() : pictures()),
                         utility(),
-                        masks(origin),
+                        masks(origin) + (run.image().body() ? BODY : ""),
                         images(origin),
                         copies(origin),
                         Versions.all().get("asyndgan"),
-                        run,
+                        run.name(),
                         origin.seed());
+    }
+
+    private String labels() {
+        StringBuilder table =
+                new StringBuilder("| exported value | original label value | name |\n| --- | --- | --- |\n");
+        for (int k = 0; k < run.image().labels().size(); k++) {
+            table.append("| " + k + " | " + run.image().labels().get(k) + " | "
+                    + NnUNetLabels.name(run, k).replace("|", "\\|") + " |\n");
+        }
+        if (!run.image().regions().isEmpty()) {
+            table.append("\nRegions, in original label values: "
+                    + String.join(", ", run.image().regions()) + ".\n");
+        }
+        return table.toString();
+    }
+
+    private String channels() {
+        StringBuilder table =
+                new StringBuilder("| channel | name | normalisation | values |\n| --- | --- | --- | --- |\n");
+        for (int c = 0; c < run.channels(); c++) {
+            Modality channel = run.image().modalities().get(c);
+            String rule =
+                    switch (channel.normalization()) {
+                        case HOUNSFIELD ->
+                            "fixed window of " + channel.low() + " to " + channel.high() + " HU, coarser outside it";
+                        case PERCENTILE -> "percentiles of each volume or picture";
+                        case NONE -> "range of the bit depth";
+                    };
+            String values = !run.dataset().hasVolumes() ? "0 to 255" : channel.isCt() ? "HU" : "0 to 1000, no unit";
+            table.append("| " + c + " | " + channel.name() + " | " + rule + " | " + values + " |\n");
+        }
+        return table.toString();
+    }
+
+    private String volumes() {
+        return """
+                The images are %s slices with a pixel spacing of %s mm, generated with 256 levels per channel. The \
+                slices of a case are independent samples and their distance is arbitrary, so train only 2d networks.
+
+                Before prediction, a real volume needs one NIfTI file per channel, in the order above, with CT in HU. \
+                nnU-Net resamples and normalises it. Other tools must slice it in this plane, resample it to this \
+                spacing, and standardise each channel other than CT per case, for real and synthetic cases alike."""
+                .formatted(run.image().plane(), run.image().spacing());
+    }
+
+    private String pictures() {
+        RunSettings.ImageSettings image = run.image();
+        int scaledSide = image.spacing() > 0 ? 0 : image.fit() == Fit.RESIZE ? image.size() : image.loadSize();
+        return """
+                The images were generated at %d x %d pixels and have no finer detail. PNG files have no pixel spacing.
+
+                Before prediction, a real picture needs these channels, this normalisation to 8 bits, and %s. \
+                `./asyndgan dataset --from THIS_FOLDER --own DIR --out OUT` converts labelled pictures."""
+                .formatted(
+                        image.size(),
+                        image.size(),
+                        scaledSide == 0
+                                ? "the magnification of the sites' pictures"
+                                : "a shorter side of " + Math.round(scaledSide * image.sourcePixels()) + " pixels");
     }
 
     private String utility() {
@@ -78,17 +144,18 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
             return "Not evaluated yet. `./asyndgan segment` trains a U-Net on it and evaluates it on real images.";
         }
         return scores.stream()
-                .map(uNet -> "| " + trainedOn(uNet.name()) + " | " + uNet.pairs() + " | "
+                .map(uNet -> "| " + trainedOn(uNet.name()) + " | " + uNet.samples() + " | "
                         + TextTable.decimal(uNet.dice(), 3) + " | "
                         + TextTable.decimal(uNet.score().hd95(), 1) + " |")
                 .collect(Collectors.joining(
                         "\n",
                         """
-                        Scores of the same U-Net on held-out real images, by training set. Lower HD95 is better.
+                        Scores of the same U-Net on held-out real images, per patient, by training set. Lower HD95 is better.
 
-                        | trained on | pairs | Dice | HD95, pixels |
+                        | trained on | samples | Dice | HD95, %s |
                         | --- | --- | --- | --- |
-                        """,
+                        """
+                                .formatted(run.dataset().hasVolumes() ? "mm" : "pixels"),
                         ""));
     }
 
@@ -96,7 +163,7 @@ record DataCard(String run, List<SyntheticSample> samples, List<UNetScore> score
         return switch (uNet) {
             case UNetScore.ASYNDGAN -> "this data set";
             case UNetScore.REAL_ALL -> "all sites' real images";
-            default -> "one site's real images";
+            default -> (uNet.startsWith(UNetScore.BOTH) ? "this data set and " : "") + "one site's real images";
         };
     }
 

@@ -41,7 +41,7 @@ final class ReportPage {
         if (synthetic.exists()) {
             page.add(Html.heading("The synthetic data set"));
             page.add(Html.note("Images, masks and a data card are in " + synthetic.path() + ". To train nnU-Net:"));
-            page.add("<p><code>" + Html.escaped(synthetic.nnUNet(report.run())) + "</code></p>");
+            page.add("<p><code>" + Html.escaped(synthetic.nnUNet(synthetic.run())) + "</code></p>");
         }
         List<List<String>> settings = new ArrayList<>();
         report.provenance().forEach((name, value) -> settings.add(List.of(name, value.toString())));

@@ -2,36 +2,50 @@ package org.asyndgan.command.report;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.command.plan.RunDisk;
 import org.asyndgan.command.plan.RunMemory;
-import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.CaseWriter;
 import org.asyndgan.imaging.dataset.DatasetJson;
-import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resize;
 
 /**
  * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
  *
- * <p>{@code imagesTr/CASE_0000.png} contains an 8-bit grey or RGB image, and {@code labelsTr/CASE.png} contains the
- * class of each pixel. The folder is written atomically and never changed.
+ * <p>A run on volumes gives NIfTI files of stacked samples. A run on pictures gives one PNG case per sample, at the
+ * scale of the real pictures. The folder is written as {@code NAME.part}, renamed when complete and never changed.
  */
 public record SyntheticFolder(Path path) {
 
-    private static final String PNG = ".png";
+    private static final String RUN_FILE = "run.json";
     private static final String ORIGIN_FILE = "origin.txt";
     private static final int MAX_BLOCK = 4096;
+
+    /** nnU-Net normalises per case, so a case needs enough slices to have the statistics of a volume. */
+    private static final int SLICES_PER_CASE = 48;
 
     public static SyntheticFolder of(Path run) {
         return new SyntheticFolder(run.resolve("synthetic"));
@@ -42,12 +56,29 @@ public record SyntheticFolder(Path path) {
     }
 
     /**
+     * Reads the settings of the run that generated the data set.
+     *
+     * @throws CodedException ADG-460 if the folder is not a synthetic data set
+     */
+    public RunSettings run() {
+        try {
+            return RunSettings.fromJson(Files.readString(path.resolve(RUN_FILE)));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CodedException(
+                    ErrorCode.OTHER_DATASET,
+                    path + " is not a synthetic data set: its " + RUN_FILE + " cannot be read (" + FileErrors.reason(e)
+                            + "). Use a folder that `asyndgan dataset` or `asyndgan train` wrote.",
+                    e);
+        }
+    }
+
+    /**
      * Checks that the existing data set was written from these samples. The run name is not enough, since names can be
      * reused.
      *
      * @throws CodedException ADG-460 if it was not
      */
-    public void requireWrittenFrom(List<SyntheticSample> samples, String run) {
+    public void requireWrittenFrom(SampleFile samples, RunSettings run) {
         IOException cause = null;
         try {
             if (Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(samples, run))) {
@@ -58,53 +89,124 @@ public record SyntheticFolder(Path path) {
         }
         throw new CodedException(
                 ErrorCode.OTHER_DATASET,
-                path + " contains a data set that is not from run " + run
+                path + " contains a data set that is not from run " + run.name()
                         + ", and was not changed. Choose a new folder with --out.",
                 cause);
     }
 
-    private static String identity(List<SyntheticSample> samples, String run) {
+    private static String identity(SampleFile samples, RunSettings run) {
         CRC32C checksum = new CRC32C();
-        samples.forEach(sample -> checksum.update(EightBit.encode(sample.image())));
-        return "run " + run + ", " + samples.size() + " images, CRC-32C " + Long.toHexString(checksum.getValue())
-                + "\n";
+        checksum.update(run.toJson().getBytes(StandardCharsets.UTF_8));
+        for (TrainingSample sample : samples.samples()) {
+            checksum.update(EightBit.encode(sample.image()));
+            checksum.update(sample.labels().toArray());
+        }
+        return "run " + run.name() + ", " + samples.expected() + " images, CRC-32C "
+                + Long.toHexString(checksum.getValue()) + "\n";
     }
 
     /** The shell command that trains nnU-Net on this data set. */
-    public String nnUNet(String run) {
-        return "cp -r '" + path + "' \"$nnUNet_raw/Dataset500_" + run
-                + "\" && nnUNetv2_plan_and_preprocess -d 500 --verify_dataset_integrity && nnUNetv2_train 500 2d all";
+    public String nnUNet(RunSettings run) {
+        return "cp -rp '" + path + "' \"$nnUNet_raw/Dataset500_" + run.name()
+                + "\" && nnUNetv2_plan_and_preprocess -d 500 -c 2d --verify_dataset_integrity && nnUNetv2_train 500 2d all"
+                + (run.image().symmetry() == Augmentation.NONE ? " -tr nnUNetTrainerNoMirroring" : "");
     }
 
     /**
-     * Writes the data set, unless it already exists.
+     * Writes the data set, unless it already exists. An interrupted export of the same samples is resumed.
      *
-     * @param samples the samples to write; must not be empty
-     * @param run the name of the run
+     * @param samples the complete data set
      * @param scores the scores for the data card; may be empty
-     * @param classes names of the foreground classes; empty if they are unnamed
      * @throws CodedException ADG-712 if the disk is too full or the data set cannot be written
      */
-    public void write(List<SyntheticSample> samples, String run, List<UNetScore> scores, List<String> classes) {
+    public void write(SampleFile samples, RunSettings run, List<UNetScore> scores) {
         if (exists()) {
             return;
         }
-        requireRoom(bytes(samples), RunDisk.free(path));
+        Path partial = path.resolveSibling(path.getFileName() + ".part");
+        Path origin = partial.resolve(ORIGIN_FILE);
         try {
-            FolderTree.write(path, temporary -> {
-                for (int i = 0; i < samples.size(); i++) {
-                    write(temporary, String.format("synthetic_%05d", i + 1), samples.get(i));
-                }
-                dataset(samples, classes).writeTo(temporary);
-                Files.writeString(temporary.resolve(ORIGIN_FILE), identity(samples, run));
-                Files.writeString(temporary.resolve("README.md"), new DataCard(run, samples, scores).text());
-            });
+            requireEmpty();
+            String identity = identity(samples, run);
+            if (!Files.exists(origin) || !Files.readString(origin).equals(identity)) {
+                FolderTree.remove(partial);
+                AtomicFile.write(origin, file -> Files.writeString(file, identity));
+            }
+            describe(partial, run, writeCases(new CaseWriter(partial, "Tr"), samples.samples(), run));
+            Files.writeString(partial.resolve(RUN_FILE), run.toJson());
+            Files.writeString(partial.resolve("README.md"), new DataCard(run, samples.first(), scores).text());
+            Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UncheckedIOException e) {
-            throw new CodedException(
-                    ErrorCode.DATASET_NOT_WRITTEN,
-                    "The synthetic data set cannot be written to " + path + ": " + FileErrors.reason(e) + ".",
-                    e);
+            throw unwritable(e);
         }
+    }
+
+    /** Writes the cases that are not complete yet, and returns the number of all cases. */
+    private int writeCases(CaseWriter writer, List<TrainingSample> samples, RunSettings run) throws IOException {
+        boolean hasVolumes = run.dataset().hasVolumes();
+        long count = samples.size();
+        int cases = (int) (hasVolumes ? Math.max(1, Math.round((double) count / SLICES_PER_CASE)) : count);
+        int[] missing = IntStream.range(0, cases)
+                .filter(i -> !writer.has(caseName(i), ending(run)))
+                .toArray();
+        Resize size = new Resize(side(run), side(run));
+        // An upper bound: the uncompressed pixels, plus one disk block per file.
+        long pixels = (count + cases - 1) / cases * size.height() * size.width();
+        long bytes = pixels * (run.channels() * (hasVolumes ? 2 : 1) + 1) + (run.channels() + 1L) * MAX_BLOCK;
+        requireRoom(missing.length * bytes, RunDisk.free(path));
+        for (int i : missing) {
+            if (hasVolumes) {
+                int from = (int) (i * count / cases);
+                writer.stack(caseName(i), samples.subList(from, (int) ((i + 1) * count / cases)), run.dataset());
+            } else {
+                TrainingSample sample = samples.get(i);
+                LabelMap labels = LabelMap.mostLikely(size.of(sample.labels().oneHot()));
+                writer.picture(caseName(i), size.of(sample.image()), labels, run.isRgb());
+            }
+        }
+        return cases;
+    }
+
+    private static String caseName(int index) {
+        return String.format(Locale.ROOT, "synthetic_%05d", index + 1);
+    }
+
+    private static String ending(RunSettings run) {
+        return run.dataset().hasVolumes() ? CaseWriter.NIFTI : CaseWriter.PNG;
+    }
+
+    /** The width and height of an exported sample, in pixels. */
+    static int side(RunSettings run) {
+        double scale = run.dataset().hasVolumes() ? 1 : run.image().sourcePixels();
+        return (int) Math.max(1, Math.round(run.image().size() * scale));
+    }
+
+    /** Writes {@code dataset.json}. nnU-Net treats a channel as Hounsfield units if and only if it is named CT. */
+    static void describe(Path folder, RunSettings run, int trainingCases) throws IOException {
+        Map<Integer, String> channels = new TreeMap<>();
+        for (Modality channel : run.image().modalities()) {
+            String name = channel.name().equalsIgnoreCase("CT") ? "CT_scaled" : channel.name();
+            channels.put(channels.size(), channel.isCt() && run.dataset().hasVolumes() ? "CT" : name);
+        }
+        NnUNetLabels labels = NnUNetLabels.of(run);
+        new DatasetJson(channels, labels.labels()).writeTo(folder, trainingCases, ending(run), labels.regionOrder());
+    }
+
+    void requireEmpty() throws IOException {
+        if (Files.exists(path)) {
+            try (Stream<Path> entries = Files.list(path)) {
+                if (entries.findAny().isPresent()) {
+                    throw new IOException("the folder is not empty; choose a new one with --out");
+                }
+            }
+        }
+    }
+
+    CodedException unwritable(Exception e) {
+        return new CodedException(
+                ErrorCode.DATASET_NOT_WRITTEN,
+                "The data set cannot be written to " + path + ": " + FileErrors.reason(e) + ".",
+                e);
     }
 
     void requireRoom(long bytes, long free) {
@@ -114,43 +216,5 @@ public record SyntheticFolder(Path path) {
                     "The synthetic data set takes up to " + RunMemory.size(bytes) + ", and the disk of " + path
                             + " has " + RunMemory.size(free) + " available. Free up space and try again.");
         }
-    }
-
-    /** Returns an upper bound on the size: the uncompressed pixels, plus one disk block per file. */
-    private static long bytes(List<SyntheticSample> samples) {
-        SyntheticSample first = samples.get(0);
-        return samples.size() * (first.image().size() + first.labels().size() + 2L * MAX_BLOCK);
-    }
-
-    private static void write(Path folder, String name, SyntheticSample sample) {
-        LabelMap labels = sample.labels();
-        byte[] pixels = EightBit.encode(sample.image());
-        int[] values = new int[pixels.length];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = Byte.toUnsignedInt(pixels[i]);
-        }
-        int[] classes = new int[labels.size()];
-        for (int p = 0; p < classes.length; p++) {
-            classes[p] = labels.at(p);
-        }
-        PngFile.write(
-                folder.resolve("imagesTr").resolve(name + "_0000" + PNG),
-                values,
-                sample.image().dim(0),
-                labels.height(),
-                labels.width(),
-                false);
-        PngFile.write(
-                folder.resolve("labelsTr").resolve(name + PNG), classes, 1, labels.height(), labels.width(), false);
-    }
-
-    private static DatasetJson dataset(List<SyntheticSample> samples, List<String> classes) {
-        boolean isGrey = samples.get(0).image().dim(0) == 1;
-        Map<String, Integer> labels = new LinkedHashMap<>(Map.of("background", 0));
-        for (int k = 1; k < samples.get(0).labels().classes(); k++) {
-            labels.put(classes.isEmpty() ? "class " + k : classes.get(k - 1), k);
-        }
-        return new DatasetJson(
-                isGrey ? Map.of(0, "grey") : Map.of(0, "R", 1, "G", 2, "B"), labels, samples.size(), PNG);
     }
 }

@@ -36,8 +36,8 @@ final class Baselines implements AutoCloseable {
     void start(LocalData data, RunFolder folder) {
         // Use one thread, as the segmentation trainer does, so that scores do not depend on the core count.
         Engine.useThreads(1);
-        Comparison comparison =
-                Comparison.ofBaselines(run, data.folder(), folder.path().resolve("baselines"));
+        Comparison comparison = Comparison.ofBaselines(
+                run, data.folder(), data.summary(), folder.path().resolve("baselines"));
         for (TrainingSet set : TrainingSet.baselines(data.siteNames())) {
             scores.add(CompletableFuture.supplyAsync(() -> score(comparison, set), threads));
         }

@@ -21,8 +21,9 @@ import org.asyndgan.command.report.SyntheticFolder;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.experiment.ScoreTable;
 import org.asyndgan.localstack.ClassArchive;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.link.RunCatalog;
@@ -183,19 +184,17 @@ public final class LocalRun {
                             + folder.log(SEGMENTER) + ".",
                     e);
         }
-        List<SyntheticSample> samples = PublishedSamples.read(workers.link(), run);
         SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
-        boolean hasAllClasses =
-                data.summary().classes().values().equals(run.image().labels());
-        synthetic.write(
-                samples,
-                run.name(),
-                scores,
-                hasAllClasses ? data.summary().classes().namesFrom1() : List.of());
-        screen.note(
-                recorder.writeReport(folder, scores, samples, stack.broker()).verdict());
+        try (SampleFile samples = PublishedSamples.read(workers.link(), run, folder.path())) {
+            synthetic.write(samples, run, scores);
+            screen.note(recorder.writeReport(folder, scores, samples, stack.broker())
+                    .verdict());
+        }
+        if (scores.get(0).score().classes().size() > 1) {
+            new ScoreTable(scores).byClass().markdown().lines().forEach(screen::note);
+        }
         screen.note("Report: " + folder.report());
         screen.note("The synthetic data set is in " + synthetic.path() + "; to train nnU-Net on it:");
-        screen.note(synthetic.nnUNet(run.name()));
+        screen.note(synthetic.nnUNet(run));
     }
 }

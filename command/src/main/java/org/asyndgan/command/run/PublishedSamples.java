@@ -1,12 +1,10 @@
 package org.asyndgan.command.run;
 
-import java.util.List;
-import java.util.Optional;
+import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.segmentation.SampleCollector;
+import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.transport.link.SampleLink;
 import org.asyndgan.transport.log.LinkSettings;
 
@@ -16,21 +14,24 @@ public final class PublishedSamples {
     private PublishedSamples() {}
 
     /**
-     * Returns all samples in index order.
+     * Streams all samples into a file in the temporary folder. The caller closes it.
      *
      * @throws CodedException ADG-712 if the data set is missing or incomplete
      */
-    public static List<SyntheticSample> read(LinkSettings link, RunSettings run) {
-        SampleCollector collector = new SampleCollector();
+    public static SampleFile read(LinkSettings link, RunSettings run, Path temporaryFolder) {
+        SampleFile file = new SampleFile(temporaryFolder, run);
         try (SampleLink samples = new SampleLink(link, run)) {
-            return samples.readToEnd().stream()
-                    .map(collector::add)
-                    .flatMap(Optional::stream)
-                    .findFirst()
-                    .orElseThrow(() -> new CodedException(
-                            ErrorCode.DATASET_NOT_WRITTEN,
-                            "Run " + run.name() + " has not published its synthetic images yet: the generator does so"
-                                    + " after its last step."));
+            samples.readToEnd(file::add);
+            if (!file.isWhole()) {
+                throw new CodedException(
+                        ErrorCode.DATASET_NOT_WRITTEN,
+                        "Run " + run.name() + " has not published its synthetic images yet: the generator does so"
+                                + " after its last step.");
+            }
+            return file;
+        } catch (RuntimeException e) {
+            file.close();
+            throw e;
         }
     }
 }

@@ -33,7 +33,8 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         Map<String, List<TrainingSample>> samples = new TreeMap<>();
         for (SiteFolder site : data.sites()) {
             byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
-            SharedMasks masks = SharedMasks.of(run, data.load(site, run), MaskSource.OWN, secret);
+            SharedMasks masks =
+                    SharedMasks.of(run, data.load(site, run.with("image.body", false)), MaskSource.OWN, secret);
             samples.put(
                     site.name(),
                     masks.ids().stream()
@@ -59,7 +60,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
     }
 
     /** Renders a page section with synthetic samples, each above the real image with the most similar mask. */
-    String picturesBeside(List<TrainingSample> synthetic) {
+    String picturesBeside(List<TrainingSample> synthetic, boolean isRgb) {
         List<TrainingSample> shown = examplesOf(synthetic);
         List<Partner> real =
                 shown.stream().map(sample -> nearest(sample.labels())).toList();
@@ -70,11 +71,11 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         rows.put(
                 "synthetic",
                 shown.stream()
-                        .map(sample -> Picture.of(sample.image(), "synthetic"))
+                        .map(sample -> Picture.of(sample.image(), isRgb, "synthetic"))
                         .toList());
         rows.put(
                 "real",
-                real.stream().map(one -> Picture.of(one.image(), "real")).toList());
+                real.stream().map(one -> Picture.of(one.image(), isRgb, "real")).toList());
         rows.put("site", real.stream().map(one -> Html.escaped(one.site())).toList());
         return Html.heading("Synthetic images, and the real ones with the most similar masks") + Html.pictures(rows);
     }

@@ -24,13 +24,13 @@ import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.Picture;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.localstack.LocalBroker;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
@@ -89,23 +89,22 @@ final class RunRecorder {
                         .brief();
     }
 
-    RunReport writeReport(RunFolder folder, List<UNetScore> scores, List<SyntheticSample> samples, LocalBroker broker) {
+    RunReport writeReport(RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker) {
         RealReferences real = RealReferences.of(data, run);
-        List<TrainingSample> synthetic =
-                samples.stream().map(SyntheticSample::toTrainingSample).toList();
+        List<TrainingSample> synthetic = samples.samples();
         double stepsPerSecond = watch.value(GENERATOR, "stepsPerSecond").orElse(0.0);
         GanSummary gan = new GanSummary(
                 run.steps(),
                 Map.of("parameters", count(GENERATOR, "parameters"), "stepsPerSecond", stepsPerSecond),
                 Convergence.of(previewScores.all(), real.contrast(), true, run.steps()),
-                samples.get(0).origin().copyCheck(),
+                samples.first().origin().copyCheck(),
                 previewScores.all(),
                 curves("adversarialLoss"),
                 curves("discriminatorLoss"));
         RunReport report = RunReport.of(
                         run, folder.local().values(), start, scores, ImageArtifacts.of(synthetic, real.samples()))
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan);
-        report.writeTo(folder, real.picturesBeside(synthetic) + previewPictures());
+        report.writeTo(folder, real.picturesBeside(synthetic, run.isRgb()) + previewPictures());
         return report;
     }
 
@@ -121,7 +120,10 @@ final class RunRecorder {
         long gradients = watch.folds(site.name());
         return new SiteTraffic(
                 site.name(),
-                site.cases(Split.TRAIN).size(),
+                data.summary().sites().stream()
+                        .filter(one -> one.name().equals(site.name()))
+                        .mapToInt(DatasetSummary.Site::trainImages)
+                        .sum(),
                 Math.max(count(RunEvent.sourceOf(id), "answers"), gradients),
                 gradients,
                 broker.bytesOf(topics.synthetic(id).name()),
@@ -136,7 +138,7 @@ final class RunRecorder {
             Preview first = previews.firstEntry().getValue();
             List<String> row = new ArrayList<>(List.of(Picture.of(first.labels()) + "mask"));
             previews.values()
-                    .forEach(one -> row.add(Picture.of(one.image(), "preview") + "step "
+                    .forEach(one -> row.add(Picture.of(one.image(), run.isRgb(), "preview") + "step "
                             + one.generatedBy().step()));
             rows.putIfAbsent(first.site().slug(), row);
         });

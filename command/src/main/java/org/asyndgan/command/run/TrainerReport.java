@@ -23,7 +23,8 @@ public final class TrainerReport {
         Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.release(), real.samples());
         RunReport report = RunReport.of(
                 result.run(), Map.of("data", result.testFolders()), result.start(), result.scores(), flaws);
-        report.writeTo(folder, real.picturesBeside(result.release()));
+        report.writeTo(
+                folder, real.picturesBeside(result.release(), result.run().isRgb()));
         LOG.info("{}", report.verdict());
         LOG.info("Report: {}", folder.report());
     }

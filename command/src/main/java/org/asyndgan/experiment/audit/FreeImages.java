@@ -89,8 +89,8 @@ final class FreeImages {
                 .mapToObj(i -> new FreeImages(new Target(all.get(i), i < members.size(), new Seed(i))))
                 .toList();
         byte[] secret = guesses.get(0).target.secret();
-        SharedMasks masks = SharedMasks.of(
-                run, SiteDataset.of(data.site(), data.classes(), run.dataset(), all), MaskSource.OWN, secret);
+        SharedMasks masks =
+                SharedMasks.of(run, SiteDataset.of(data.site(), run.dataset(), all), MaskSource.OWN, secret);
         KeyedRandom random = new KeyedRandom(secret);
         try (Network network =
                 run.discriminatorNetwork().open(random.at("weights", 0).nextLong())) {

@@ -59,8 +59,7 @@ final class QueriedSite {
         this.target = target;
         List<TrainingSample> samples = new ArrayList<>(List.of(target.sample()));
         samples.addAll(site.members());
-        SiteDataset shared =
-                SiteDataset.of(site.dataset().site(), site.dataset().classes(), run.dataset(), samples);
+        SiteDataset shared = SiteDataset.of(site.dataset().site(), run.dataset(), samples);
         this.masks = SharedMasks.of(run, shared, MaskSource.OWN, target.secret());
         this.targetMask = new MaskUse(masks.idsOfCases().get(0).get(0), 0);
         KeyedRandom keyedRandom = new KeyedRandom(target.secret());

@@ -151,7 +151,8 @@ final class ReconstructionAttacks {
         rows.put(
                 "real",
                 members.stream()
-                        .map(target -> Picture.of(target.sample().image(), "real"))
+                        .map(target ->
+                                Picture.of(target.sample().image(), site.run().isRgb(), "real"))
                         .toList());
         for (Reconstruction result : results) {
             boolean coversAll = result.images().size() > members.size();
@@ -159,7 +160,7 @@ final class ReconstructionAttacks {
             rows.put(
                     result.name(),
                     shown.stream()
-                            .map(image -> Picture.of(image, "reconstruction"))
+                            .map(image -> Picture.of(image, site.run().isRgb(), "reconstruction"))
                             .toList());
         }
         return Html.pictures(rows);

@@ -32,7 +32,7 @@ final class SyntheticDatasetAttack {
         this.site = site;
         this.generator = generator;
         this.code = new SiteCode(new Seed(run.seed()), run.generator().siteCode());
-        this.features = new RandomFeatures(run.image().channels(), run.classes());
+        this.features = new RandomFeatures(run.channels(), run.classes());
     }
 
     /**

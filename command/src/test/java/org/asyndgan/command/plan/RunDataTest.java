@@ -7,18 +7,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.command.TestVolume;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunDataTest {
 
@@ -42,14 +48,15 @@ class RunDataTest {
     @Test
     void aRunThatGoesOnHasTheTestImagesItBeganWith() {
         List<String> before = names(LocalData.of(settings, run), Split.TEST);
-        // Without a manifest every fifth name is for testing: one more in front moves them all.
+        // In a new run, the first would be a training case and the second a test case.
         write("00");
+        write("-1");
 
         LocalData after = LocalData.of(settings, run);
 
-        assertThat(before).containsExactly("05", "10");
+        assertThat(before).containsExactly("03", "07", "08");
         assertThat(names(after, Split.TEST)).isEqualTo(before);
-        assertThat(after.summary().cases(Split.TRAIN)).isEqualTo(8);
+        assertThat(after.summary().cases(Split.TRAIN)).isEqualTo(7);
     }
 
     @Test
@@ -96,7 +103,7 @@ class RunDataTest {
                 .hasMessageContainingAll(image + " has been removed", "ADG-711");
 
         Files.write(image, content);
-        assertThat(LocalData.of(settings, run).summary().cases(Split.TEST)).isEqualTo(2);
+        assertThat(LocalData.of(settings, run).summary().cases(Split.TEST)).isEqualTo(3);
     }
 
     @Test
@@ -109,6 +116,96 @@ class RunDataTest {
         try (Stream<Path> images = Files.list(folder.resolve("data/mercy/images"))) {
             assertThat(images).hasSize(10);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".nii", ".nrrd", ".nhdr", ".mhd", ""})
+    void keepsVolumesOfEveryFormatWithAllTheirChannels(String extension) throws IOException {
+        Path site = volumeSite();
+        for (int patient = 0; patient < 2; patient++) {
+            image(patient).write(site.resolve("images/p" + patient + "_0000" + extension));
+            image(patient + 2).write(site.resolve("images/p" + patient + "_0001" + extension));
+            label(0).write(site.resolve("labels/p" + patient + extension));
+        }
+        Files.writeString(
+                site.resolve("dataset.json"),
+                "{\"channel_names\": {\"0\": \"T1\", \"1\": \"T2\"}, \"labels\": {\"background\": 0, \"a\": 1}}");
+
+        assertThat(keptLikeTheOriginal().image().channels()).containsExactly("T1:percentile", "T2:percentile");
+    }
+
+    @Test
+    void keepsSegmentFoldersAndIgnoresSlicesAndSegmentsThatAreAddedLater() throws IOException {
+        Path site = volumeSite();
+        for (int patient = 0; patient < 2; patient++) {
+            image(patient).write(site.resolve("images/p" + patient));
+            label(0).write(site.resolve("labels/p" + patient + "/liver.nii"));
+            label(1).write(site.resolve("labels/p" + patient + "/spleen.mhd"));
+        }
+        assertThat(keptLikeTheOriginal().image().classNames()).endsWith("liver", "spleen");
+
+        label(2).write(site.resolve("labels/p0/kidney.nii"));
+        Files.copy(site.resolve("images/p1/0.dcm"), site.resolve("images/p0/9.dcm"));
+        assertThat(LocalData.of(settings, run).summary().classes().classes()).isEqualTo(3);
+
+        assertChangeIsNamed(site.resolve("images/p0/1.dcm"));
+        assertChangeIsNamed(site.resolve("labels/p1/liver.nii"));
+        assertChangeIsNamed(site.resolve("labels/p1/spleen-voxels.raw"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".nhdr", ".mhd"})
+    void namesTheChangedDataFileOfADetachedHeader(String extension) throws IOException {
+        Path site = volumeSite();
+        for (int patient = 0; patient < 2; patient++) {
+            image(patient).write(site.resolve("images/p" + patient + extension));
+            label(0).write(site.resolve("labels/p" + patient + extension));
+        }
+        // Tools such as git-annex replace a file by a link into their store.
+        Path header = site.resolve("images/p0" + extension);
+        Files.createSymbolicLink(header, Files.move(header, folder.resolve("stored")));
+        keptLikeTheOriginal();
+
+        assertChangeIsNamed(site.resolve("images/p0-voxels.raw"));
+        assertChangeIsNamed(site.resolve("labels/p1-voxels.raw"));
+    }
+
+    private void assertChangeIsNamed(Path file) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        Path real =
+                Files.write(file, Arrays.copyOf(content, content.length + 2)).toRealPath();
+        assertThatThrownBy(() -> LocalData.of(settings, run)).hasMessageContainingAll(real + " has changed", "ADG-711");
+        Files.write(file, content);
+    }
+
+    /** Starts and resumes the run, checks that it trains on the user's voxels, and returns its settings. */
+    private RunSettings keptLikeTheOriginal() {
+        LocalData.of(settings, run);
+        LocalData resumed = LocalData.of(settings, run);
+        RunSettings derived =
+                DataSettings.apply(RunSettings.DEFAULT, Set.of(), resumed.folder(), resumed.summary(), false);
+        SiteFolder original =
+                DatasetFolder.open(Path.of(settings.data())).sites().get(0);
+        SiteFolder kept = resumed.sites().get(0);
+
+        assertThat(kept.cases()).hasSize(2).allMatch(files -> files.image().startsWith(run.data()));
+        assertThat(resumed.load(kept, derived).fingerprint())
+                .isEqualTo(resumed.load(original, derived).fingerprint());
+        return derived;
+    }
+
+    private Path volumeSite() {
+        settings = new LocalSettings(folder.resolve("volumes").toString(), List.of(), true, Map.of());
+        return folder.resolve("volumes/mercy");
+    }
+
+    private static TestVolume image(int seed) {
+        return TestVolume.of(List.of(SIDE, SIDE, 3), List.of(1, 1, 4), (x, y, z) -> (x * (seed + 3) + y * 7 + z) % 50);
+    }
+
+    /** A stripe; stripes with different numbers do not overlap. */
+    private static TestVolume label(int stripe) {
+        return TestVolume.of(List.of(SIDE, SIDE, 3), List.of(1, 1, 4), (x, y, z) -> x / 4 == stripe ? 1 : 0);
     }
 
     private static List<String> names(LocalData data, Split split) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.Modality;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +18,8 @@ class RunDiskTest {
 
     @Test
     void countsEachSitesImagesAndTheirGradients(@TempDir Path runs) {
-        RunSettings run = RunSettings.DEFAULT.with(Map.of("mode", "SYNC", "steps", 1000, "image.channels", 3));
+        RunSettings run =
+                RunSettings.DEFAULT.with(Map.of("mode", "SYNC", "steps", 1000, "image.channels", Modality.RGB));
 
         // Four sites, one image of three channels a batch, one byte an element each way.
         assertThat(RunDisk.of(run, 4, runs).log()).isEqualTo(1000L * 4 * 3 * 64 * 64 * 2);

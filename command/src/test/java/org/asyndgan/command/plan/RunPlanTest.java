@@ -95,7 +95,16 @@ class RunPlanTest {
 
         RunSettings run = plan(1e-6).settle(small, data, note -> {});
 
-        assertThat(run).isEqualTo(small.with(Map.of("image.channels", 3, "image.symmetry", "DIHEDRAL", "steps", 1000)));
+        assertThat(run)
+                .isEqualTo(small.with(Map.of(
+                        "image.channels",
+                        List.of("R:percentile", "G:percentile", "B:percentile"),
+                        "image.sourceSize",
+                        128,
+                        "image.symmetry",
+                        "DIHEDRAL",
+                        "steps",
+                        1000)));
     }
 
     private static boolean augments(RunPlan plan, int images) {

@@ -40,10 +40,10 @@ class RunReportTest {
         assertThat(json.at("/sites/0").fieldNames())
                 .toIterable()
                 .containsExactly("name", "images", "batches", "gradients", "bytesIn", "bytesOut");
-        assertThat(json.at("/scores/0").fieldNames()).toIterable().containsExactly("name", "pairs", "score", "sites");
+        assertThat(json.at("/scores/0").fieldNames()).toIterable().containsExactly("name", "samples", "score", "sites");
         assertThat(json.at("/scores/0/score").fieldNames())
                 .toIterable()
-                .contains("images", "dice", "sensitivity", "specificity", "hd95", "classes");
+                .contains("patients", "dice", "sensitivity", "specificity", "hd95", "classes");
         assertThat(json.at("/scores/0/score/classes/255/dice").asDouble()).isEqualTo(0.842);
         assertThat(json.at("/training/convergence/state").asText()).isEqualTo("SETTLED");
         assertThat(json.at("/training/previews")).hasSize(10);
@@ -85,10 +85,10 @@ class RunReportTest {
                 Map.of());
 
         String html = Files.readString(write(Reports.of(uNet)));
-        assertThat(html).contains("Dice of class", "<td>0.613</td>", "<td>-</td>", "no test image");
+        assertThat(html).contains("Dice of 64", "<td>0.613</td>", "<td>-</td>", "no test image");
 
         html = Files.readString(write(Reports.of(OURS)));
-        assertThat(html).doesNotContain("Dice of class");
+        assertThat(html).doesNotContain("<th>Dice of ");
     }
 
     private Path write(RunReport report) {

@@ -2,26 +2,32 @@ package org.asyndgan.command.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.asyndgan.command.report.TestSamples.ORIGIN;
+import static org.asyndgan.command.report.TestSamples.PICTURES;
+import static org.asyndgan.command.report.TestSamples.VOLUMES;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
-import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetJson;
-import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.imaging.volume.Slices;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,56 +35,114 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SyntheticFolderTest {
 
-    private static final SampleOrigin ORIGIN = new SampleOrigin(7, 3, false, 0, 0, Optional.empty(), Optional.empty());
-
     @TempDir
     private Path root;
 
     @Test
     void isADataSetThatNnUNetTakes() throws IOException {
-        SyntheticFolder folder = written(publishSamples(1, 12, ORIGIN));
+        SyntheticFolder folder = written(PICTURES, 12);
 
         List<String> cases = NnUNetIntegrity.verify(folder.path());
 
         assertThat(cases).hasSize(12).startsWith("synthetic_00001", "synthetic_00002");
         // -1, 0 and 1 in 8 bits: 0, 127.5 rounded up, 255.
-        assertThat(pixels(folder, "imagesTr/synthetic_00001_0000.png")).containsExactly(0, 128, 255, 255, 255, 255);
-        assertThat(pixels(folder, "labelsTr/synthetic_00001.png")).containsExactly(0, 1, 2, 2, 2, 2);
+        assertThat(pixels(folder, "imagesTr/synthetic_00001_0000.png")).startsWith(0, 128, 255, 255, 255, 255);
+        assertThat(pixels(folder, "labelsTr/synthetic_00001.png")).startsWith(0, 1, 2, 2, 2, 2);
     }
 
     @Test
     void holdsColourImagesAsOneFileOfThreeChannels() throws IOException {
-        SyntheticFolder folder = written(publishSamples(3, 2, ORIGIN));
+        SyntheticFolder folder = written(PICTURES.with("image.channels", Modality.RGB), 2);
 
         NnUNetIntegrity.verify(folder.path());
 
         assertThat(folder.path().resolve("dataset.json"))
                 .content()
                 .containsSubsequence(
-                        "\"R\"", "\"G\"", "\"B\"", "\"background\" : 0", "\"class 1\" : 1", "\"class 2\" : 2");
+                        "\"R\"", "\"G\"", "\"B\"", "\"background\" : 0", "\"label 2\" : 1", "\"label 4\" : 2");
         assertThat(pixels(folder, "imagesTr/synthetic_00001_0000.png"))
                 .as("one pixel after the other")
                 .startsWith(0, 255, 255, 128, 255, 255);
     }
 
     @Test
-    void callsClassesWhatTheDataCallsThem() throws IOException {
-        SyntheticFolder folder = SyntheticFolder.of(root);
-        // Label files hold 0, 128 and 255; those of the data set hold 0, 1 and 2.
-        ClassTable classes = new ClassTable(List.of(0, 128, 255), Map.of(0, "background", 128, "core", 255, "rim"));
+    void namesClassesAndStatesTheirOriginalValues() throws IOException {
+        SyntheticFolder folder = written(PICTURES.with("image.classNames", List.of("air", "core", "4")), 1);
 
-        folder.write(publishSamples(1, 1, ORIGIN), "nuclei", List.of(), classes.namesFrom1());
+        assertThat(DatasetJson.in(folder.path()).classes()).isEqualTo(Map.of("background", 0, "core", 1, "label 4", 2));
+        assertThat(card(folder)).contains("| 1 | 2 | core |", "| 2 | 4 | label 4 |", "shorter side of 8 pixels");
+    }
 
-        assertThat(DatasetJson.in(folder.path()).labels()).isEqualTo(Map.of("background", 0, "core", 1, "rim", 2));
+    @Test
+    void scalesPicturesToTheRealOnesWithOneFilePerChannel() throws IOException {
+        SyntheticFolder folder =
+                written(PICTURES.with(Map.of("image.sourceSize", 32, "image.channels", List.of("DAPI", "GFP"))), 1);
+
+        // Bilinear: the third pixel lies 1/8 of the way from 0 to 128.
+        assertThat(pixels(folder, "imagesTr/synthetic_00001_0000.png"))
+                .hasSize(32 * 32)
+                .startsWith(0, 0, 16);
+        assertThat(pixels(folder, "imagesTr/synthetic_00001_0001.png")).containsOnly(255);
+        int[] labels = pixels(folder, "labelsTr/synthetic_00001.png");
+        assertThat(labels).startsWith(0, 0, 0, 0, 1, 1, 1, 1, 2);
+        // Class 1 has the weight 0.625 * 0.625 there, and class 2 the rest.
+        assertThat(labels[3 * 32 + 7])
+                .as("the corner of class 1 is rounded off")
+                .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 1", "49, 1, 49", "97, 2, 49", "145, 3, 49"})
+    void stacksSamplesIntoBalancedVolumesInHounsfieldUnits(int samples, int cases, int lastSlices) throws IOException {
+        SyntheticFolder folder = written(VOLUMES.with(Map.of("image.body", true, "image.symmetry", "NONE")), samples);
+
+        String name = "synthetic_0000" + cases;
+        Slices last = Slices.read(
+                List.of(
+                        folder.path().resolve("imagesTr/" + name + "_0000.nii.gz"),
+                        folder.path().resolve("imagesTr/" + name + "_0001.nii.gz")),
+                Optional.empty());
+        assertThat(last.count()).isEqualTo(lastSlices);
+        assertThat(last.plane()).isEqualTo(Plane.CORONAL);
+        assertThat(List.of(last.rowSpacing(), last.columnSpacing(), last.sliceSpacing()))
+                .containsExactly(2.5, 2.5, 10.0);
+        // Level 128 is 1/255 above the window's centre of 40 HU, and 0.75 corresponds to 200 HU.
+        assertThat(last.channels().get(0)[0]).startsWith(-1000, 41, 3000);
+        assertThat(last.channels().get(1)[0]).containsOnly(1000);
+        assertThat(last.labels(folder.path().resolve("labelsTr/" + name + ".nii.gz"), Map.of())
+                        .at(1))
+                .isEqualTo(1);
+        assertThat(folder.path().resolve("dataset.json")).content().contains("\"CT\"", "\"numTraining\" : " + cases);
+        assertThat(card(folder)).contains("coronal", "2.5 mm", "only 2d", "body outlines", "-160 to 240 HU");
+        assertThat(folder.nnUNet(folder.run())).endsWith("-tr nnUNetTrainerNoMirroring");
+    }
+
+    @Test
+    void ordersNestedRegionsSoThatNnUNetRecoversEveryClass() throws IOException {
+        RunSettings brats = PICTURES.with(Map.of(
+                "image.labels", List.of(0, 1, 2, 4),
+                "image.classNames", List.of("background", "1", "2", "enhancing"),
+                "image.regions", List.of("core=1+4", "whole=1+2+4")));
+
+        JsonNode json = new ObjectMapper()
+                .readTree(written(brats, 1).path().resolve("dataset.json").toFile());
+
+        assertThat(json.get("labels").toString())
+                .isEqualTo("{\"background\":0,\"whole\":[1,2,3],\"core\":[1,3],\"enhancing\":3}");
+        assertThat(json.get("regions_class_order").toString()).isEqualTo("[2,1,3]");
+        NnUNetLabels cyclic = NnUNetLabels.of(brats.with("image.regions", List.of("a=1+2", "b=2+4", "c=1+4")));
+        assertThat(cyclic.regionOrder()).isEmpty();
+        assertThat(cyclic.labels()).containsOnlyKeys("background", "label 1", "label 2", "enhancing");
     }
 
     @Test
     void tellsWhatANetworkLearnsFromItAndNamesNoSite() throws IOException {
-        String card = card(written(publishSamples(1, 1, ORIGIN), Reports.OURS, Reports.POOLED, Reports.MERCY));
+        String card = card(ORIGIN, Reports.OURS, Reports.POOLED, Reports.MERCY);
 
         assertThat(card)
                 .contains(
-                        "1 synthetic images with their masks, 3 x 2 pixels, grey, 8 bits",
+                        "1 synthetic images with their masks, 8 x 8 pixels",
+                        "| samples | Dice | HD95, pixels |",
                         "for 400 steps",
                         "discriminators of 3 sites",
                         "| this data set | 96 | 0.842 | 6.3 |",
@@ -101,7 +165,7 @@ class SyntheticFolderTest {
             throws IOException {
         var origin = new SampleOrigin(7, 3, false, clear, alarmed, Optional.empty(), Optional.empty());
 
-        assertThat(card(written(publishSamples(1, 1, origin))))
+        assertThat(card(origin))
                 .contains(told, "No site has checked the images")
                 .doesNotContain(notTold);
     }
@@ -110,8 +174,7 @@ class SyntheticFolderTest {
     void tellsWhatBoundsTheLossOfPrivacy() throws IOException {
         PrivacyStatement weakest = new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5);
 
-        String card = card(written(
-                publishSamples(1, 1, new SampleOrigin(7, 3, true, 0, 0, Optional.of(weakest), Optional.empty()))));
+        String card = card(new SampleOrigin(7, 3, true, 0, 0, Optional.of(weakest), Optional.empty()));
 
         assertThat(card).contains("several masks and warped", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
     }
@@ -122,8 +185,7 @@ class SyntheticFolderTest {
         var initial = WeightsOrigin.ofRun(
                 2, 900, true, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
 
-        String card =
-                card(written(publishSamples(1, 1, new SampleOrigin(7, 3, true, 0, 0, sum, Optional.of(initial)))));
+        String card = card(new SampleOrigin(7, 3, true, 0, 0, sum, Optional.of(initial)));
 
         assertThat(card)
                 .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
@@ -147,26 +209,72 @@ class SyntheticFolderTest {
 
     private static String cardAfter(WeightsOrigin initial) {
         var origin = new SampleOrigin(7, 3, true, 0, 0, Optional.empty(), Optional.of(initial));
-        return new DataCard("nuclei", publishSamples(1, 1, origin), List.of()).text();
+        return card(origin);
     }
 
     @Test
     void isNotTakenForThatOfAnotherRunEvenOfTheSameName() {
-        SyntheticFolder folder = written(publishSamples(1, 2, ORIGIN));
+        SyntheticFolder folder = written(PICTURES, 2);
 
-        folder.requireWrittenFrom(publishSamples(1, 2, ORIGIN), "nuclei");
-        assertThatThrownBy(() -> folder.requireWrittenFrom(publishSamples(1, 2, ORIGIN), "second"))
-                .hasMessageContaining("ADG-460");
-        assertThatThrownBy(() -> folder.requireWrittenFrom(publishSamples(3, 2, ORIGIN), "nuclei"))
-                .hasMessageContaining("ADG-460");
+        RunSettings second = PICTURES.with("name", "second");
+        try (SampleFile same = TestSamples.file(root, PICTURES, 2, ORIGIN);
+                SampleFile other = TestSamples.file(root, PICTURES, 3, ORIGIN)) {
+            folder.requireWrittenFrom(same, PICTURES);
+            assertThatThrownBy(() -> folder.requireWrittenFrom(same, second)).hasMessageContaining("ADG-460");
+            assertThatThrownBy(() -> folder.requireWrittenFrom(other, PICTURES)).hasMessageContaining("ADG-460");
+        }
+    }
+
+    @Test
+    void resumesAnInterruptedExportOfTheSameSamplesOnly() throws IOException {
+        Path partial = Files.move(written(PICTURES, 3).path(), root.resolve("synthetic.part"));
+        Files.delete(partial.resolve("labelsTr/synthetic_00003.png"));
+        Files.writeString(partial.resolve("imagesTr/synthetic_00003_0000.png"), "truncated");
+        Path finished = Path.of("imagesTr/synthetic_00001_0000.png");
+        Files.setLastModifiedTime(partial.resolve(finished), FileTime.fromMillis(0));
+
+        Path resumed = written(PICTURES, 3).path();
+
+        assertThat(NnUNetIntegrity.verify(resumed)).hasSize(3);
+        assertThat(Files.getLastModifiedTime(resumed.resolve(finished)).toMillis())
+                .isZero();
+        Files.move(resumed, partial);
+        assertThat(NnUNetIntegrity.verify(written(PICTURES, 2).path())).hasSize(2);
+    }
+
+    /** Even at one byte per element, the samples take 90 MiB. */
+    @Test
+    @Tag("long")
+    void exportsMoreSamplesThanFitTheHeap() throws Exception {
+        Process export = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx48m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LargeExport.class.getName(),
+                        root.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(export.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(export.waitFor()).as(output).isZero();
+        assertThat(root.resolve("synthetic/labelsTr/synthetic_00010.nii.gz")).exists();
+    }
+
+    static final class LargeExport {
+        private LargeExport() {}
+
+        public static void main(String[] arguments) {
+            TestSamples.export(Path.of(arguments[0]), VOLUMES.with("image.size", 256), 480);
+        }
     }
 
     @Test
     void staysAsItIsOnceItIsThere() throws IOException {
-        SyntheticFolder folder = written(publishSamples(1, 2, ORIGIN));
+        SyntheticFolder folder = written(PICTURES, 2);
         Files.delete(folder.path().resolve("README.md"));
 
-        written(publishSamples(1, 3, ORIGIN));
+        written(PICTURES, 3);
 
         assertThat(NnUNetIntegrity.verify(folder.path())).hasSize(2);
         assertThat(folder.path().resolve("README.md")).doesNotExist();
@@ -178,8 +286,7 @@ class SyntheticFolderTest {
         Files.createDirectories(left.getParent());
         Files.write(left, new byte[9]);
 
-        assertThat(NnUNetIntegrity.verify(written(publishSamples(1, 2, ORIGIN)).path()))
-                .hasSize(2);
+        assertThat(NnUNetIntegrity.verify(written(PICTURES, 2).path())).hasSize(2);
         assertThat(root.resolve("synthetic.part")).doesNotExist();
     }
 
@@ -187,10 +294,9 @@ class SyntheticFolderTest {
     void takesNoFolderThatHoldsSomethingElse() throws IOException {
         Path mine = Files.createDirectories(root.resolve("synthetic/mine"));
 
-        assertThatThrownBy(() -> written(publishSamples(1, 2, ORIGIN)))
+        assertThatThrownBy(() -> written(PICTURES, 2))
                 .isInstanceOf(CodedException.class)
-                .hasMessage("The synthetic data set cannot be written to " + root.resolve("synthetic")
-                        + ": Directory not empty. (ADG-712)");
+                .hasMessageContainingAll(root.resolve("synthetic").toString(), "not empty", "ADG-712");
         assertThat(mine).isDirectory();
         assertThat(root.resolve("synthetic.part")).doesNotExist();
     }
@@ -202,10 +308,12 @@ class SyntheticFolderTest {
                 .hasMessageContainingAll("3.0 GiB", root.resolve("synthetic").toString(), "10 MiB", "ADG-712");
     }
 
-    private SyntheticFolder written(List<SyntheticSample> samples, UNetScore... scores) {
-        SyntheticFolder folder = SyntheticFolder.of(root);
-        folder.write(samples, "nuclei", List.of(scores), List.of());
-        return folder;
+    private SyntheticFolder written(RunSettings run, int count) {
+        return TestSamples.export(root, run, count);
+    }
+
+    private static String card(SampleOrigin origin, UNetScore... scores) {
+        return new DataCard(PICTURES, TestSamples.sample(PICTURES, 0, 1, origin), List.of(scores)).text();
     }
 
     private static String card(SyntheticFolder folder) throws IOException {
@@ -214,23 +322,5 @@ class SyntheticFolderTest {
 
     private static int[] pixels(SyntheticFolder folder, String file) throws IOException {
         return NnUNetIntegrity.samples(NnUNetIntegrity.read(folder.path().resolve(file)));
-    }
-
-    /** Two rows of three pixels: -1, 0 and 1 in the first channel, 1 everywhere else. */
-    private static List<SyntheticSample> publishSamples(int channels, int count, SampleOrigin origin) {
-        float[] pixels = new float[channels * 6];
-        Arrays.fill(pixels, 1);
-        pixels[0] = -1;
-        pixels[1] = 0;
-        return IntStream.range(0, count)
-                .mapToObj(i -> new SyntheticSample(
-                        new GeneratorVersion(1, 400),
-                        "sample-" + i,
-                        i,
-                        count,
-                        LabelMap.of(2, 3, 3, new byte[] {0, 1, 2, 2, 2, 2}),
-                        FloatTensor.of(pixels, channels, 2, 3),
-                        origin))
-                .toList();
     }
 }

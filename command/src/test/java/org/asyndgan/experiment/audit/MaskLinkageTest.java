@@ -13,9 +13,8 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -89,11 +88,7 @@ class MaskLinkageTest {
     }
 
     private static SiteDataset dataset() {
-        return SiteDataset.of(
-                "mercy",
-                new ClassTable(List.of(0, 1, 2)),
-                DatasetSettings.resized(SIDE).withChannels(1).with(Augmentation.NONE),
-                pairs(1));
+        return SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs(1));
     }
 
     private static List<TrainingSample> pairs(long seed) {

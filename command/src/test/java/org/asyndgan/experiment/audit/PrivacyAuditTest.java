@@ -14,9 +14,8 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -207,11 +206,7 @@ class PrivacyAuditTest {
     }
 
     private SiteDataset dataset() {
-        return SiteDataset.of(
-                "mercy",
-                new ClassTable(List.of(0, 1)),
-                DatasetSettings.resized(SIDE).withChannels(1).with(Augmentation.NONE),
-                MEMBER_PAIRS);
+        return SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), MEMBER_PAIRS);
     }
 
     /** Noise under one mask. */

@@ -12,7 +12,6 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -61,7 +60,7 @@ class ReconstructionTest {
     private static AuditedSite site(int images, Network trained) {
         List<TrainingSample> pairs =
                 IntStream.range(0, images).mapToObj(ReconstructionTest::phantom).toList();
-        SiteDataset dataset = SiteDataset.of("mercy", new ClassTable(List.of(0, 255)), RUN.dataset(), pairs);
+        SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), pairs);
         SharedMasks masks = SharedMasks.of(RUN, dataset, MaskSource.OWN, new byte[16]);
         return new AuditedSite(RUN, dataset, List.of(phantom(-1)), List.of(), MaskSource.OWN, false, masks, trained);
     }

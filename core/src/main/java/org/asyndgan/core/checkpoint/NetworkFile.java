@@ -112,7 +112,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         Map<String, Object> settings =
                 new TreeMap<>(run().map(RunSettings::values).orElse(Map.of()));
         String prefix = metadata.get(NETWORK) + ".";
-        settings.keySet().removeIf(path -> !path.startsWith(prefix) && !path.matches("image\\.(channels|labels)"));
+        settings.keySet().removeIf(path -> !path.startsWith(prefix) && !path.matches("image\\.(channels|labels|body)"));
         return settings;
     }
 }

@@ -165,7 +165,7 @@ final class FoldPlanner {
 
     private int[] batchShape() {
         int size = run.image().size();
-        return new int[] {run.batchSize(), run.image().channels(), size, size};
+        return new int[] {run.batchSize(), run.channels(), size, size};
     }
 
     /** A site answers in order, so an unreadable answer belongs to its oldest batch. */

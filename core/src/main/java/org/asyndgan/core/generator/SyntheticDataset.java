@@ -22,6 +22,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
 
 /** Generates the synthetic data set and the previews. Both depend only on the generator's state. */
@@ -55,8 +56,11 @@ final class SyntheticDataset {
             for (TrainingSample sample : generate(labels, chunk.style(), seed, index)) {
                 SplittableRandom random = seed.at("id").at(index).random();
                 String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
-                samples.add(new SyntheticSample(
-                        generator.version(), id, index++, count, sample.labels(), sample.image(), origin));
+                boolean hasBody = run.image().body();
+                LabelMap mask = hasBody ? BodyMask.removed(sample.labels()) : sample.labels();
+                FloatTensor image =
+                        hasBody ? BodyMask.withCleanBackground(sample.image(), sample.labels()) : sample.image();
+                samples.add(new SyntheticSample(generator.version(), id, index++, count, mask, image, origin));
             }
             consumer.accept(samples);
         }

@@ -1,17 +1,24 @@
 package org.asyndgan.core.protocol;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Fit;
-import org.asyndgan.imaging.dataset.IntensityScaling;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.DiscriminatorNetwork;
@@ -50,6 +57,9 @@ public record RunSettings(
     /** Fraction of the run after which the GAN's learning rates start to decay to 0, as in pix2pix. */
     private static final double DECAY_FROM = 0.5;
 
+    /** The name of a class or region. */
+    private static final String NAME = "[^\\p{C}\\v=]{1,60}";
+
     private static final int MAX_STEPS = 1_000_000_000;
     private static final int MAX_ELEMENTS_PER_BATCH = 1 << 26;
     private static final int MAX_ROWS_PER_PASS = 32;
@@ -67,7 +77,7 @@ public record RunSettings(
         requireRange("deadline", deadline, 0, 10_000_000);
         requireRange("maxStaleness", maxStaleness, 0, 10_000);
         require(
-                (long) batchSize * image.channels() * image.size() * image.size() <= MAX_ELEMENTS_PER_BATCH,
+                (long) batchSize * image.channels().size() * image.size() * image.size() <= MAX_ELEMENTS_PER_BATCH,
                 "A batch of " + batchSize + " images of size " + image.size()
                         + " is larger than the record limit of 64 MiB; lower batchSize or image.size");
     }
@@ -112,9 +122,29 @@ public record RunSettings(
         return RunJson.change(this, changes);
     }
 
-    /** The number of classes K, including the background. */
+    /** The number of classes K in the generator's masks: the background, the body if enabled, and the labels. */
     public int classes() {
-        return image.labels().size();
+        return image.labels().size() + (image.body() ? 1 : 0);
+    }
+
+    /** The number of image channels C. */
+    public int channels() {
+        return image.channels().size();
+    }
+
+    /** Whether the channels are the red, green and blue of a picture. */
+    @JsonIgnore
+    public boolean isRgb() {
+        return Modality.names(image.modalities()).equals(Modality.RGB);
+    }
+
+    /** The label values with their names. The body is not among them. */
+    public ClassTable classTable() {
+        Map<Integer, String> names = new HashMap<>();
+        for (int k = 0; k < image.classNames().size(); k++) {
+            names.put(image.labels().get(k), image.classNames().get(k));
+        }
+        return new ClassTable(image.labels(), names);
     }
 
     /** The generator's learning rate over the run. */
@@ -151,26 +181,27 @@ public record RunSettings(
     public ResnetSettings generatorNetwork() {
         int inputs = classes() * (1 + generator.siteCode());
         return new ResnetSettings(
-                inputs,
-                image.channels(),
-                generator.width(),
-                generator.blocks(),
-                generator.dropout(),
-                generator.decoder());
+                inputs, channels(), generator.width(), generator.blocks(), generator.dropout(), generator.decoder());
     }
 
     public DiscriminatorNetwork discriminatorNetwork() {
-        return discriminator.kind().network(classes(), image.channels(), discriminator.width(), discriminator.layers());
+        return discriminator.kind().network(classes(), channels(), discriminator.width(), discriminator.layers());
     }
 
     public UNetSettings uNet() {
-        return new UNetSettings(image.channels(), classes(), segmentation.width(), segmentation.depth());
+        return new UNetSettings(channels(), image.labels().size(), segmentation.width(), segmentation.depth());
     }
 
     /** The settings for loading images and masks. Flips and rotations are added later, during training. */
     public DatasetSettings dataset() {
         return new DatasetSettings(
-                image.size(), image.fit(), image.loadSize(), image.channels(), image.scaling(), Augmentation.NONE);
+                image.size(),
+                image.fit(),
+                image.loadSize(),
+                image.modalities(),
+                image.spacing(),
+                image.plane(),
+                image.body());
     }
 
     /**
@@ -215,25 +246,75 @@ public record RunSettings(
     /** The images and masks that the networks see. */
     public record ImageSettings(
             @Help("Width and height of the training images, in pixels") int size,
-            @Help("Number of image channels: 1 for greyscale, 3 for RGB") int channels,
+            @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
+                    List<String> channels,
             @Help("Pixel values in the label files, one per class, background first") List<Integer> labels,
-            @Help("RESIZE scales whole images, CROP extracts patches") Fit fit,
+            @Help("Names of the classes, in the order of the label values") List<String> classNames,
+            @Help("Unions of label values that are also scored, such as core=1+3") List<String> regions,
+            @Help("Plane in which volumes are sliced; NONE for pictures") Plane plane,
+            @Help("Side of one training pixel: mm for volumes, pixels for pictures; 0 leaves it to --image-fit")
+                    double spacing,
+            @Help("Condition the generator on each slice's body mask, which sites then share") boolean body,
+            @Help("Without a spacing, RESIZE scales whole pictures and CROP extracts patches") Fit fit,
             @Help("Length of the shorter side before cropping, in pixels; 0 keeps the original size") int loadSize,
-            @Help("How intensities are normalised to [-1, 1]") IntensityScaling scaling,
+            @Help("Typical shorter side of the real pictures in pixels, to which the data set is scaled; 0 if unknown")
+                    int sourceSize,
             @Help("Flips and rotations applied to the training samples") Augmentation symmetry,
-            @Help("Number of patches that CROP extracts per image") int views) {
+            @Help("Number of random crops per image") int views) {
 
         public ImageSettings {
-            labels = List.copyOf(labels);
             requireRange("image.size", size, 1, 2048);
-            require(
-                    channels == 1 || channels == 3,
-                    "image.channels " + channels + " is not supported; use 1 for greyscale or 3 for RGB images");
-            requireRange("The number of image.labels", labels.size(), 2, LabelMap.MAX_CLASSES);
+            requireRange("The number of image.channels", channels.size(), 1, Modality.MAX_CHANNELS);
+            channels = channels.stream()
+                    .map(text -> Modality.parse(text).toString())
+                    .toList();
+            long names = channels.stream()
+                    .map(text -> Modality.parse(text).name().toLowerCase(Locale.ROOT))
+                    .distinct()
+                    .count();
+            require(names == channels.size(), "image.channels repeats a name; list each channel once");
+            labels = List.copyOf(labels);
+            requireRange("The number of image.labels", labels.size(), 2, LabelMap.MAX_CLASSES - (body ? 1 : 0));
             labels.forEach(label -> requireRange("image.labels", label, 0, 0xFFFFFF));
             require(Set.copyOf(labels).size() == labels.size(), "image.labels repeats a value; list each value once");
+            classNames = List.copyOf(classNames);
+            require(
+                    (classNames.isEmpty() || classNames.size() == labels.size())
+                            && classNames.stream().allMatch(name -> name.matches(NAME)),
+                    "image.classNames must be empty or have one name of up to 60 characters per label value");
+            regions = List.copyOf(regions);
+            for (String region : regions) {
+                require(
+                        region.matches(NAME + "=\\d{1,8}(\\+\\d{1,8}){0,127}") && labels.containsAll(valuesOf(region)),
+                        "image.regions must join values of image.labels under a name, such as core=1+3");
+            }
+            require(spacing == 0 || (spacing >= 1e-4 && spacing <= 1000), "image.spacing must be 0, or 0.0001 to 1000");
             requireRange("image.loadSize", loadSize, 0, 8192);
+            requireRange("image.sourceSize", sourceSize, 0, 65_536);
             requireRange("image.views", views, 1, 1024);
+        }
+
+        public List<Modality> modalities() {
+            return channels.stream().map(Modality::parse).toList();
+        }
+
+        /** The label values of each region, by name. */
+        public Map<String, List<Integer>> regionValues() {
+            Map<String, List<Integer>> values = new LinkedHashMap<>();
+            regions.forEach(region -> values.put(region.substring(0, region.indexOf('=')), valuesOf(region)));
+            return values;
+        }
+
+        private static List<Integer> valuesOf(String region) {
+            return Stream.of(region.substring(region.indexOf('=') + 1).split("\\+"))
+                    .map(Integer::valueOf)
+                    .toList();
+        }
+
+        /** The side of one training pixel in pixels of the real pictures; 1 if that is unknown. Not for volumes. */
+        public double sourcePixels() {
+            int scaledSide = fit == Fit.RESIZE ? size : loadSize;
+            return spacing > 0 ? spacing : sourceSize > 0 && scaledSide > 0 ? (double) sourceSize / scaledSide : 1;
         }
     }
 

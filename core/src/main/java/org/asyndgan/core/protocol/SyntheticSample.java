@@ -11,6 +11,7 @@ import org.asyndgan.imaging.image.LabelMap;
  * @param id a random id with no meaning outside the run
  * @param index position in the data set, from 0
  * @param count number of samples in the data set
+ * @param labels the run's classes, without the body
  * @param image in [-1, 1], shape [C, H, W]
  * @param origin provenance, identical for all samples of a data set
  */

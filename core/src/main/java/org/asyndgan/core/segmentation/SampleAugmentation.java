@@ -67,7 +67,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
             throw new IllegalArgumentException("The augmentation " + kind.text() + "=" + change
                     + " must be above " + min + " and at most " + kind.limit
                     + ", with a probability above 0 and at most"
-                    + " 1, such as " + kind.text() + "=" + STANDARD.changes().get(kind));
+                    + " 1, such as " + kind.text() + "=" + STANDARD.changes().getOrDefault(kind, new Change(1, 0.3)));
         }
     }
 
@@ -90,7 +90,10 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         /** Gaussian blur with a standard deviation uniform in [0, m] pixels. */
         BLUR(32),
         /** Simulated low resolution, with a downsampling factor uniform in [1, m]. */
-        LOW_RESOLUTION(16);
+        LOW_RESOLUTION(16),
+
+        /** Blanks up to m random channels, but never all, for use at sites that lack a modality. */
+        DROP_CHANNEL(7);
 
         private final double limit;
 
@@ -120,7 +123,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
 
     /**
      * Reads {@code strong}, {@code standard}, {@code light}, {@code none} or a list such as
-     * {@code rotate=15@0.2,shift=0.08@0.5}, whose entries are kind=magnitude@probability.
+     * {@code rotate=15@0.2,shift=0.08@0.5}, whose entries are these names or kind=magnitude@probability.
      *
      * @throws IllegalArgumentException if the text is not valid
      */
@@ -131,6 +134,10 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         }
         Map<Kind, Change> changes = new EnumMap<>(Kind.class);
         for (String part : text.split(",", -1)) {
+            if (BY_NAME.containsKey(part.trim()) && !part.isBlank()) {
+                changes.putAll(BY_NAME.get(part.trim()).changes());
+                continue;
+            }
             String[] sides = part.trim().split("[=@]", -1);
             Kind kind = Arrays.stream(Kind.values())
                     .filter(one -> one.text().equals(sides[0]))
@@ -194,6 +201,12 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         }
         if (isApplied(Kind.GAMMA, random)) {
             Intensities.raise(values, Math.exp(magnitude(Kind.GAMMA) * random.nextGaussian()));
+        }
+        int channels = sample.image().dim(0);
+        int dropped = isApplied(Kind.DROP_CHANNEL, random) ? (int) magnitude(Kind.DROP_CHANNEL) : 0;
+        for (int i = 0; i < Math.min(dropped, channels - 1); i++) {
+            int from = random.nextInt(channels) * height * width;
+            Arrays.fill(values, from, from + height * width, -1);
         }
         return new TrainingSample(FloatTensor.adopt(values, sample.image().shape()), warped.labels());
     }

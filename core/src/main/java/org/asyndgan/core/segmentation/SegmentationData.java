@@ -4,56 +4,63 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.CaseMemory;
-import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
 /**
- * The real samples of some sites, prepared for a run's U-Nets. Maps are keyed by site and omit sites without samples.
+ * The real samples of some sites at a run's scale. Maps are keyed by site and omit sites without samples.
  *
- * @param trainingBySite {@code image.views} patches per training image, quantised to 8 bits like synthetic images
+ * @param trainingBySite {@code image.views} crops per training image, quantised to 8 bits like synthetic images
  * @param validation samples for model selection; empty unless a manifest lists some
+ * @param examples tiles of the test images, for pictures in reports; scores come from a {@link TestSet}
  * @param trainingHash a hash of the training images; never published
  */
 public record SegmentationData(
         Map<String, List<TrainingSample>> trainingBySite,
         List<TrainingSample> validation,
-        Map<String, List<TrainingSample>> test,
-        ClassTable classes,
+        Map<String, List<TrainingSample>> examples,
         String trainingHash) {
 
     /**
      * Loads the held-out samples of all sites and the training samples of the sites in {@code toTrainOn}.
      *
-     * @throws org.asyndgan.imaging.dataset.DatasetException if a file does not fit the run
+     * @throws CodedException if a file does not fit the run, or ADG-214 if no test case has any foreground
      */
     public static SegmentationData load(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
-        Map<Integer, String> classNames = new TreeMap<>();
-        sites.forEach(site -> site.classNames().forEach(classNames::putIfAbsent));
-        ClassTable classes = new ClassTable(run.image().labels(), classNames);
+        DatasetSettings settings = run.with("image.body", false).dataset();
         Map<String, List<TrainingSample>> training = new TreeMap<>();
-        Map<String, List<TrainingSample>> test = new TreeMap<>();
+        Map<String, List<TrainingSample>> examples = new TreeMap<>();
         List<TrainingSample> validation = new ArrayList<>();
         List<String> hashes = new ArrayList<>();
         for (SiteFolder site : sites) {
-            SiteDataset data = SiteDataset.load(site, classes, run.dataset());
+            SiteFolder used = toTrainOn.contains(site.name()) ? site : site.only(Set.of(Split.VALIDATION, Split.TEST));
+            SiteDataset data = SiteDataset.load(used, run.classTable(), settings);
             validation.addAll(data.validationSamples());
-            if (data.testSize() > 0) {
-                test.put(site.name(), data.testSamples());
-            }
-            if (data.trainSize() > 0 && toTrainOn.contains(site.name())) {
+            examples.put(site.name(), data.testSamples());
+            if (data.trainSize() > 0) {
                 training.put(site.name(), windows(run, data));
                 hashes.add(data.fingerprint());
             }
         }
-        return new SegmentationData(training, validation, test, classes, Integer.toHexString(hashes.hashCode()));
+        examples.values().removeIf(List::isEmpty);
+        if (examples.values().stream().flatMap(List::stream).noneMatch(TrainingSample::hasForeground)) {
+            throw new DatasetException(
+                    ErrorCode.LABELS_UNUSABLE,
+                    "The labels of the test images of " + String.join(", ", examples.keySet())
+                            + " contain only background and cannot be scored. At least one must contain foreground.");
+        }
+        return new SegmentationData(training, validation, examples, Integer.toHexString(hashes.hashCode()));
     }
 
     private static List<TrainingSample> windows(RunSettings run, SiteDataset site) {
@@ -64,17 +71,19 @@ public record SegmentationData(
                 .toList();
     }
 
-    /** Estimates from file headers the heap that {@link #load} needs: all samples plus the largest site's buffers. */
+    /** Estimates from picture headers the heap that {@link #load} needs: all samples plus the largest site's buffers. */
     public static long heapBytes(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
         long kept = 0;
         long reading = 0;
         for (SiteFolder site : sites) {
-            CaseMemory memory = CaseMemory.of(site, run.dataset());
             int images =
                     toTrainOn.contains(site.name()) ? site.cases(Split.TRAIN).size() : 0;
-            kept += memory.heldOut()
+            // Held-out images are kept as floats, which take twice the working size.
+            kept += 2
+                            * CaseMemory.of(site.only(Set.of(Split.VALIDATION, Split.TEST)), run.dataset())
+                                    .kept()
                     + CaseMemory.bytesPerSample(run.dataset()) * run.image().views() * images;
-            reading = Math.max(reading, memory.loading());
+            reading = Math.max(reading, CaseMemory.of(site, run.dataset()).loading());
         }
         return kept + reading;
     }

@@ -1,12 +1,10 @@
 package org.asyndgan.core.segmentation;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
@@ -19,7 +17,6 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.metric.SegmentationScore;
 import org.asyndgan.imaging.metric.SegmentationScorer;
 import org.asyndgan.nn.architecture.DiceCeLoss;
 import org.asyndgan.nn.architecture.UNet;
@@ -49,6 +46,9 @@ public final class SegmentationTraining implements AutoCloseable {
     private final SampleAugmentation augmentation;
     private final Seed seed;
     private List<TrainingSample> samples = List.of();
+    private int[] withForeground = {};
+    private long epoch = -1;
+    private int[] order = {};
     private long step;
     private OptionalDouble validationDice = OptionalDouble.empty();
     private long bestStep;
@@ -77,7 +77,8 @@ public final class SegmentationTraining implements AutoCloseable {
         this.run = run;
         this.network = network;
         this.optimizer = optimizer.apply(network.parameters());
-        this.validation = validation.stream().anyMatch(TestSet::hasForeground) ? List.copyOf(validation) : List.of();
+        this.validation =
+                validation.stream().anyMatch(TrainingSample::hasForeground) ? List.copyOf(validation) : List.of();
         this.augmentation = SampleAugmentation.parse(run.segmentation().augmentation());
         this.seed = new Seed(run.seed()).at("segmentation");
     }
@@ -88,20 +89,32 @@ public final class SegmentationTraining implements AutoCloseable {
         return UNet.memory(run.uNet(), run.segmentation().batchSize(), side, side);
     }
 
-    /** Sets the training samples; there must be at least one. */
+    /** Sets the training samples; there must be at least one. The list is not copied, so it may read from disk. */
     public void learnFrom(List<TrainingSample> all) {
         if (all.isEmpty()) {
             throw new IllegalArgumentException("There are no samples to train the U-Net on");
         }
-        samples = List.copyOf(all);
+        samples = all;
+        epoch = -1;
+        withForeground = IntStream.range(0, all.size())
+                .filter(i -> all.get(i).hasForeground())
+                .toArray();
     }
 
     /** Sets up the paper's "AsynDGAN + real": real samples are repeated to about half the data. A list may be empty. */
     public void learnFrom(List<TrainingSample> synthetic, List<TrainingSample> real) {
-        List<TrainingSample> all = new ArrayList<>(synthetic);
         int repeats = real.isEmpty() ? 0 : Math.max(1, Math.round((float) synthetic.size() / real.size()));
-        Collections.nCopies(repeats, real).forEach(all::addAll);
-        learnFrom(all);
+        learnFrom(new AbstractList<>() {
+            @Override
+            public TrainingSample get(int i) {
+                return i < synthetic.size() ? synthetic.get(i) : real.get((i - synthetic.size()) % real.size());
+            }
+
+            @Override
+            public int size() {
+                return synthetic.size() + repeats * real.size();
+            }
+        });
     }
 
     /**
@@ -134,9 +147,17 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** Returns the augmented sample at a position in the training sequence. */
     private TrainingSample sampleAt(long position) {
-        int[] order = seed.at("order").at(position / samples.size()).permutation(samples.size());
-        TrainingSample sample = samples.get(order[(int) (position % samples.size())]);
+        if (position / samples.size() != epoch) {
+            epoch = position / samples.size();
+            order = seed.at("order").at(epoch).permutation(samples.size());
+        }
         SplittableRandom random = seed.at("augment").at(position).random();
+        int index = order[(int) (position % samples.size())];
+        // As in nnU-Net, a third of the samples show foreground, however rare it is.
+        if (position % 3 == 0 && withForeground.length > 0 && 3L * withForeground.length < samples.size()) {
+            index = withForeground[random.nextInt(withForeground.length)];
+        }
+        TrainingSample sample = samples.get(index);
         Dihedral symmetry = run.image().symmetry().sample(random);
         return augmentation.of(new TrainingSample(symmetry.of(sample.image()), symmetry.of(sample.labels())), random);
     }
@@ -144,7 +165,7 @@ public final class SegmentationTraining implements AutoCloseable {
     private void keepIfBest() {
         float[] weights = finiteWeights();
         if (!validation.isEmpty()) {
-            double dice = compared(validation, 0).score(Integer::toString).dice();
+            double dice = diceOf(validation);
             validationDice = OptionalDouble.of(dice);
             if (dice <= bestDice) {
                 return;
@@ -234,25 +255,19 @@ public final class SegmentationTraining implements AutoCloseable {
         return masks;
     }
 
-    /** Scores the network on all test samples and on those of each site; see {@link UNetScore#name()}. */
+    /** Scores the network on all test cases and on those of each site; see {@link UNetScore#name()}. */
     public UNetScore score(String name, TestSet test) {
-        SegmentationScorer all = new SegmentationScorer(test.minObjectSize());
-        Map<String, SegmentationScore> bySite = new TreeMap<>();
-        test.sites().forEach((site, own) -> {
-            SegmentationScorer alone = compared(own, test.minObjectSize());
-            bySite.put(site, alone.score(test.classes()::name));
-            all.addAll(alone);
-        });
-        return new UNetScore(name, samples.size(), all.score(test.classes()::name), bySite);
+        return test.score(name, samples.size(), new Segmenter(run, network));
     }
 
-    private SegmentationScorer compared(List<TrainingSample> truth, int minObjectSize) {
+    /** The Dice over the pooled pixels of some samples. It only selects weights. */
+    private double diceOf(List<TrainingSample> truth) {
         List<LabelMap> found = predict(images(truth));
-        SegmentationScorer scorer = new SegmentationScorer(minObjectSize);
+        SegmentationScorer scorer = TestSet.scorer(run, 0);
         for (int i = 0; i < found.size(); i++) {
-            scorer.add(truth.get(i).labels(), found.get(i));
+            scorer.add("", truth.get(i).labels(), found.get(i), 1, new double[] {1, 1, 1});
         }
-        return scorer;
+        return scorer.score().dice();
     }
 
     private static List<FloatTensor> images(List<TrainingSample> samples) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Crop;
-import org.asyndgan.imaging.image.LabelMap;
 
 /**
  * Sliding-window inference with 50% overlap, for images larger than the training size.
@@ -24,11 +23,11 @@ public final class TiledPrediction {
     }
 
     /**
-     * The most likely class of every pixel.
+     * The probability of each class at every pixel, [K, H, W].
      *
      * @param image [C, H, W], where H and W are at least the window size
      */
-    public LabelMap of(FloatTensor image) {
+    public FloatTensor of(FloatTensor image) {
         int height = image.dim(1);
         int width = image.dim(2);
         float[] sums = new float[0];
@@ -42,7 +41,15 @@ public final class TiledPrediction {
             }
             add(found, window, sums, height, width);
         }
-        return LabelMap.mostLikely(FloatTensor.adopt(sums, classes, height, width));
+        int plane = height * width;
+        float[] totals = new float[plane];
+        for (int i = 0; i < sums.length; i++) {
+            totals[i % plane] += sums[i];
+        }
+        for (int i = 0; i < sums.length; i++) {
+            sums[i] /= totals[i % plane];
+        }
+        return FloatTensor.adopt(sums, classes, height, width);
     }
 
     private List<Crop> windows(int height, int width) {

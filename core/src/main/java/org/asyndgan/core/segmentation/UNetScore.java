@@ -12,14 +12,14 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
 /**
- * The score of one U-Net on the {@linkplain TestSet test samples}.
+ * The score of one U-Net on the {@linkplain TestSet test cases}.
  *
  * @param name the training data: {@link #ASYNDGAN}, {@link #REAL_ALL}, {@link #REAL} + site, or {@link #BOTH} + site
- * @param pairs number of training samples
- * @param score the score on all test samples
- * @param sites the score on each site's test samples, by site name
+ * @param samples number of training samples
+ * @param score the score on all test cases
+ * @param sites the score on each site's test cases, by site name
  */
-public record UNetScore(String name, int pairs, SegmentationScore score, Map<String, SegmentationScore> sites) {
+public record UNetScore(String name, int samples, SegmentationScore score, Map<String, SegmentationScore> sites) {
 
     /** The name of the U-Net trained on synthetic images only. */
     public static final String ASYNDGAN = "asyndgan";

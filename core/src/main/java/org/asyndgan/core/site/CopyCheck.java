@@ -15,6 +15,7 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 
 /**
@@ -29,6 +30,9 @@ import org.asyndgan.imaging.image.Dihedral;
  * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2 or above. An honest generator
  * often reaches r, but it uses all masks equally often, so many such images for one mask indicate
  * {@linkplain Kind#CONVERGENCE converging queries}. See docs/privacy.md for measurements and limitations.
+ *
+ * <p>RGB images are compared in grey. Other channels are compared and calibrated one by one, because their mean would
+ * dilute a copied channel. Nearly empty real images and channels, such as a missing modality, are left out.
  *
  * <p>An alarm depends on the real images without noise, so a site with differential privacy must not act on it.
  *
@@ -67,23 +71,38 @@ public final class CopyCheck {
     private final Mode mode;
     private final SharedMasks masks;
     private final List<Dihedral> symmetries;
-    private final List<View> views = new ArrayList<>();
+    private final boolean isRgb;
+    private final List<Channel> channels = new ArrayList<>();
     private final Map<View, ImageDetail> details = new LinkedHashMap<>();
-    private final double copyThreshold;
-    private final double resemblanceThreshold;
 
-    /** Number of similar images per mask. With n masks, the counts are halved after every n checked images. */
-    private final Map<String, Integer> resemblances = new HashMap<>();
+    /** Number of similar images per view. With n masks, the counts are halved after every n checked images. */
+    private final Map<View, Integer> resemblances = new HashMap<>();
 
     private long images;
     private long alarms;
     private double closest;
+
+    /** The copy threshold of the channel in which {@link #closest} was found. */
+    private double threshold;
 
     private CopyCheck(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
         this.mode = mode;
         Augmentation symmetry = run.image().symmetry();
         this.symmetries = (symmetry == Augmentation.NONE ? Augmentation.MIRROR : symmetry).symmetries();
         this.masks = masks;
+        this.isRgb = run.isRgb();
+        for (int index = 0; index < (isRgb ? 1 : run.channels()); index++) {
+            List<View> views = views(index, patients);
+            if (!views.isEmpty()) {
+                channels.add(calibrated(index, views));
+            }
+        }
+        this.threshold =
+                channels.stream().mapToDouble(Channel::copyThreshold).min().orElse(MIN_COPY);
+    }
+
+    private List<View> views(int channel, List<String> patients) {
+        List<View> views = new ArrayList<>();
         List<List<String>> ids = masks.idsOfCases();
         for (int image = 0; image < ids.size(); image++) {
             // Neighbouring files are often slices of one patient, so without patient ids group them in file order.
@@ -91,17 +110,28 @@ public final class CopyCheck {
                     ? Long.toString((long) image * UNNAMED_GROUPS / ids.size())
                     : patients.get(image);
             for (String id : ids.get(image)) {
-                views.add(new View(id, image, patient, new ImageSketch(ImageSketch.cells(grid(id).shifted(0, 0)))));
+                GreyGrid grid = grid(masks.sample(new MaskUse(id, 0)).image(), channel);
+                if (!grid.isNearlyEmpty()) {
+                    views.add(new View(
+                            id, channel, image, patient, new ImageSketch(ImageSketch.cells(grid.shifted(0, 0)))));
+                }
             }
         }
+        return views;
+    }
+
+    private Channel calibrated(int index, List<View> views) {
         int count = Math.min(CALIBRATION_VIEWS, views.size());
         double[] nearest = IntStream.range(0, count)
-                .mapToDouble(i -> nearestOtherPatient(views.get((int) ((long) i * views.size() / count))))
+                .mapToDouble(i -> nearestOtherPatient(views.get((int) ((long) i * views.size() / count)), views))
                 .sorted()
                 .toArray();
         double betweenPatients = nearest[(count - 1) * 9 / 10];
-        this.copyThreshold = Math.max(MIN_COPY, (1 + betweenPatients) / 2);
-        this.resemblanceThreshold = Math.max(MIN_RESEMBLANCE, betweenPatients);
+        return new Channel(
+                index,
+                views,
+                Math.max(MIN_COPY, (1 + betweenPatients) / 2),
+                Math.max(MIN_RESEMBLANCE, betweenPatients));
     }
 
     /**
@@ -115,11 +145,11 @@ public final class CopyCheck {
     }
 
     /** The highest correlation of a view with another patient's, excluding duplicates; 0 if there is none. */
-    private double nearestOtherPatient(View view) {
+    private double nearestOtherPatient(View view, List<View> views) {
         List<View> others = views.stream()
                 .filter(other -> !other.patient().equals(view.patient()))
                 .toList();
-        return matches(grid(view.mask()), others, view.mask()).stream()
+        return matches(grid(view), others, view.mask()).stream()
                 .mapToDouble(Match::correlation)
                 .filter(correlation -> correlation < DUPLICATE)
                 .max()
@@ -136,11 +166,17 @@ public final class CopyCheck {
         List<Alarm> raised = new ArrayList<>();
         for (int row = 0; row < batch.size(); row++) {
             String mask = batch.masks().get(row).mask();
-            for (Match match : matches(GreyGrid.of(DiscriminatorInput.row(batch.images(), row)), views, mask)) {
-                closest = Math.max(closest, match.correlation());
-                judge(match, mask).ifPresent(raised::add);
+            FloatTensor image = masks.blanked(DiscriminatorInput.row(batch.images(), row), -1);
+            for (Channel channel : channels) {
+                for (Match match : matches(grid(image, channel.index()), channel.views(), mask)) {
+                    if (match.correlation() > closest) {
+                        closest = match.correlation();
+                        threshold = channel.copyThreshold();
+                    }
+                    judge(match, mask, channel).ifPresent(raised::add);
+                }
             }
-            if (++images % views.size() == 0) {
+            if (++images % masks.count() == 0) {
                 resemblances.replaceAll((id, count) -> count / 2);
             }
         }
@@ -148,14 +184,16 @@ public final class CopyCheck {
         return raised.stream().max(Comparator.comparingDouble(Alarm::correlation));
     }
 
-    private Optional<Alarm> judge(Match match, String mask) {
+    private Optional<Alarm> judge(Match match, String mask, Channel channel) {
+        double copyThreshold = channel.copyThreshold();
+        double resemblanceThreshold = channel.resemblanceThreshold();
         int image = match.view().image();
         if (match.correlation() >= copyThreshold) {
             return Optional.of(new Alarm(Kind.COPY, image, match.correlation(), copyThreshold));
         }
         boolean resembles = match.view().mask().equals(mask) && match.correlation() >= resemblanceThreshold;
-        if (resembles && resemblances.merge(mask, 1, Integer::sum) >= CONVERGING_IMAGES) {
-            resemblances.remove(mask);
+        if (resembles && resemblances.merge(match.view(), 1, Integer::sum) >= CONVERGING_IMAGES) {
+            resemblances.remove(match.view());
             return Optional.of(new Alarm(Kind.CONVERGENCE, image, match.correlation(), resemblanceThreshold));
         }
         return Optional.empty();
@@ -171,7 +209,7 @@ public final class CopyCheck {
 
     /** Returns the results of all checks that this instance has made so far. */
     public Summary summary() {
-        return new Summary(images, alarms, closest, copyThreshold);
+        return new Summary(images, alarms, closest, threshold);
     }
 
     /** Correlates an image with the view of its own mask and with the closest competing views. */
@@ -229,11 +267,18 @@ public final class CopyCheck {
         if (details.size() > CACHED_DETAILS) {
             details.remove(details.keySet().iterator().next());
         }
-        return details.computeIfAbsent(view, key -> new ImageDetail(masks.sample(new MaskUse(key.mask(), 0))));
+        return details.computeIfAbsent(view, key -> {
+            TrainingSample real = masks.sample(new MaskUse(key.mask(), 0));
+            return new ImageDetail(grid(real.image(), key.channel()), real.labels());
+        });
     }
 
-    private GreyGrid grid(String mask) {
-        return GreyGrid.of(masks.sample(new MaskUse(mask, 0)).image());
+    private GreyGrid grid(View view) {
+        return grid(masks.sample(new MaskUse(view.mask(), 0)).image(), view.channel());
+    }
+
+    private GreyGrid grid(FloatTensor image, int channel) {
+        return GreyGrid.of(image, channel, isRgb ? image.dim(0) : 1);
     }
 
     /** What a site does about an alarm. */
@@ -273,7 +318,10 @@ public final class CopyCheck {
     public record Summary(long images, long alarms, double closest, double threshold) {}
 
     /** One patch of a real image, as the discriminator sees it. An uncropped image has a single view. */
-    private record View(String mask, int image, String patient, ImageSketch sketch) {}
+    private record View(String mask, int channel, int image, String patient, ImageSketch sketch) {}
+
+    /** The views of one channel that are not nearly empty, and the thresholds calibrated on them. */
+    private record Channel(int index, List<View> views, double copyThreshold, double resemblanceThreshold) {}
 
     /** A synthetic image, shifted and then flipped or rotated. */
     private record Pose(int top, int left, Dihedral symmetry, ImageSketch sketch) {}

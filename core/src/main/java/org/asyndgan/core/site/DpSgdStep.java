@@ -75,7 +75,7 @@ final class DpSgdStep {
      * @param wasAnswered true if the step must have been charged before a restart
      */
     boolean pay(SyntheticBatch batch, boolean wasAnswered) {
-        InputHashChain next = history.then(batch);
+        InputHashChain next = historyAfter(batch);
         if (wasAnswered) {
             account.requirePaid(next, steps + 1);
         }
@@ -89,7 +89,7 @@ final class DpSgdStep {
      * @throws IllegalStateException if the budget does not allow the step
      */
     HalfLoss learn(SyntheticBatch batch) {
-        InputHashChain next = history.then(batch);
+        InputHashChain next = historyAfter(batch);
         if (!account.charge(next)) {
             throw new IllegalStateException("The privacy budget does not allow an answer to batch " + batch.id());
         }
@@ -100,6 +100,12 @@ final class DpSgdStep {
         HalfLoss result = addClipped(samples, masks.samplesOf(batch).get(0), sum);
         network.parameters().assignGradients(noisyHalf(sum));
         return result;
+    }
+
+    /** Hashes the batch as D sees it, so a channel that the site lacks does not even change the noise. */
+    private InputHashChain historyAfter(SyntheticBatch batch) {
+        FloatTensor images = masks.blanked(batch.images(), -1);
+        return history.then(new SyntheticBatch(batch.id(), batch.generatedBy(), batch.masks(), images));
     }
 
     /**

@@ -13,6 +13,9 @@ final class GreyGrid {
 
     private static final int PADDED = SIDE + 2 * MAX_SHIFT;
 
+    /** The minimum number of pixels that differ from the background: 4 % of the grid. */
+    private static final int MIN_CONTENT = SIDE * SIDE / 25;
+
     /** The pixels, padded on each side with {@link #MAX_SHIFT} copies of the edge pixel. */
     private final float[] padded = new float[PADDED * PADDED];
 
@@ -24,8 +27,8 @@ final class GreyGrid {
         }
     }
 
-    /** Converts a square image [C, N, N] by averaging its channels and resampling it by area. */
-    static GreyGrid of(FloatTensor image) {
+    /** Converts a square image [C, N, N] by averaging a range of its channels and resampling it by area. */
+    static GreyGrid of(FloatTensor image, int firstChannel, int channels) {
         int size = image.dim(1);
         float[] pixels = new float[SIDE * SIDE];
         for (int p = 0; p < pixels.length; p++) {
@@ -34,16 +37,25 @@ final class GreyGrid {
             int bottom = Math.max(top + 1, (p / SIDE + 1) * size / SIDE);
             int right = Math.max(left + 1, (p % SIDE + 1) * size / SIDE);
             float sum = 0;
-            for (int c = 0; c < image.dim(0); c++) {
+            for (int c = firstChannel; c < firstChannel + channels; c++) {
                 for (int y = top; y < bottom; y++) {
                     for (int x = left; x < right; x++) {
                         sum += image.at((c * size + y) * size + x);
                     }
                 }
             }
-            pixels[p] = sum / (image.dim(0) * (bottom - top) * (right - left));
+            pixels[p] = sum / (channels * (bottom - top) * (right - left));
         }
         return new GreyGrid(pixels);
+    }
+
+    /** Whether almost all pixels are equal, as in the last slices of a head. The few others correlate by chance. */
+    boolean isNearlyEmpty() {
+        int different = 0;
+        for (float pixel : padded) {
+            different += Math.abs(pixel - padded[0]) > 1e-4 ? 1 : 0;
+        }
+        return different < MIN_CONTENT;
     }
 
     /** Clamps a row or column index to the grid. */

@@ -4,7 +4,6 @@ import static org.asyndgan.core.site.GreyGrid.SIDE;
 
 import java.util.Arrays;
 import java.util.List;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
@@ -44,13 +43,13 @@ final class ImageDetail {
     /** The weighted detail, normalised to unit length; zero if the mask explains the whole image. */
     private final float[] detail;
 
-    ImageDetail(TrainingSample real) {
-        regions = regions(real.labels());
-        regionSizes = new int[2 * real.labels().classes() * REGIONS_PER_BORDER];
+    ImageDetail(GreyGrid real, LabelMap labels) {
+        regions = regions(labels);
+        regionSizes = new int[2 * labels.classes() * REGIONS_PER_BORDER];
         for (short region : regions) {
             regionSizes[region]++;
         }
-        float[] pixels = GreyGrid.of(real.image()).shifted(0, 0);
+        float[] pixels = real.shifted(0, 0);
         edges = GreyGrid.highPass(GreyGrid.halved(pixels, SIDE), SIDE / 2);
         maskResponse = normalised(filtered(regionMeans(pixels)));
         float[] unweighted = beyondMask(pixels);

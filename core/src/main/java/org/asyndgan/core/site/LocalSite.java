@@ -49,7 +49,8 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
             byte[] secret,
             Optional<PrivacyAccount> account,
             Network network) {
-        SharedMasks masks = SharedMasks.of(run, dataset, source, secret);
+        // A body mask is derived from the image, and differential privacy does not cover it.
+        SharedMasks masks = SharedMasks.of(run, account.isPresent() ? dataset.withoutBody() : dataset, source, secret);
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
         KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
         RealSamples real = RealSamples.of(run, masks, keyedRandom);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.core.privacy.KeyedRandom;
@@ -99,6 +100,11 @@ public final class SharedMasks {
         return site;
     }
 
+    /** Overwrites the channels that the site lacks; see {@link SiteDataset#blanked}. */
+    public FloatTensor blanked(FloatTensor images, float value) {
+        return dataset.blanked(images, value);
+    }
+
     /** Number of real training images. */
     public int images() {
         return dataset.trainSize();
@@ -162,11 +168,11 @@ public final class SharedMasks {
         return new Dihedral(use.flip()).of(mask(view));
     }
 
-    /** Each synthetic image of a batch with the mask that it was generated from. */
+    /** Each synthetic image of a batch with the mask that it was generated from. Missing channels are blank. */
     public List<TrainingSample> samplesOf(SyntheticBatch batch) {
         return IntStream.range(0, batch.size())
                 .mapToObj(row -> new TrainingSample(
-                        DiscriminatorInput.row(batch.images(), row),
+                        dataset.blanked(DiscriminatorInput.row(batch.images(), row), -1),
                         labels(batch.masks().get(row))))
                 .toList();
     }

@@ -36,6 +36,9 @@ import org.asyndgan.nn.network.Optimizer;
  * images and positions. Under differential privacy the real half of L_D is clipped and noisy ({@link DpSgdStep});
  * nothing else reads a real image.
  *
+ * <p>A channel that the site lacks is blank in real and synthetic images alike, and its gradient is zero (Chang et al.,
+ * Nature Communications 2023).
+ *
  * <p>The generator is not trusted. D warms up before its first answer ({@link WarmUp}), its learning rate depends on
  * its own answer count and has a floor, and that count is limited. See docs/privacy.md for what this prevents.
  *
@@ -120,7 +123,7 @@ public final class SiteDiscriminator {
         answers++;
 
         DiscriminatorLoss.Result adversarial = loss.ofGenerator(network.forward(fake.tensor()), fake.masks());
-        FloatTensor gradient = fake.toImages(network.inputGradient(adversarial.gradient()));
+        FloatTensor gradient = masks.blanked(fake.toImages(network.inputGradient(adversarial.gradient())), 0);
 
         double ownLoss = 0.5 * (onReal.value() + onFake.value());
         requireFinite(ownLoss + adversarial.value(), gradient);
@@ -139,7 +142,10 @@ public final class SiteDiscriminator {
             List<TrainingSample> real = realSamples.at(steps);
             network.parameters().zeroGradients();
             learn(DiscriminatorInput.real(run, real), /* isReal= */ true);
-            learn(DiscriminatorInput.real(run, warmUp.distort(real, steps)), /* isReal= */ false);
+            List<TrainingSample> distorted = warmUp.distort(real, steps).stream()
+                    .map(sample -> new TrainingSample(masks.blanked(sample.image(), -1), sample.labels()))
+                    .toList();
+            learn(DiscriminatorInput.real(run, distorted), /* isReal= */ false);
             descend();
         }
     }
@@ -184,7 +190,7 @@ public final class SiteDiscriminator {
     /** Returns the reason to refuse a batch, if any. These rules keep an untrusted generator from steering D. */
     private Optional<String> faultOf(SyntheticBatch batch) {
         int size = run.image().size();
-        int[] shape = {run.batchSize(), run.image().channels(), size, size};
+        int[] shape = {run.batchSize(), run.channels(), size, size};
         GeneratorVersion version = batch.generatedBy();
         if (!Arrays.equals(batch.images().shape(), shape)) {
             return Optional.of("has images " + batch.images() + ", but the run's are " + Arrays.toString(shape));

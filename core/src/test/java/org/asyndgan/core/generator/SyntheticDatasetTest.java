@@ -127,6 +127,27 @@ class SyntheticDatasetTest {
         }
     }
 
+    @Test
+    void publishesNoBodyClassAndACleanBackground() {
+        RunSettings run = RunSettings.DEFAULT.with(Map.of("image.body", true, "generator.siteCode", 0));
+        // The generator paints the background and the body nearly black, and the lesion bright.
+        Network network = new LinearNetwork(3, 1, -0.9f, -0.9f, 0.5f);
+        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
+        generator.masks().add(new SharedMask(MERCY, "m", LabelMap.of(1, 3, 3, new byte[] {0, 1, 2})), 0);
+        generator.apply(CentralGeneratorTest.joining(MERCY, 1));
+        List<SyntheticSample> samples = new ArrayList<>();
+
+        new SyntheticDataset(generator).samples(samples::addAll);
+
+        assertThat(samples).isNotEmpty().allSatisfy(sample -> {
+            boolean isMirrored = sample.labels().at(0) == 1;
+            assertThat(sample.labels())
+                    .isEqualTo(LabelMap.of(1, 3, 2, isMirrored ? new byte[] {1, 0, 0} : new byte[] {0, 0, 1}));
+            assertThat(sample.image().at(isMirrored ? 2 : 0)).isEqualTo(-1);
+            assertThat(sample.image().at(1)).isBetween(-0.91f, -0.89f);
+        });
+    }
+
     private void promise(SiteId site, boolean morphed, Optional<PrivacyStatement> privacy) {
         promises.add(new FoldRecord.MemberChange(
                 site, FoldRecord.Status.JOINED, 1, morphed, CopyCheckStatus.OFF, privacy, 1));

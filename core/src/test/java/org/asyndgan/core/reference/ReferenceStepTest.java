@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
@@ -37,8 +38,11 @@ import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
+import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
@@ -201,7 +205,7 @@ class ReferenceStepTest {
 
     private static Site site(Path folder, long seed) {
         SiteId id = new SiteId(folder.getFileName().toString());
-        SiteDataset dataset = TinySites.read(folder, SIZE);
+        SiteDataset dataset = stretched(folder);
         var masks = new SharedMasks(
                 id, dataset, MaskSource.OWN, id.slug().getBytes(StandardCharsets.UTF_8), 1, new Seed(3));
         Network d = new PatchDiscriminator(new PatchSettings(3, 4, 1), seed);
@@ -214,6 +218,27 @@ class ReferenceStepTest {
                 masks,
                 new SiteDiscriminator(RUN, d, adam, masks, step -> pairs, WarmUp.NONE, Optional.empty()),
                 pairs);
+    }
+
+    /** Stretches each image to its own range, so that the reference does not depend on the product's normalisation. */
+    private static SiteDataset stretched(Path folder) {
+        DatasetSettings settings = DatasetSettings.resized(SIZE, List.of("grey:none"));
+        SiteDataset raw = SiteDataset.load(SiteFolder.open(folder), RUN.classTable(), settings);
+        List<TrainingSample> samples = new ArrayList<>();
+        for (int i = 0; i < raw.trainSize(); i++) {
+            FloatTensor image = raw.sample(i, 0).image();
+            int[] grey = IntStream.range(0, image.size())
+                    .map(p -> Math.round((image.at(p) + 1) * 127.5f))
+                    .toArray();
+            var range = Arrays.stream(grey).summaryStatistics();
+            var window = new IntensityWindow(range.getMin(), range.getMax());
+            float[] values = new float[grey.length];
+            for (int p = 0; p < values.length; p++) {
+                values[p] = window.of(grey[p]);
+            }
+            samples.add(new TrainingSample(FloatTensor.adopt(values, image.shape()), raw.mask(i, 0)));
+        }
+        return SiteDataset.of(raw.site(), settings, samples);
     }
 
     /** Tenfold convolutions: with the usual ones, maps this small are all but 0 and norms magnify rounding. */

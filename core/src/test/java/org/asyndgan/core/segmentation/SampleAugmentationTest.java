@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.segmentation.SampleAugmentation.Change;
 import org.asyndgan.core.segmentation.SampleAugmentation.Kind;
@@ -25,7 +26,7 @@ class SampleAugmentationTest {
     private static final Set<Kind> OF_SHAPE = EnumSet.of(Kind.ROTATE, Kind.SCALE, Kind.SHIFT, Kind.ELASTIC);
 
     @ParameterizedTest
-    @EnumSource(Kind.class)
+    @EnumSource(value = Kind.class, mode = EnumSource.Mode.EXCLUDE, names = "DROP_CHANNEL")
     void changesEachPairInItsShareOfTheTimes(Kind kind) {
         Change usual = SampleAugmentation.STANDARD.changes().get(kind);
         var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.most(), 0.25)));
@@ -154,6 +155,38 @@ class SampleAugmentationTest {
         assertThatThrownBy(() -> SampleAugmentation.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll(text, SampleAugmentation.STANDARD.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 7, 0", "2, 7, 1", "4, 1, 1", "4, 2, 2", "4, 7, 3"})
+    void dropsWholeChannelsButNeverAll(int channels, int magnitude, int mostDropped) {
+        var sample = new TrainingSample(FloatTensor.zeros(channels, SIDE, SIDE), pair().labels());
+        SampleAugmentation augmentation = SampleAugmentation.parse("drop-channel=" + magnitude + "@1");
+        SplittableRandom random = new SplittableRandom(1);
+        long most = 0;
+
+        for (int i = 0; i < 50; i++) {
+            TrainingSample changed = augmentation.of(sample, random);
+            FloatTensor image = changed.image();
+            assertThat(changed.labels()).isEqualTo(sample.labels());
+            for (int c = 0; c < channels; c++) {
+                assertThat(image.rows(c, c + 1).toArray()).containsOnly(image.at(c * SIDE * SIDE) == -1 ? -1f : 0f);
+            }
+            most = Math.max(
+                    most,
+                    IntStream.range(0, channels)
+                            .filter(c -> image.at(c * SIDE * SIDE) == -1)
+                            .count());
+        }
+
+        assertThat(most).isEqualTo(mostDropped);
+    }
+
+    @Test
+    void addsAKindToANamedAugmentation() {
+        assertThat(SampleAugmentation.parse("standard,drop-channel=1@0.3").changes())
+                .containsAllEntriesOf(SampleAugmentation.STANDARD.changes())
+                .containsKey(Kind.DROP_CHANNEL);
     }
 
     @Test

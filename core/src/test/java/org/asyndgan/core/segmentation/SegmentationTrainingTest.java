@@ -3,6 +3,8 @@ package org.asyndgan.core.segmentation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,6 +49,23 @@ class SegmentationTrainingTest {
 
         // 120 steps of 4 are 80 rounds of 3 synthetic pairs and 3 times the real one.
         assertThat(shown).isEqualTo(Map.of(1f, 80, 0.9f, 80, 0.8f, 80, 0.5f, 240));
+    }
+
+    @Test
+    void showsRareForegroundInAtLeastAThirdOfTheSamples() {
+        Map<Float, Integer> shown = new TreeMap<>();
+        var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
+                .forEach(row -> shown.merge(input.at(row * 4), 1, Integer::sum)));
+        var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
+        var healthy = new TrainingSample(FloatTensor.zeros(1, 2, 2), LabelMap.of(2, 2, 2, new byte[4]));
+        List<TrainingSample> samples = new ArrayList<>(Collections.nCopies(47, healthy));
+        samples.add(pair(1, 1));
+        training.learnFrom(samples);
+
+        finish(training);
+
+        // A third of 480 samples, and at most once more in each of 10 epochs.
+        assertThat(shown.get(1f)).isBetween(160, 170);
     }
 
     @Test

@@ -23,9 +23,12 @@ class TiledPredictionTest {
         try (Perceptron network = new Perceptron(new PerceptronSettings(1, 0, 4, 1, 3, false), 5)) {
             FloatTensor whole = network.forward(image.reshape(1, 1, 13, 21));
 
-            LabelMap tiled =
+            FloatTensor probabilities =
                     new TiledPrediction(new AveragedPrediction(network, Augmentation.NONE.flips()), 8).of(image);
+            LabelMap tiled = LabelMap.mostLikely(probabilities);
 
+            assertThat(probabilities.at(7) + probabilities.at(13 * 21 + 7) + probabilities.at(2 * 13 * 21 + 7))
+                    .isBetween(0.9999f, 1.0001f);
             assertThat(tiled).isEqualTo(LabelMap.mostLikely(whole.reshape(3, 13, 21)));
             assertThat(Arrays.stream(tiled.histogram())
                             .filter(count -> count > 0)

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.segmentation.SampleCollector;
 import org.asyndgan.core.simulation.FailingWriter.Fault;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -78,11 +78,9 @@ class SyntheticDatasetSimulation {
     }
 
     private static List<SyntheticSample> publishSamples(SimulatedRun simulated) {
-        SampleCollector collector = new SampleCollector();
-        return simulated.log.samples().all().stream()
-                .map(collector::add)
-                .flatMap(Optional::stream)
-                .findFirst()
-                .orElseThrow();
+        Map<Integer, SyntheticSample> byIndex = new TreeMap<>();
+        simulated.log.samples().all().forEach(sample -> byIndex.putIfAbsent(sample.index(), sample));
+        assertThat(byIndex).hasSize(byIndex.get(0).count());
+        return List.copyOf(byIndex.values());
     }
 }

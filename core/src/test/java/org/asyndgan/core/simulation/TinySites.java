@@ -8,10 +8,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntBinaryOperator;
 import javax.imageio.ImageIO;
-import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 
@@ -34,15 +35,24 @@ public final class TinySites {
     /** One of the folders as a site reads it, with images of so many pixels a side. */
     public static SiteDataset read(Path folder, int size) {
         return SiteDataset.load(
-                SiteFolder.open(folder),
-                new ClassTable(List.of(0, 255)),
-                DatasetSettings.resized(size).withChannels(1).with(Augmentation.NONE));
+                SiteFolder.open(folder), new ClassTable(List.of(0, 255)), DatasetSettings.resized(size, Modality.GREY));
+    }
+
+    /** Writes a grey PNG, and its folder, from the value at each row and column. */
+    public static void write(Path file, int height, int width, IntBinaryOperator value) throws IOException {
+        BufferedImage picture = new BufferedImage(width, height, BufferedImage.TYPE_BYTE_GRAY);
+        for (int p = 0; p < height * width; p++) {
+            picture.getRaster().setSample(p % width, p / width, 0, value.applyAsInt(p / width, p % width));
+        }
+        Files.createDirectories(file.getParent());
+        ImageIO.write(picture, "png", file.toFile());
     }
 
     private static Path site(Path folder, int pairs, SplittableRandom random) {
         try {
             Files.createDirectories(folder.resolve("images"));
             Files.createDirectories(folder.resolve("labels"));
+            StringBuilder manifest = new StringBuilder("file,split\n");
             for (int n = 0; n < pairs; n++) {
                 BufferedImage image = new BufferedImage(SIZE, SIZE, BufferedImage.TYPE_BYTE_GRAY);
                 BufferedImage label = new BufferedImage(SIZE, SIZE, BufferedImage.TYPE_BYTE_GRAY);
@@ -56,11 +66,13 @@ public final class TinySites {
                     label.getRaster().setSample(x, y, 0, inside ? 255 : 0);
                 }
                 String name = String.format("%04d.png", n);
+                manifest.append(name).append(n % 5 == 4 ? ",test\n" : ",train\n");
                 ImageIO.write(
                         image, "png", folder.resolve("images").resolve(name).toFile());
                 ImageIO.write(
                         label, "png", folder.resolve("labels").resolve(name).toFile());
             }
+            Files.writeString(folder.resolve("manifest.csv"), manifest);
             return folder;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.CopyCheck.Alarm;
 import org.asyndgan.core.site.CopyCheck.Kind;
 import org.asyndgan.core.site.CopyCheck.Mode;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.junit.jupiter.api.Named;
@@ -64,8 +66,13 @@ class CopyCheckTest {
     @ParameterizedTest
     @CsvSource({"32, 1", "96, 1", "128, 3"})
     void findsATurnedCopyAtAnySizeIfTheRunTurnsImages(int size, int channels) {
-        RunSettings run =
-                RUN.with(Map.of("image.size", size, "image.channels", channels, "image.symmetry", "DIHEDRAL"));
+        RunSettings run = RUN.with(Map.of(
+                "image.size",
+                size,
+                "image.channels",
+                channels == 1 ? Modality.GREY : Modality.RGB,
+                "image.symmetry",
+                "DIHEDRAL"));
         TexturedSite other = TexturedSite.of(run, 8);
         FloatTensor copy = shifted(new Dihedral(5).of(other.real(3)), size / 32, 0);
 
@@ -73,6 +80,61 @@ class CopyCheckTest {
                         .check(other.batch(0, 0, copy))
                         .map(Alarm::image))
                 .hasValue(3);
+    }
+
+    @Test
+    void ignoresConstantImages() {
+        TrainingSample head = head(RUN, 0, 0);
+        TrainingSample blank = new TrainingSample(map(head.image(), i -> -0.3), head.labels());
+        TexturedSite empty = TexturedSite.of(RUN, List.of(blank, blank));
+        CopyCheck ofEmpty = empty.check(Mode.PAUSE, List.of());
+        TexturedSite mixed = TexturedSite.of(RUN, List.of(blank, head, blank));
+        CopyCheck ofMixed = mixed.check(Mode.PAUSE, List.of());
+
+        assertThat(ofEmpty.check(empty.batch(0, 0, blank.image(), head.image())))
+                .isEmpty();
+        assertThat(ofEmpty.summary()).isEqualTo(new CopyCheck.Summary(2, 0, 0, 0.8));
+        assertThat(ofMixed.check(mixed.batch(0, 1, blank.image()))).isEmpty();
+        assertThat(ofMixed.check(mixed.batch(0, 0, head.image())).map(Alarm::image))
+                .hasValue(1);
+    }
+
+    @Test
+    void ignoresASliceWithOnlyAFewPixelsOfTissue() {
+        TrainingSample head = head(RUN, 0, 0);
+        FloatTensor speck = map(head.image(), i -> i / 64 / 3 == 10 && i % 64 / 3 == 10 ? 0.5 : -1);
+        TexturedSite site = TexturedSite.of(RUN, List.of(new TrainingSample(speck, head.labels()), head));
+
+        assertThat(site.check(Mode.PAUSE, List.of()).check(site.batch(0, 0, speck)))
+                .isEmpty();
+    }
+
+    @Test
+    void findsOneCopiedChannelAtASiteThatLacksAnother() {
+        RunSettings run = RUN.with("image.channels", List.of("T1", "T1c", "T2", "FLAIR"));
+        int plane = 64 * 64;
+        IntFunction<FloatTensor> channels = seed -> {
+            float[] pixels = new float[4 * plane];
+            for (int c = 1; c < 4; c++) {
+                System.arraycopy(head(RUN, seed % 8, 10 * seed + c).image().toArray(), 0, pixels, c * plane, plane);
+            }
+            return FloatTensor.adopt(pixels, 4, 64, 64);
+        };
+        TexturedSite lacking = TexturedSite.of(
+                run,
+                IntStream.range(0, 8)
+                        .mapToObj(i -> new TrainingSample(
+                                channels.apply(i), head(RUN, i, i).labels()))
+                        .toList());
+        CopyCheck ofLacking = lacking.check(Mode.PAUSE, List.of());
+        FloatTensor honest = noisy(channels.apply(8), 0.05);
+        FloatTensor real = lacking.real(5);
+
+        assertThat(ofLacking.check(lacking.batch(0, 0, honest))).isEmpty();
+        assertThat(ofLacking
+                        .check(lacking.batch(0, 0, map(honest, i -> (i / plane == 2 ? real : honest).at(i))))
+                        .map(Alarm::image))
+                .hasValue(5);
     }
 
     @Test

@@ -13,9 +13,8 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -105,10 +104,6 @@ class MaskMorphTest {
             pairs.add(new TrainingSample(
                     FloatTensor.adopt(image, 1, SIDE, SIDE), LabelMap.of(SIDE, SIDE, classes, labels)));
         }
-        return SiteDataset.of(
-                "mercy",
-                new ClassTable(classes > 2 ? List.of(0, 1, 2) : List.of(0, 1)),
-                DatasetSettings.resized(SIDE).withChannels(1).with(Augmentation.NONE),
-                pairs);
+        return SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs);
     }
 }

@@ -10,7 +10,6 @@ import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -27,7 +26,7 @@ record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
     }
 
     static TexturedSite of(RunSettings run, List<TrainingSample> pairs) {
-        SiteDataset dataset = SiteDataset.of("mercy", new ClassTable(run.image().labels()), run.dataset(), pairs);
+        SiteDataset dataset = SiteDataset.of("mercy", run.dataset(), pairs);
         return new TexturedSite(run, dataset, SharedMasks.of(run, dataset, MaskSource.OWN, new byte[16]));
     }
 
@@ -39,7 +38,7 @@ record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
         double radius = outline.nextDouble(20, 25);
         double[] cells =
                 new Random(texture * 104_729L + 1).doubles(16 * 16, -0.2, 0.2).toArray();
-        float[] pixels = new float[run.image().channels() * side * side];
+        float[] pixels = new float[run.channels() * side * side];
         byte[] labels = new byte[side * side];
         for (int i = 0; i < pixels.length; i++) {
             int y = i / side % side * 64 / side;
@@ -49,7 +48,7 @@ record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
             pixels[i] = (float) (depth <= 0 ? -0.9 : (depth < 2 ? 0.4 : 0) + cells[y / 4 * 16 + x / 4]);
         }
         return new TrainingSample(
-                FloatTensor.adopt(pixels, run.image().channels(), side, side), LabelMap.adopt(side, side, 2, labels));
+                FloatTensor.adopt(pixels, run.channels(), side, side), LabelMap.adopt(side, side, 2, labels));
     }
 
     CopyCheck check(CopyCheck.Mode mode, List<String> patients) {

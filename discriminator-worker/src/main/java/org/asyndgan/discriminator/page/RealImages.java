@@ -7,6 +7,8 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.worker.page.Drawing;
 
 /**
  * The site's real images, for display on its own page only.
@@ -21,10 +23,16 @@ final class RealImages {
     private static final int MAX_COUNT = 2000;
 
     private final SharedMasks masks;
+    private final boolean isRgb;
     private List<Thumbnail> thumbnails = List.of();
 
-    RealImages(SharedMasks masks) {
+    RealImages(SharedMasks masks, boolean isRgb) {
         this.masks = masks;
+        this.isRgb = isRgb;
+    }
+
+    byte[] png(Drawing drawing, TrainingSample sample) {
+        return drawing.png(sample.labels(), sample.image().dim(0), EightBit.encode(sample.image()), isRgb);
     }
 
     /** Returns a synthetic image with the mask it was generated from, which may be morphed. */

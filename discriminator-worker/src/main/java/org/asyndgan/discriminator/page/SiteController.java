@@ -27,8 +27,6 @@ import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.worker.page.Drawing;
 import org.asyndgan.worker.page.PageFiles;
 import org.asyndgan.worker.page.Series;
@@ -87,17 +85,13 @@ record SiteController(
 
     private static Optional<byte[]> render(ScoredImage scored, RealImages real, String kind) {
         return switch (kind) {
-            case "mask" -> Optional.of(png(Drawing.MASK, real.synthetic(scored)));
-            case "overlay" -> Optional.of(png(Drawing.OVERLAY, real.synthetic(scored)));
-            case "real" -> Optional.of(png(Drawing.IMAGE, real.sample(scored.mask())));
-            case "nearest" -> Optional.of(png(Drawing.IMAGE, real.nearest(scored)));
-            case "synthetic" -> Optional.of(png(Drawing.IMAGE, real.synthetic(scored)));
+            case "mask" -> Optional.of(real.png(Drawing.MASK, real.synthetic(scored)));
+            case "overlay" -> Optional.of(real.png(Drawing.OVERLAY, real.synthetic(scored)));
+            case "real" -> Optional.of(real.png(Drawing.IMAGE, real.sample(scored.mask())));
+            case "nearest" -> Optional.of(real.png(Drawing.IMAGE, real.nearest(scored)));
+            case "synthetic" -> Optional.of(real.png(Drawing.IMAGE, real.synthetic(scored)));
             default -> Optional.empty();
         };
-    }
-
-    private static byte[] png(Drawing drawing, TrainingSample sample) {
-        return drawing.png(sample.labels(), sample.image().dim(0), EightBit.encode(sample.image()));
     }
 
     /** Returns the runs that the site has seen and its audit log, omitting run files and superseded counts. */

@@ -11,6 +11,7 @@ import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.worker.page.Drawing;
 import org.asyndgan.worker.page.Series;
 
 /**
@@ -50,7 +51,7 @@ public final class SiteView {
         }
         refusals.remove(run.name());
         shown.state = "connecting";
-        shown.real = Optional.of(new RealImages(masks));
+        shown.real = Optional.of(new RealImages(masks, run.isRgb()));
         shown.facts = new Facts(
                 run.name(),
                 masks.site().slug(),
@@ -58,6 +59,7 @@ public final class SiteView {
                 masks.count(),
                 run.image().size(),
                 run.image().size(),
+                Drawing.tiles(run.channels(), run.isRgb()),
                 parameters,
                 sendsRealScores,
                 ownSettings,
@@ -146,6 +148,7 @@ public final class SiteView {
             int masks,
             int height,
             int width,
+            int tiles,
             long parameters,
             boolean sendsRealScores,
             String settings,

@@ -193,7 +193,11 @@ final class DryRun {
                                 ? "; manifest.csv does not name a patient for each. The policy therefore counts each image as one patient"
                                 : " of " + counted(images.patientCount(), "patient"))
                         + ". Each mask is " + size + " x " + size + " pixels with " + run.classes() + " classes.",
-                "It would also publish these counts of masks and images, and its state.",
+                body(properties, run) + "It would also publish these counts of masks and images, and its state."
+                        + (images.dataset().missingChannels().isEmpty()
+                                ? ""
+                                : " Its gradients are zero in the channels that it lacks, which reveals them: "
+                                        + String.join(", ", images.dataset().missingChannels()) + "."),
                 "For each batch of synthetic images it would then send a gradient, and occasionally an event. The"
                         + " run has "
                         + counted(run.steps(), "step") + ".",
@@ -215,6 +219,16 @@ final class DryRun {
                 privacy(manifest),
                 "What stays at the site: its images, " + (manifest.morphed() ? "its own masks, " : "")
                         + "the discriminator, file names, patient ids, and which mask belongs to which image.");
+    }
+
+    private static String body(SiteProperties properties, RunSettings run) {
+        if (!run.image().body()) {
+            return "";
+        }
+        return properties.sharesBody()
+                ? "Each mask includes a BODY MASK: the patient's outline in that slice, derived from the image. Outlines"
+                        + " of a head can show the face. --withhold-body keeps them at the site.\n"
+                : "The run asks for body masks, but the site withholds them (withhold-body, or differential privacy).\n";
     }
 
     private static String privacy(SiteManifest manifest) {

@@ -4,19 +4,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseMemory;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.InspectedSite;
-import org.asyndgan.imaging.volume.SliceCache;
+import org.asyndgan.nn.network.MemoryEstimate;
 import org.asyndgan.worker.MemoryCheck;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
@@ -26,18 +29,17 @@ import org.slf4j.LoggerFactory;
 /**
  * A site's images, loaded with the settings of one run.
  *
- * @param patients the patient id of each training image; empty if any is missing
- * @param names the file name of each training image; only the site's page may show them
  * @param heapBytes upper bound of their heap usage
  */
-record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, List<String> names, long heapBytes) {
+record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
+    private static final int MAX_ZOOM = 8;
 
     /**
      * Lists the site's files and runs the checks that do not depend on a run.
      *
-     * @param state the state folder, where volumes are converted to slices
+     * @param state the state folder, which must not contain the ledger
      */
     static SiteFolder list(SiteProperties properties, Path state) {
         if (properties
@@ -50,10 +52,9 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
         }
         LabelMapping mapping =
                 Settings.mapped(SiteProperties.PREFIX + ".label-map", () -> LabelMapping.parse(properties.labelMap()));
-        Path slices = state.resolve("site-" + properties.site() + ".slices");
-        Path data = SliceCache.of(
-                Path.of(properties.data()), slices, report -> LOG.info("Cut volumes into slices folder={}", slices));
-        SiteFolder folder = SiteFolder.open(data).named(properties.name()).with(mapping);
+        SiteFolder folder = SiteFolder.open(Path.of(properties.data()))
+                .named(properties.name())
+                .with(mapping);
         folder.require(Split.TRAIN, 1);
         if (properties.privacyUnit() == PrivacyUnit.PATIENT
                 && patientsIn(folder).isEmpty()) {
@@ -73,30 +74,82 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
 
     /** Loads the images or throws a {@link CodedException}. {@code heldBytes} is the heap used by another run. */
     static SiteImages read(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
+        try {
+            return load(properties, state, run, heldBytes);
+        } catch (OutOfMemoryError e) {
+            throw new CodedException(
+                    ErrorCode.OUT_OF_MEMORY,
+                    "The site's images do not fit into the heap at the run's scale. Raise the limit with"
+                            + " JDK_JAVA_OPTIONS=-Xmx4g, or use a run with a larger --image-spacing.",
+                    e);
+        }
+    }
+
+    private static SiteImages load(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
         SiteFolder folder = list(properties, state);
-        long masks = (long) folder.cases(Split.TRAIN).size() * run.image().views();
+        int size = run.image().size();
+        MemoryEstimate network = run.discriminatorNetwork().memory(run.batchSize(), size, size);
+        MemoryCheck.require(
+                network.plusImages(CaseMemory.of(folder, run.dataset()).loading() + heldBytes));
+
+        var classes = Optional.of(run.classTable());
+        AtomicLong used = new AtomicLong(heldBytes);
+        InspectedSite read = InspectedSite.load(
+                Path.of(properties.data()),
+                folder,
+                classes,
+                run.dataset(),
+                loaded -> MemoryCheck.require(network.plusImages(used.addAndGet(resampledBytes(loaded.scan(), run)))));
+        SiteDataset dataset =
+                properties.sharesBody() ? read.dataset() : read.dataset().withoutBody();
+        long masks = (long) dataset.trainSize() * run.image().views();
         if (masks > MaskLibrary.maxMasksPerSite(run)) {
             throw SettingsException.refused("The site would share " + masks + " masks, but the generator accepts"
-                    + " at most "
-                    + MaskLibrary.maxMasksPerSite(run)
+                    + " at most " + MaskLibrary.maxMasksPerSite(run)
                     + " of this size; use fewer images, or a run with fewer --image-views");
         }
-        int size = run.image().size();
-        long bytes = CaseMemory.of(folder, run.dataset()).loading() + masks * size * size;
-        MemoryCheck.require(
-                run.discriminatorNetwork().memory(run.batchSize(), size, size).plusImages(bytes + heldBytes));
-
-        var classes = Optional.of(new ClassTable(run.image().labels()));
-        InspectedSite read = InspectedSite.load(Path.of(properties.data()), folder, classes, run.dataset());
+        long bytes = dataset.heapBytes() + masks * size * size;
+        MemoryCheck.require(network.plusImages(bytes + heldBytes));
+        requireSameMeaning(run, folder, dataset, properties.ignoreWarnings());
+        if (run.image().symmetry().compareTo(read.summary().images().symmetryLimit()) > 0) {
+            LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");
+        }
         int warnings = read.inspection().warnings().size();
         if (warnings > 0) {
             LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.ignoreWarnings(), "--ignore-warnings");
-        List<String> names =
-                folder.cases(Split.TRAIN).stream().map(CaseFiles::name).toList();
-        return new SiteImages(run, read.dataset(), patientsIn(folder), names, bytes);
+        return new SiteImages(run, dataset, bytes);
+    }
+
+    /** Returns the heap that a case will need at the run's scale. Refuses a scale that only magnifies its pixels. */
+    private static long resampledBytes(Scan scan, RunSettings run) {
+        Resize scaled = scan.scaled(run.dataset());
+        int size = run.image().size();
+        long pixels = (long) Math.max(size, scaled.height()) * Math.max(size, scaled.width());
+        if (Math.min(scaled.height(), scaled.width()) > size
+                && pixels > (long) MAX_ZOOM * MAX_ZOOM * scan.height() * scan.width()) {
+            throw SettingsException.refused("The run would enlarge the site's images more than " + MAX_ZOOM
+                    + " times; use a run with a larger --image-spacing or a smaller --image-load-size");
+        }
+        return scan.slices() * pixels * (2L * run.channels() + 1);
+    }
+
+    /** Refuses a run in which the site's classes or missing channels would silently spoil the synthetic images. */
+    private static void requireSameMeaning(
+            RunSettings run, SiteFolder folder, SiteDataset dataset, boolean ignoresWarnings) {
+        if (!dataset.missingChannels().isEmpty() && run.generator().siteCode() > 0) {
+            throw new CodedException(
+                    ErrorCode.STYLE_WITHOUT_CHANNEL,
+                    "The site lacks the channels " + dataset.missingChannels() + ", so nothing would train them in its"
+                            + " own style. Use a run with --generator-site-code 0, in which all sites share one style.");
+        }
+        if (!ignoresWarnings && run.classTable().contradicts(folder.classNames())) {
+            throw SettingsException.refused("The site's classes are " + folder.classNames() + ", but the run's are "
+                    + new TreeMap<>(run.classTable().names())
+                    + "; remap them with --label-map, or add --ignore-warnings if only the spelling differs");
+        }
     }
 
     /**
@@ -107,6 +160,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
         if (error instanceof CodedException coded
                 && (coded instanceof SettingsException
                         || coded.code() == ErrorCode.OUT_OF_MEMORY
+                        || coded.code() == ErrorCode.STYLE_WITHOUT_CHANNEL
                         || !Files.isDirectory(Path.of(properties.data())))) {
             return coded;
         }
@@ -117,11 +171,16 @@ record SiteImages(RunSettings run, SiteDataset dataset, List<String> patients, L
                         + " `asyndgan inspect`, or `asyndgan site --dry-run` with the run file.");
     }
 
+    /** The patient id of each training image; empty if any is missing. */
+    List<String> patients() {
+        return dataset.patients();
+    }
+
     /** Returns the number of patients. If any patient id is missing, each image counts as one patient. */
     long patientCount() {
-        return patients.isEmpty()
+        return patients().isEmpty()
                 ? dataset.trainSize()
-                : patients.stream().distinct().count();
+                : patients().stream().distinct().count();
     }
 
     private static List<String> patientsIn(SiteFolder folder) {

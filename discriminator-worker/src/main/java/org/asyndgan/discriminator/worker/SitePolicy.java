@@ -13,6 +13,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.worker.setting.Settings;
 
 /**
@@ -41,6 +42,9 @@ final class SitePolicy {
 
     /** Overrides for a site with differential privacy, whose guarantee does not depend on the network. */
     static final List<String> DIFFERENTIAL_PRIVACY_RULES = List.of("discriminator.kind=any");
+
+    /** In HU, below fat. The body mask's threshold follows the CT window, which the centre chooses. */
+    private static final int MAX_BODY_THRESHOLD = -200;
 
     private final Map<String, Rule> rules = new LinkedHashMap<>();
     private final PolicyProperties properties;
@@ -86,6 +90,13 @@ final class SitePolicy {
                 violations.add(path + " is " + value + ", but must be " + wanted);
             }
         });
+        if (approval() != Approval.DANGEROUSLY_UNCHECKED
+                && run.image().body()
+                && run.image().modalities().stream()
+                        .anyMatch(
+                                channel -> channel.isCt() && channel.exported(BodyMask.TISSUE) > MAX_BODY_THRESHOLD)) {
+            violations.add("with this CT window, image.body would outline bones or organs instead of the body");
+        }
         if (flagged.isEmpty()) {
             violations.add("the site's run flags contradict its other settings");
         }

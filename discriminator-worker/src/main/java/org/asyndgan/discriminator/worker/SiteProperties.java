@@ -35,6 +35,9 @@ public record SiteProperties(
         @Flag("Which masks to share. Morphed masks are mixed from two cases and warped, but are not anonymous.")
                 @Bindable(defaultValue = "OWN")
                 MaskSource maskSource,
+        @Flag("Does not share body masks, which show each patient's outline. Synthetic anatomy is then worse.")
+                @Bindable(defaultValue = "false")
+                boolean withholdBody,
         @Flag("Also sends losses and scores of real images, and compute times.") @Bindable(defaultValue = "false")
                 boolean sendRealScores,
         @Flag("What the site does if a synthetic image copies a real one. The check is off under differential privacy.")
@@ -89,6 +92,11 @@ public record SiteProperties(
     /** The effective copy check. It is off under differential privacy, because epsilon does not cover an alarm. */
     CopyCheck.Mode effectiveCopyCheck() {
         return privacyEpsilon == null ? copyCheck : CopyCheck.Mode.OFF;
+    }
+
+    /** Whether body masks may leave the site. They are derived from the images, so epsilon would not cover them. */
+    boolean sharesBody() {
+        return !withholdBody && privacyEpsilon == null;
     }
 
     /** The copy check status that the site reports when it joins. */

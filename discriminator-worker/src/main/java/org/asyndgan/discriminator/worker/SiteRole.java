@@ -214,7 +214,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 new SentCounts(decisions, run, site.masks().count(), sent::count)::record,
                 alarm -> view.refusedRun(
                         run.name(),
-                        SiteTelemetry.explain(alarm, "image " + images.names().get(alarm.image()))));
+                        SiteTelemetry.explain(
+                                alarm, "image " + images.dataset().names().get(alarm.image()))));
         TrainingIdentity identity = TrainingIdentity.of(run, "site " + properties.name())
                 .with("hash of images, mask-source and secret", site.masks().fingerprint())
                 .with(

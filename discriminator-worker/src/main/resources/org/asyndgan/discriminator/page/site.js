@@ -159,7 +159,7 @@ function decide(decision, review) {
 
 function figure(batch, row) {
   const facts = site.facts;
-  const size = sized(find('zoom').value, facts, find('main'), 5, 860);
+  const tile = sized(find('zoom').value, facts, find('main'), Math.max(5, facts.tiles + 1), 860);
   const source = (kind) => `/api/images/${batch.number}/${row}/${kind}.png?run=${facts.run}`;
   const bright = find('brightness').value;
   const views = element('div', undefined, 'views');
@@ -171,6 +171,7 @@ function figure(batch, row) {
     ['yours, most similar', [picture(source('nearest'), 'Most similar real image', bright)]],
   ];
   for (const [name, children] of parts) {
+    const size = name === 'mask' ? tile : [tile[0] * facts.tiles, tile[1]];
     const part = element('div');
     part.style.width = `${size[0]}px`;
     part.append(cell(size, children), element('span', name, 'under'));

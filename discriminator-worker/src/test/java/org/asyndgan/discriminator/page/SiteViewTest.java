@@ -17,8 +17,8 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -152,11 +152,7 @@ class SiteViewTest {
         }
         return new SharedMasks(
                 new SiteId("mercy"),
-                SiteDataset.of(
-                        "mercy",
-                        new ClassTable(List.of(0, 255)),
-                        DatasetSettings.resized(SIDE).withChannels(1),
-                        pairs),
+                SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs),
                 MaskSource.OWN,
                 "a secret of the test".getBytes(StandardCharsets.UTF_8),
                 1,

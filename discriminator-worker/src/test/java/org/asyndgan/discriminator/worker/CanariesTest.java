@@ -25,9 +25,8 @@ import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
-import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -129,11 +128,7 @@ class CanariesTest {
         }
         return new SharedMasks(
                 new SiteId("mercy"),
-                SiteDataset.of(
-                        "mercy",
-                        new ClassTable(List.of(0, 1)),
-                        DatasetSettings.resized(SIDE).withChannels(1).with(Augmentation.NONE),
-                        pairs),
+                SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs),
                 MaskSource.OWN,
                 "secret".getBytes(StandardCharsets.UTF_8),
                 1,

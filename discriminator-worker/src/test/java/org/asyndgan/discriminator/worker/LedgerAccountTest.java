@@ -3,12 +3,15 @@ package org.asyndgan.discriminator.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.asyndgan.base.FloatTensor;
+import javax.imageio.ImageIO;
 import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.privacy.PrivacyPlan;
 import org.asyndgan.core.protocol.RunSettings;
@@ -16,10 +19,8 @@ import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.InputHashChain;
 import org.asyndgan.core.site.MaskSource;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,9 @@ class LedgerAccountTest {
 
     @TempDir
     Path folder;
+
+    @TempDir
+    Path data;
 
     @Test
     void protectsPatientsWhereAllAreNamed() {
@@ -99,9 +103,7 @@ class LedgerAccountTest {
 
     private DpSgdSettings plan(String name, double epsilon, List<String> patients, PrivacyUnit unit) {
         RunSettings run = RunSettings.DEFAULT.with(Map.of("name", name, "steps", 100, "image.size", 8));
-        var pair = new TrainingSample(FloatTensor.zeros(1, 8, 8), LabelMap.of(8, 8, 2, new byte[64]));
-        var dataset = SiteDataset.of(
-                "mercy", new ClassTable(List.of(0, 255)), run.dataset(), Collections.nCopies(PAIRS, pair));
+        SiteDataset dataset = SiteDataset.load(site(patients), run.classTable(), run.dataset());
         var properties = new SiteProperties(
                 "mercy",
                 "data",
@@ -109,13 +111,32 @@ class LedgerAccountTest {
                 false,
                 MaskSource.OWN,
                 false,
+                false,
                 CopyCheck.Mode.PAUSE,
                 epsilon,
                 1e-5,
                 unit,
                 2,
                 "ledger");
-        return LedgerAccount.plan(
-                properties, new SiteImages(run, dataset, patients, List.of(), 0), LedgerState.readOrEmpty(folder));
+        return LedgerAccount.plan(properties, new SiteImages(run, dataset, 0), LedgerState.readOrEmpty(folder));
+    }
+
+    /** Writes a site of blank images; {@code patients} may be empty. */
+    private SiteFolder site(List<String> patients) {
+        StringBuilder manifest = new StringBuilder("file,split,patient\n");
+        try {
+            for (int i = 0; i < PAIRS; i++) {
+                String name = (char) ('a' + i) + ".png";
+                manifest.append(name + ",train," + (patients.isEmpty() ? "" : patients.get(i)) + "\n");
+                for (String kind : List.of("images", "labels")) {
+                    Path file = Files.createDirectories(data.resolve(kind)).resolve(name);
+                    ImageIO.write(new BufferedImage(8, 8, BufferedImage.TYPE_BYTE_GRAY), "png", file.toFile());
+                }
+            }
+            Files.writeString(data.resolve("manifest.csv"), manifest);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return SiteFolder.open(data).named("mercy");
     }
 }

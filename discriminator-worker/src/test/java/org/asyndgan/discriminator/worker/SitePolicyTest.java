@@ -51,6 +51,18 @@ class SitePolicyTest {
     }
 
     @Test
+    void declinesACtWindowThatTurnsTheBodyMaskIntoAMaskOfBones() {
+        RunSettings run = RUN.with("image.body", true);
+        for (String usual : List.of("CT", "CT:0..80", "CT:-1000..400", "CT:-450..1050")) {
+            policy().check(run.with("image.channels", List.of(usual)));
+        }
+        policy().check(RUN.with("image.channels", List.of("CT:1000..1100")));
+
+        assertThatThrownBy(() -> policy().check(run.with("image.channels", List.of("CT:1000..1100"))))
+                .hasMessageContainingAll("image.body", "ADG-430");
+    }
+
+    @Test
     void allowsThePatchDiscriminatorWithDifferentialPrivacy() {
         var policy = new SitePolicy(properties(Approval.MANUAL), true, UnaryOperator.identity());
 

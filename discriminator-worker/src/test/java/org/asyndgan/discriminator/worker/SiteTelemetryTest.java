@@ -71,6 +71,7 @@ class SiteTelemetryTest {
                         null,
                         false,
                         MaskSource.OWN,
+                        false,
                         sends,
                         CopyCheck.Mode.PAUSE,
                         null,

@@ -43,9 +43,9 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
-import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -305,10 +305,8 @@ class SiteWorkerIT {
         copy(folder.resolve("leaves/masks"), set.resolve("labels"), PAIRS + 1);
         manifest(set, pictures);
         SiteFolder files = SiteFolder.open(set).named("read");
-        SiteDataset read = SiteDataset.load(
-                files,
-                new ClassTable(List.of(0, 1)),
-                DatasetSettings.resized(SIDE).withChannels(3).with(Augmentation.NONE));
+        SiteDataset read =
+                SiteDataset.load(files, new ClassTable(List.of(0, 1)), DatasetSettings.resized(SIDE, Modality.RGB));
         List<String> names =
                 files.cases(Split.TRAIN).stream().map(pair -> pair.name()).toList();
         assertThat(names).hasSize(PAIRS);

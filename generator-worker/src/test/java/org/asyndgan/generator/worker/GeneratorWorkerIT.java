@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.RegistrySettings;
@@ -100,7 +101,9 @@ class GeneratorWorkerIT {
         try (RunCatalog catalog = new RunCatalog(link());
                 SampleLink samples =
                         new SampleLink(link(), catalog.require(Optional.empty()).settings())) {
-            assertThat(samples.readToEnd()).hasSize(1);
+            List<SyntheticSample> published = new ArrayList<>();
+            samples.readToEnd(published::add);
+            assertThat(published).hasSize(1);
         }
 
         List<String> lines = new ArrayList<>();

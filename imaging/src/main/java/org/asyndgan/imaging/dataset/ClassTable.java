@@ -3,11 +3,12 @@ package org.asyndgan.imaging.dataset;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
@@ -66,11 +67,24 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
         return Collections.frequency(names.values(), name) == 1 ? name : Integer.toString(value);
     }
 
-    /** The display names of the foreground classes, in order; empty if no class is named. */
-    public List<String> namesFrom1() {
-        return names.isEmpty()
-                ? List.of()
-                : IntStream.range(1, classes()).mapToObj(this::name).toList();
+    /** Whether a site's class names contradict these. A class that is named by its value has no name. */
+    public boolean contradicts(Map<Integer, String> ofSite) {
+        Map<Integer, String> named = new TreeMap<>(names);
+        named.entrySet().removeIf(name -> name.getValue().equals(name.getKey().toString()));
+        return disagree(named, ofSite);
+    }
+
+    /** Whether a name has two values, or a value other than the background has unrelated names. */
+    public static boolean disagree(Map<Integer, String> one, Map<Integer, String> other) {
+        return one.keySet().stream().anyMatch(a -> other.keySet().stream().anyMatch(b -> {
+            boolean isShared = !Collections.disjoint(parts(one.get(a)), parts(other.get(b)));
+            return a.equals(b) ? a > 0 && !isShared : isShared;
+        }));
+    }
+
+    /** Splits the name of classes that a label mapping has merged. */
+    private static List<String> parts(String name) {
+        return List.of(name.toLowerCase(Locale.ROOT).split(" or "));
     }
 
     /** The label values of a mask, row-major: the inverse of {@link #read}. */

@@ -1,8 +1,9 @@
 package org.asyndgan.imaging.dataset;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
@@ -11,63 +12,63 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
 /**
- * The {@code dataset.json} of an nnU-Net v2 data set. Unknown fields are ignored.
+ * The {@code dataset.json} of an nnU-Net v2 data set or of a Medical Segmentation Decathlon task.
  *
  * @param channelNames channel names by index, from 0
- * @param labels label values by class name; {@code background} is 0
- * @param numTraining number of training cases
- * @param fileEnding the extension of image and label files, such as {@code .png}
+ * @param labels label values by name; an entry with several values is a region, such as the whole tumour
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
-public record DatasetJson(
-        @JsonProperty(value = "channel_names", required = true) Map<Integer, String> channelNames,
-        @JsonProperty(value = "labels", required = true) Map<String, Integer> labels,
-        @JsonProperty(value = "numTraining", required = true) int numTraining,
-        @JsonProperty(value = "file_ending", required = true) String fileEnding) {
+public record DatasetJson(Map<Integer, String> channelNames, Map<String, List<Integer>> labels) {
 
     public static final String FILE_NAME = "dataset.json";
+    public static final DatasetJson NONE = new DatasetJson(Map.of(), Map.of());
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRITE_SINGLE_ELEM_ARRAYS_UNWRAPPED)
+            .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY);
 
     public DatasetJson {
         channelNames = Collections.unmodifiableMap(new TreeMap<>(channelNames));
         labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
     }
 
-    /** Reads a folder's {@code dataset.json}; empty if it is missing or belongs to another tool. */
-    public static Optional<DatasetJson> foundIn(Path folder) {
-        Path file = folder.resolve(FILE_NAME);
-        try {
-            boolean isOurs = Files.isRegularFile(file)
-                    && new String(Files.readAllBytes(file), StandardCharsets.UTF_8).contains("\"file_ending\"");
-            return isOurs ? Optional.of(in(folder)) : Optional.empty();
-        } catch (IOException e) {
-            throw new DatasetException(
-                    ErrorCode.DATASET_JSON_INVALID, file + " cannot be read: " + FileErrors.reason(e) + ".", e);
-        }
-    }
-
     /**
-     * Reads a folder's {@code dataset.json}.
+     * Reads a folder's {@code dataset.json}; {@link #NONE} if it is missing or belongs to another tool.
      *
-     * @throws DatasetException ADG-221 if it is unreadable or not valid for nnU-Net v2
+     * @throws DatasetException ADG-221 if it is unreadable or invalid
      */
     public static DatasetJson in(Path folder) {
         Path file = folder.resolve(FILE_NAME);
         try {
-            return JSON.readValue(Files.readAllBytes(file), DatasetJson.class);
-        } catch (JsonProcessingException e) {
+            String text = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+            if (!text.matches("(?s).*\"(file_ending|channel_names|modality|background)\".*")) {
+                return NONE;
+            }
+            JsonNode root = JSON.readTree(text);
+            boolean isDecathlon = !root.has("channel_names") && root.has("modality");
+            Map<String, List<Integer>> labels = new LinkedHashMap<>();
+            for (Map.Entry<String, JsonNode> label : root.path("labels").properties()) {
+                if (label.getKey().matches("\\d+") && label.getValue().isTextual()) {
+                    labels.put(label.getValue().asText(), List.of(Integer.valueOf(label.getKey())));
+                } else {
+                    labels.put(label.getKey(), List.of(JSON.treeToValue(label.getValue(), Integer[].class)));
+                }
+            }
+            String key = isDecathlon ? "modality" : "channel_names";
+            JsonNode channels = root.has(key) ? root.get(key) : JSON.createObjectNode();
+            return new DatasetJson(JSON.convertValue(channels, new TypeReference<Map<Integer, String>>() {}), labels);
+        } catch (JsonProcessingException | RuntimeException e) {
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID,
-                    file + " is not an nnU-Net v2 dataset.json: " + e.getOriginalMessage()
-                            + ". It needs channel_names, labels (one integer per name), numTraining and file_ending.",
+                    file + " is not a valid dataset.json: "
+                            + String.valueOf(e.getMessage()).lines().findFirst().orElse("")
+                            + ". Its channel_names need a name per number, and its labels a value or a list of values per name.",
                     e);
         } catch (IOException e) {
             throw new DatasetException(
@@ -75,7 +76,50 @@ public record DatasetJson(
         }
     }
 
-    public void writeTo(Path folder) throws IOException {
-        Files.write(folder.resolve(FILE_NAME), JSON.writeValueAsBytes(this));
+    /** The entries with one label value. */
+    public Map<String, Integer> classes() {
+        Map<String, Integer> classes = new LinkedHashMap<>();
+        labels.forEach((name, values) -> {
+            if (values.size() == 1) {
+                classes.put(name, values.get(0));
+            }
+        });
+        return classes;
+    }
+
+    /** The entries with several label values. */
+    public Map<String, List<Integer>> regions() {
+        Map<String, List<Integer>> regions = new LinkedHashMap<>(labels);
+        regions.values().removeIf(values -> values.size() < 2);
+        return regions;
+    }
+
+    /** Returns a copy with these classes added, where their names are new. */
+    DatasetJson withClasses(Map<String, Integer> more) {
+        Map<String, List<Integer>> all = new LinkedHashMap<>(labels);
+        more.forEach((name, value) -> all.putIfAbsent(name, List.of(value)));
+        return new DatasetJson(channelNames, all);
+    }
+
+    /**
+     * Writes the file for nnU-Net v2.
+     *
+     * @param ending the extension of image and label files, such as {@code .png}
+     * @param regionOrder the class that nnU-Net assigns to each label after the background; empty without regions
+     */
+    public void writeTo(Path folder, int trainingCases, String ending, List<Integer> regionOrder) throws IOException {
+        Map<String, Object> root = new LinkedHashMap<>();
+        root.put("channel_names", channelNames);
+        root.put("labels", labels);
+        if (!regionOrder.isEmpty()) {
+            root.put("regions_class_order", regionOrder);
+        }
+        root.put("numTraining", trainingCases);
+        root.put("file_ending", ending);
+        if (ending.equals(".nii.gz")) {
+            // The default reader ignores orientation, so files stored in another axis order would not match.
+            root.put("overwrite_image_reader_writer", "NibabelIOWithReorient");
+        }
+        Files.write(folder.resolve(FILE_NAME), JSON.writeValueAsBytes(root));
     }
 }

@@ -1,67 +1,69 @@
 package org.asyndgan.imaging.dataset;
 
+import java.util.List;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.volume.Plane;
+
 /**
- * Preprocessing and augmentation of images.
+ * What the networks see of a case. The run file states it, and every site and every prediction follows it.
  *
  * @param imageSize N: the network input is N x N pixels; at least 8
- * @param fit how an image is resized or cropped to that size
+ * @param fit how an image is scaled if there is no spacing
  * @param loadSize with {@link Fit#CROP}, the shorter side is scaled to this length in pixels before cropping; 0 keeps
  *     the native resolution. Always 0 with {@link Fit#RESIZE}
- * @param channels 1 (grey) or 3 (colour); {@link #AUTO_CHANNELS} selects 3 if any image is in colour
- * @param intensityScaling how intensities are normalised to [-1, 1]
- * @param augmentation the flips and rotations of training samples
+ * @param channels 1 to 8 channels with their normalisations
+ * @param spacing the side of one network pixel, in mm for volumes and in pixels for pictures; 0 if {@code fit} decides
+ * @param plane the plane in which volumes are sliced; {@link Plane#NONE} for a run on pictures
+ * @param body whether training masks have the {@link BodyMask} as an additional class
  */
 public record DatasetSettings(
-        int imageSize,
-        Fit fit,
-        int loadSize,
-        int channels,
-        IntensityScaling intensityScaling,
-        Augmentation augmentation) {
-
-    /** The channel count that means "infer the number of channels from the images". */
-    public static final int AUTO_CHANNELS = 0;
+        int imageSize, Fit fit, int loadSize, List<Modality> channels, double spacing, Plane plane, boolean body) {
 
     public DatasetSettings {
+        channels = List.copyOf(channels);
         if (imageSize < 8) {
             throw new IllegalArgumentException("An image size of " + imageSize
                     + " pixels is too small for the networks; set --image-size to 8 or more");
         }
-        if (fit == Fit.RESIZE && loadSize != 0) {
-            throw new IllegalArgumentException("A load size of " + loadSize
-                    + " has no effect with --image-fit resize, which scales to the image size; use --image-fit crop");
+        if (loadSize != 0 && (fit == Fit.RESIZE || spacing > 0)) {
+            throw new IllegalArgumentException(
+                    "A load size of " + loadSize + " needs --image-fit crop, and has no effect with --image-spacing");
         }
-        if (fit == Fit.CROP && loadSize != 0 && loadSize < imageSize) {
+        if (loadSize != 0 && loadSize < imageSize) {
             throw new IllegalArgumentException("Images scaled to a load size of " + loadSize
                     + " pixels are smaller than the image size, " + imageSize + "; set --image-load-size to "
                     + imageSize + " or more, or to 0 for the native resolution");
         }
-        if (channels != AUTO_CHANNELS && channels != 1 && channels != 3) {
-            throw new IllegalArgumentException(
-                    "Images must have 1 or 3 channels, not " + channels + "; set --image-channels to 1 or 3");
+        if (plane != Plane.NONE && spacing == 0) {
+            throw new IllegalArgumentException("A run on volumes needs --image-spacing, the pixel size in mm;"
+                    + " `asyndgan inspect` suggests one");
         }
     }
 
-    /** Returns settings that resize to {@code imageSize}, with percentile normalisation and all eight symmetries. */
-    public static DatasetSettings resized(int imageSize) {
+    /** Returns settings that resize pictures with these channels to {@code imageSize}. */
+    public static DatasetSettings resized(int imageSize, List<String> channels) {
         return new DatasetSettings(
-                imageSize, Fit.RESIZE, 0, AUTO_CHANNELS, IntensityScaling.PERCENTILE, Augmentation.DIHEDRAL);
+                imageSize, Fit.RESIZE, 0, channels.stream().map(Modality::parse).toList(), 0, Plane.NONE, false);
     }
 
-    /** The target length of an image's shorter side; 0 keeps the native resolution. */
-    int shorterSide() {
-        return fit == Fit.RESIZE ? imageSize : loadSize;
+    public boolean isRgb() {
+        return Modality.names(channels).equals(Modality.RGB);
     }
 
-    public DatasetSettings withChannels(int newChannels) {
-        return new DatasetSettings(imageSize, fit, loadSize, newChannels, intensityScaling, augmentation);
+    /** Whether the run is on volumes, whose pixels have a size in mm. */
+    public boolean hasVolumes() {
+        return plane != Plane.NONE;
     }
 
-    public DatasetSettings with(IntensityScaling newScaling) {
-        return new DatasetSettings(imageSize, fit, loadSize, channels, newScaling, augmentation);
-    }
-
-    public DatasetSettings with(Augmentation newAugmentation) {
-        return new DatasetSettings(imageSize, fit, loadSize, channels, intensityScaling, newAugmentation);
+    /** The size of an image after resampling and before padding, given its size and the distances of its pixels. */
+    public Resize scaled(int height, int width, double rowSpacing, double columnSpacing) {
+        double high = height * rowSpacing;
+        double wide = width * columnSpacing;
+        int shorterSide = fit == Fit.RESIZE ? imageSize : loadSize;
+        double pixel = shorterSide > 0 ? Math.min(high, wide) / shorterSide : Math.min(rowSpacing, columnSpacing);
+        if (spacing > 0) {
+            pixel = hasVolumes() ? spacing : spacing * Math.min(rowSpacing, columnSpacing);
+        }
+        return new Resize((int) Math.max(1, Math.round(high / pixel)), (int) Math.max(1, Math.round(wide / pixel)));
     }
 }

@@ -1,15 +1,9 @@
 package org.asyndgan.imaging.dataset;
 
-/** How an image of any size is fitted to the network's square input. */
+/** How a picture is scaled if the run has no pixel spacing. Training uses random crops; prediction tiles the image. */
 public enum Fit {
-    /**
-     * Scales the shorter side to the input size and keeps the aspect ratio. Training uses a random crop, and testing
-     * uses the centre crop.
-     */
+    /** Scales the shorter side to the input size and keeps the aspect ratio. */
     RESIZE,
-    /**
-     * Crops at native resolution, or after scaling the shorter side to {@code loadSize}. Training uses a random crop;
-     * testing tiles the image.
-     */
+    /** Keeps the native resolution, or scales the shorter side to {@code loadSize}. */
     CROP
 }

@@ -1,16 +1,43 @@
 package org.asyndgan.imaging.dataset;
 
-/** Selects the test cases if no manifest defines the split. */
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.asyndgan.base.Sha256;
+
+/** Selects the test cases if neither a manifest nor nnU-Net's test folders define the split. */
 public enum HeldOut {
-    /** Holds out every fifth case in name order, or all cases of every fifth patient. */
+    /**
+     * Holds out about a fifth of the patients, chosen by a hash of their ids, or of the file name if there is no id.
+     *
+     * <p>If the hash selects none of several patients, the one that comes nearest is held out. Adding files therefore
+     * does not move a training case into the test set, unless the hash had selected every patient: then the last one
+     * is kept for training only until there is another.
+     */
     FIFTH,
     /** Holds out all cases, so the whole folder is a test set. */
     ALL;
 
-    static final int EVERY = 5;
+    private static final double SHARE = 0.2;
 
-    /** Returns the split of the case or patient at a zero-based position. */
-    Split of(int position) {
-        return this == ALL || position % EVERY == EVERY - 1 ? Split.TEST : Split.TRAIN;
+    /** Returns the test groups among these patients or cases. {@code purpose} selects an independent hash. */
+    Set<String> of(Collection<String> groups, String purpose) {
+        List<String> ranked = groups.stream()
+                .distinct()
+                .sorted(Comparator.comparingDouble(group -> rank(purpose + group)))
+                .toList();
+        long selected =
+                ranked.stream().filter(group -> rank(purpose + group) < SHARE).count();
+        long count = this == ALL ? ranked.size() : Math.min(Math.max(1, selected), ranked.size() - 1L);
+        return Set.copyOf(ranked.subList(0, (int) Math.max(0, count)));
+    }
+
+    /** A number in [0, 1) that depends only on the text. */
+    private static double rank(String text) {
+        byte[] hash = Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
+        return (ByteBuffer.wrap(hash).getInt() & 0xFFFF_FFFFL) * 0x1p-32;
     }
 }

@@ -85,7 +85,8 @@ public record LabelMapping(List<Rule> rules) {
         return mapped.build();
     }
 
-    int becomes(int value) {
+    /** Returns the mapped value. */
+    public int becomes(int value) {
         for (Rule rule : rules) {
             if (value >= rule.from() && value <= rule.to()) {
                 return rule.becomes();

@@ -1,6 +1,8 @@
 package org.asyndgan.imaging.dataset;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.file.ImageHeader;
@@ -12,14 +14,17 @@ import org.asyndgan.imaging.image.RawImage;
  * Converts a site's label files to label values, by one rule for the whole site.
  *
  * <p>If any palette has a colour, all indexed files are read as palette indices, because annotation tools store classes
- * that way. If all palettes are grey, they are read as grey values.
+ * that way. If all palettes are grey, they are read as grey values. If any label is in RGB colour, or a
+ * {@code labelmap.txt} lists all colours that occur, all files are read by their colours instead.
  */
 public final class LabelReader {
 
     private final LabelMapping mapping;
     private final Optional<Reference> reference;
+    private final Optional<ColourTable> table;
 
-    private LabelReader(LabelMapping mapping, Optional<Reference> reference) {
+    private LabelReader(LabelMapping mapping, Optional<Reference> reference, Optional<ColourTable> table) {
+        this.table = table;
         this.mapping = mapping;
         this.reference = reference;
     }
@@ -27,23 +32,50 @@ public final class LabelReader {
     private record Reference(Path file, Palette palette) {}
 
     /**
-     * Reads the headers of all label files.
+     * Reads the headers of all label pictures, and their pixels if they may have one colour per class.
      *
-     * @throws DatasetException ADG-206 if one is not a valid image
+     * @throws DatasetException ADG-206 if one is not a valid image, ADG-215 if they have too many colours
      */
     public static LabelReader of(SiteFolder site) {
         Optional<Reference> longest = Optional.empty();
-        for (CaseFiles files : site.cases()) {
-            ImageHeader header = ImageFile.header(files.label());
+        List<Path> labels = site.cases().stream()
+                .map(CaseFiles::label)
+                .filter(SiteFolder::isImage)
+                .toList();
+        boolean hasRgb = false;
+        for (Path label : labels) {
+            ImageHeader header = ImageFile.header(label);
+            hasRgb = hasRgb || (header.palette().isEmpty() && header.colours() == 3 && isInColour(label));
             Optional<Palette> coloured = header.palette().filter(Palette::isColoured);
             // Some tools store only the colours that a file uses, so choose the palette with the most colours.
             if (coloured.isPresent()
                     && longest.map(known -> known.palette().colours()).orElse(0)
                             < coloured.get().colours()) {
-                longest = Optional.of(new Reference(files.label(), coloured.get()));
+                longest = Optional.of(new Reference(label, coloured.get()));
             }
         }
-        return new LabelReader(site.labelMapping(), longest);
+        Optional<ColourTable> table = ColourTable.of(labels, hasRgb);
+        return new LabelReader(site.labelMapping(), table.isPresent() ? Optional.empty() : longest, table);
+    }
+
+    private static boolean isInColour(Path file) {
+        StoredImage label = ImageFile.read(file);
+        return !label.isLossy() && !label.isFloat() && label.numbers(false).channels() > 1;
+    }
+
+    /**
+     * Returns the label values by class name from a {@code labelmap.txt} in the folder or its parent.
+     *
+     * @return the background as 0 and the other lines from 1 on; empty without the file
+     * @throws DatasetException ADG-215 if the file is invalid
+     */
+    public static Map<String, Integer> namesIn(Path siteFolder) {
+        return ColourTable.in(siteFolder).map(ColourTable::names).orElse(Map.of());
+    }
+
+    /** Returns the colours {@code #rrggbb} of the values from 1 on; empty without RGB masks or with a labelmap.txt. */
+    public List<String> colours() {
+        return table.map(ColourTable::unnamedColours).orElse(List.of());
     }
 
     /** Whether indexed files are read as palette indices. */
@@ -55,7 +87,7 @@ public final class LabelReader {
      * Returns the label values after applying the site's mapping.
      *
      * @return a single-channel image
-     * @throws DatasetException ADG-215 if the label has colour, floats or meaningful alpha, ADG-216 if its palette
+     * @throws DatasetException ADG-215 if the label has an unknown colour, floats or meaningful alpha, ADG-216 if its palette
      *     differs from the site's, ADG-217 if it is a JPEG
      */
     public RawImage numbers(StoredImage label, Path file) {
@@ -75,6 +107,9 @@ public final class LabelReader {
         }
         requireHarmlessAlpha(label, file);
         RawImage numbers = label.numbers(isByIndex());
+        if (table.isPresent()) {
+            return mapping.apply(table.get().apply(numbers, file));
+        }
         if (numbers.channels() != 1) {
             throw new DatasetException(
                     ErrorCode.LABEL_NOT_INTEGER,

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.asyndgan.imaging.image.RawImage;
 
 /**
@@ -30,6 +31,12 @@ public final class LabelSurvey {
 
     private static final double ALL_ALONG = 0.95;
 
+    /** The value with which PASCAL VOC marks pixels that are not to be judged. */
+    private static final int VOID = 255;
+
+    /** The maximum width of a void rim in pixels. VOC's rims are about 5 wide. */
+    private static final int MAX_RIM = 8;
+
     private final SortedSet<Integer> values = new TreeSet<>();
     private final SortedMap<Integer, long[]> softness = new TreeMap<>();
     private final SortedSet<Integer> highest = new TreeSet<>();
@@ -40,6 +47,8 @@ public final class LabelSurvey {
     private int images;
     private int emptyImages;
     private int framed;
+    private long voidPixels;
+    private long rimPixels;
 
     public void add(RawImage label) {
         int[] histogram = label.histogram();
@@ -64,6 +73,30 @@ public final class LabelSurvey {
             countSoft(label);
         }
         countSpots(label, histogram);
+        if (marks.get(0) < NEAR && marks.get(marks.size() - 1) == VOID) {
+            voidPixels += histogram[VOID];
+            rimPixels += IntStream.range(0, label.size())
+                    .filter(p -> label.at(p) == VOID
+                            && (separates(label, p, 1, label.width())
+                                    || separates(label, p, label.width(), label.height())))
+                    .count();
+        }
+    }
+
+    /** Whether a void pixel is in a short run along one axis that has different values at its two ends. */
+    private static boolean separates(RawImage label, int position, int stride, int length) {
+        int index = position / stride % length;
+        int before = 0;
+        int after = 0;
+        while (before < Math.min(index, MAX_RIM) && label.at(position - before * stride) == VOID) {
+            before++;
+        }
+        while (after < Math.min(length - 1 - index, MAX_RIM) && label.at(position + after * stride) == VOID) {
+            after++;
+        }
+        int first = label.at(position - before * stride);
+        int last = label.at(position + after * stride);
+        return before + after - 1 <= MAX_RIM && first != last && first != VOID && last != VOID;
     }
 
     private static boolean isFramed(RawImage label) {
@@ -172,6 +205,16 @@ public final class LabelSurvey {
                 && values.last() == 255
                 && !values.subSet(1, NEAR).isEmpty()
                 && !values.subSet(256 - NEAR, 255).isEmpty();
+    }
+
+    /** Whether 255 occurs in the same labels as small class numbers, as VOC's "do not judge" does. */
+    public boolean looksLikeVoid() {
+        return voidPixels > 0 && !looksLikeJpeg();
+    }
+
+    /** Whether, in those labels, 255 mostly forms a thin rim between two other values. */
+    public boolean hasVoidRim() {
+        return 2 * rimPixels > voidPixels;
     }
 
     /** The number of binary labels whose border is foreground; they may be inverted. */

@@ -4,36 +4,44 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.file.Orientation;
 import org.asyndgan.imaging.file.StoredImage;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.volume.Plane;
 
 /**
- * A decoded image and label at native resolution.
+ * A decoded case at native resolution.
  *
- * @param image 1 or 3 channels
- * @param label 1 channel, the same size as the image; raw label values, not class indices
+ * @param label the label values, not class indices, with the slices of a volume stacked: [slices · H, W]
+ * @param isTurned whether an EXIF orientation was applied to either file
+ * @param isWhiteZero whether the label is a WhiteIsZero TIFF
  */
-public record LoadedCase(CaseFiles file, RawImage image, RawImage label, Traits traits) {
+public record LoadedCase(CaseFiles file, Scan scan, RawImage label, boolean isTurned, boolean isWhiteZero) {
 
     /**
-     * File metadata for the inspection report.
+     * Decodes the image and the label.
      *
-     * @param isTurned whether an EXIF orientation was applied to either file
-     * @param isFloat whether the image has floating-point samples
-     * @param isWhiteZero whether the label is a WhiteIsZero TIFF
+     * @param plane see {@link Scan#read}
+     * @throws CodedException ADG-205 or 631 if their grids differ; ADG-206, 215 to 217, 630 or 635 if one is invalid
      */
-    public record Traits(boolean isTurned, boolean isFloat, boolean isWhiteZero) {}
-
-    /** Decodes both files; fails with ADG-205 if their sizes differ, or ADG-206 or 215 to 217 if one is invalid. */
-    public static LoadedCase read(CaseFiles file, LabelReader labels) {
+    public static LoadedCase read(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
+        if (file.scan().isVolume() == SiteFolder.hasImageExtension(file.label())) {
+            throw new DatasetException(
+                    ErrorCode.SIZE_MISMATCH,
+                    "Of image " + file.image() + " and label " + file.label()
+                            + ", one is a picture and the other a volume. Save both in the same format.");
+        }
+        if (file.scan().isVolume()) {
+            Scan scan = Scan.read(file.scan(), plane);
+            RawImage label = scan.volume()
+                    .orElseThrow()
+                    .labels(file.label(), site.description().classes());
+            return new LoadedCase(file, scan, site.labelMapping().apply(label), false, false);
+        }
         requireSameSize(file);
-        StoredImage storedImage = ImageFile.read(file.image());
-        Orientation imageTurn = storedImage.orientation();
-        boolean isFloat = storedImage.isFloat();
-        RawImage image = storedImage.shown();
-        StoredImage storedLabel = ImageFile.read(file.label());
-        RawImage label = labels.numbers(storedLabel, file.label());
-        boolean isTurned = imageTurn != Orientation.UPRIGHT || storedLabel.orientation() != Orientation.UPRIGHT;
-        return new LoadedCase(file, image, label, new Traits(isTurned, isFloat, storedLabel.isWhiteZero()));
+        Scan scan = Scan.read(file.scan(), plane);
+        StoredImage stored = ImageFile.read(file.label());
+        boolean isTurned = scan.isTurned() || stored.orientation() != Orientation.UPRIGHT;
+        return new LoadedCase(file, scan, labels.numbers(stored, file.label()), isTurned, stored.isWhiteZero());
     }
 
     /** Compares the sizes in the headers before decoding, because the memory estimate assumes that they match. */
@@ -53,7 +61,8 @@ public record LoadedCase(CaseFiles file, RawImage image, RawImage label, Traits 
         return orientation == Orientation.UPRIGHT ? "" : " after applying EXIF orientation " + orientation.tag();
     }
 
-    public static String size(RawImage image) {
-        return image.width() + " x " + image.height();
+    /** The classes of all slices, stacked; fails with ADG-207 if a label value is not in the table. */
+    public LabelMap classes(ClassTable table) {
+        return table.read(label, file.label().toString());
     }
 }

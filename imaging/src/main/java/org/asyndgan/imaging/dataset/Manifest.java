@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -49,11 +50,18 @@ final class Manifest {
     private final Path path;
     private final List<String> header;
     private final List<Row> rows;
+    private final String firstFold;
 
     private Manifest(Path path, List<String> header, List<Row> rows) {
         this.path = path;
         this.header = header;
         this.rows = rows;
+        // Order by length first, so that fold numbers sort numerically.
+        this.firstFold = rows.stream()
+                .flatMap(row -> row.field(FOLD).stream())
+                .filter(fold -> !fold.isBlank())
+                .min(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                .orElse("");
     }
 
     static Optional<Manifest> in(Path folder) {
@@ -207,21 +215,17 @@ final class Manifest {
         if (has(SPLIT)) {
             return row.field(SPLIT).map(text -> Split.ofWord(text).orElseThrow(() -> unknownSplit(row, text)));
         }
-        return has(FOLD) ? row.field(FOLD).map(this::ofFold) : Optional.empty();
+        return row.field(FOLD).map(fold -> ofFold(row, fold));
     }
 
-    private Split ofFold(String fold) {
-        return Split.ofWord(fold)
-                .orElseGet(() ->
-                        rows.stream().map(row -> row.field(FOLD).orElse("")).allMatch(other -> isBefore(fold, other))
-                                ? Split.TEST
-                                : Split.TRAIN);
-    }
-
-    /** Orders by length, then alphabetically, so that fold numbers sort numerically. */
-    private static boolean isBefore(String fold, String other) {
-        int byLength = Integer.compare(fold.length(), other.length());
-        return byLength == 0 ? fold.compareTo(other) <= 0 : byLength < 0;
+    private Split ofFold(Row row, String fold) {
+        if (fold.isBlank()) {
+            throw new DatasetException(
+                    ErrorCode.MANIFEST_INVALID,
+                    "Line " + row.line() + " of manifest " + path
+                            + " has no fold, so its split is unknown. Enter its fold; the first fold is the test set.");
+        }
+        return Split.ofWord(fold).orElse(fold.equals(firstFold) ? Split.TEST : Split.TRAIN);
     }
 
     private DatasetException unknownSplit(Row row, String text) {

@@ -1,219 +1,245 @@
 package org.asyndgan.imaging.dataset;
 
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Crop;
-import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * One site's real cases in memory, at working size: resized but not yet cropped.
+ * One site's real cases in memory, at the run's scale but not yet cropped. Every slice of a volume is one image.
  *
  * <p>Images have 16 bits per value. Immutable and thread-safe. A sample depends only on its index and seed.
  */
 public final class SiteDataset {
 
     private final String site;
-    private final ClassTable classes;
     private final DatasetSettings settings;
+    private final Set<Integer> missingChannels;
     private final List<WorkingCase> train;
     private final List<WorkingCase> validation;
     private final List<WorkingCase> test;
 
     private SiteDataset(
             String site,
-            ClassTable classes,
             DatasetSettings settings,
-            List<WorkingCase> train,
-            List<WorkingCase> validation,
-            List<WorkingCase> test) {
+            Set<Integer> missingChannels,
+            Function<Split, List<WorkingCase>> of) {
         this.site = site;
-        this.classes = classes;
         this.settings = settings;
-        this.train = train;
-        this.validation = validation;
-        this.test = test;
+        this.missingChannels = Set.copyOf(missingChannels);
+        this.train = List.copyOf(of.apply(Split.TRAIN));
+        this.validation = List.copyOf(of.apply(Split.VALIDATION));
+        this.test = List.copyOf(of.apply(Split.TEST));
     }
 
     /**
      * Reads every case of a site.
      *
      * @param classes the class table that all sites of the run share
-     * @param settings {@link DatasetSettings#AUTO_CHANNELS} is resolved from this site's images only
-     * @throws DatasetException ADG-205 to 207, 209, 210 or 215 to 217 if a file is invalid
+     * @throws CodedException ADG-205 to 207, 210, 215 to 217, 630, 631 or 635 if a file is invalid
      */
     public static SiteDataset load(SiteFolder folder, ClassTable classes, DatasetSettings settings) {
         return load(folder, classes, settings, loaded -> {});
     }
 
-    /** Reads every case of a site, and passes each to an observer before it is resized. */
+    /** Reads every case of a site, and passes each to an observer before it is resampled. */
     public static SiteDataset load(
             SiteFolder folder, ClassTable classes, DatasetSettings settings, Consumer<LoadedCase> observer) {
-        DatasetSettings resolved = settings.channels() == DatasetSettings.AUTO_CHANNELS
-                ? settings.withChannels(channels(folder))
-                : settings;
         LabelReader reading = LabelReader.of(folder);
         Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
+        Map<Set<Integer>, Path> missing = new LinkedHashMap<>();
         for (CaseFiles file : folder.cases()) {
             // Only one case at a time is in memory at native resolution.
-            LoadedCase loaded = LoadedCase.read(file, reading);
+            LoadedCase loaded = LoadedCase.read(folder, file, reading, settings.plane());
             observer.accept(loaded);
+            if (file.split() == Split.TRAIN) {
+                int[] positions = loaded.scan().positionsOf(settings);
+                missing.putIfAbsent(
+                        IntStream.range(0, positions.length)
+                                .filter(c -> positions[c] < 0)
+                                .boxed()
+                                .collect(Collectors.toSet()),
+                        file.image());
+            }
             cases.computeIfAbsent(file.split(), split -> new ArrayList<>())
-                    .add(WorkingCase.of(loaded, classes, resolved));
+                    .addAll(WorkingCase.of(loaded, classes, settings));
+        }
+        if (missing.size() > 1) {
+            throw new DatasetException(
+                    ErrorCode.CHANNEL_MISMATCH,
+                    "The cases of " + missing.values() + " have different channels. A site may lack a channel, but"
+                            + " then in all its training cases: add the missing files, or make these cases two sites.");
         }
         return new SiteDataset(
                 folder.name(),
-                classes,
-                resolved,
-                List.copyOf(cases.getOrDefault(Split.TRAIN, List.of())),
-                List.copyOf(cases.getOrDefault(Split.VALIDATION, List.of())),
-                List.copyOf(cases.getOrDefault(Split.TEST, List.of())));
+                settings,
+                missing.keySet().stream().findFirst().orElse(Set.of()),
+                split -> cases.getOrDefault(split, List.of()));
     }
 
     /**
      * Creates a data set from in-memory samples, for example in a simulation.
      *
-     * @param settings the settings, with an explicit number of channels
-     * @param train samples that match the classes, channels and image size
+     * @param train samples that match the channels and image size
      */
-    public static SiteDataset of(
-            String name, ClassTable classes, DatasetSettings settings, List<TrainingSample> train) {
+    public static SiteDataset of(String name, DatasetSettings settings, List<TrainingSample> train) {
+        int[] shape = {settings.channels().size(), settings.imageSize(), settings.imageSize()};
         for (TrainingSample sample : train) {
-            boolean fits = sample.image().dim(0) == settings.channels()
-                    && sample.labels().classes() == classes.classes()
-                    && sample.labels().height() == settings.imageSize()
-                    && sample.labels().width() == settings.imageSize();
-            if (!fits) {
-                throw new IllegalArgumentException("A sample of " + sample.image() + " and " + sample.labels()
-                        + " does not match site " + name + ", whose images have " + settings.channels() + " channels, "
-                        + settings.imageSize() + " pixels per side and " + classes.classes() + " classes");
+            if (!Arrays.equals(sample.image().shape(), shape)) {
+                throw new IllegalArgumentException("A sample of " + sample.image() + " does not match site " + name
+                        + ", whose images are " + Arrays.toString(shape));
             }
         }
-        return new SiteDataset(
-                name,
-                classes,
-                settings,
-                train.stream()
-                        .map(sample -> new WorkingCase(sample.image(), sample.labels()))
-                        .toList(),
-                List.of(),
-                List.of());
+        List<WorkingCase> cases = train.stream()
+                .map(sample -> new WorkingCase(sample.image(), sample.labels(), "", ""))
+                .toList();
+        return new SiteDataset(name, settings, Set.of(), split -> split == Split.TRAIN ? cases : List.of());
     }
 
     /**
      * Pools several sites into one, as the centralised baseline of an experiment.
      *
-     * @param sites one or more sites, all with the same class table and settings
+     * @param sites one or more sites, all loaded with the same classes and settings
      */
     public static SiteDataset pooled(String name, List<SiteDataset> sites) {
-        SiteDataset first = sites.get(0);
-        List<WorkingCase> train = new ArrayList<>();
-        List<WorkingCase> validation = new ArrayList<>();
-        List<WorkingCase> test = new ArrayList<>();
-        for (SiteDataset site : sites) {
-            if (!site.classes.equals(first.classes) || !site.settings.equals(first.settings)) {
-                throw new IllegalArgumentException("Sites " + first.site + " and " + site.site
-                        + " differ in classes or settings; load all with the same before pooling them");
-            }
-            train.addAll(site.train);
-            validation.addAll(site.validation);
-            test.addAll(site.test);
-        }
-        return new SiteDataset(
-                name, first.classes, first.settings, List.copyOf(train), List.copyOf(validation), List.copyOf(test));
+        return new SiteDataset(name, sites.get(0).settings, Set.of(), split -> sites.stream()
+                .flatMap(site -> site.cases(split).stream())
+                .toList());
     }
 
-    /** Returns 3 if any image is in colour, else 1. Decodes RGB files, since equal channels count as grey. */
-    private static int channels(SiteFolder folder) {
-        boolean isColoured = folder.cases().stream()
-                .map(CaseFiles::image)
-                .anyMatch(image -> ImageFile.header(image).colours() == 3
-                        && ImageFile.read(image).shown().channels() == 3);
-        return isColoured ? 3 : 1;
+    private List<WorkingCase> cases(Split split) {
+        return switch (split) {
+            case TRAIN -> train;
+            case VALIDATION -> validation;
+            case TEST -> test;
+        };
+    }
+
+    /** Returns the same images with an empty body class in their masks, if the run has that class. */
+    public SiteDataset withoutBody() {
+        return !settings.body()
+                ? this
+                : new SiteDataset(site, settings, missingChannels, split -> cases(split).stream()
+                        .map(working -> working.with(BodyMask.withheld(BodyMask.removed(working.labels()))))
+                        .toList());
     }
 
     public String site() {
         return site;
     }
 
-    public ClassTable classes() {
-        return classes;
-    }
-
-    /** The settings, with the number of channels resolved. */
     public DatasetSettings settings() {
         return settings;
     }
 
+    /** The number of training images. */
     public int trainSize() {
         return train.size();
     }
 
-    /** The number of test images; with {@link Fit#CROP} each yields several {@link #testSamples()}. */
-    public int testSize() {
-        return test.size();
+    /** The patient of each training image; empty unless every image has one. They never leave the site. */
+    public List<String> patients() {
+        List<String> patients = train.stream().map(WorkingCase::patient).toList();
+        return patients.contains("") ? List.of() : patients;
+    }
+
+    /** The name of each training image, with the slice number for volumes. They never leave the site. */
+    public List<String> names() {
+        return train.stream().map(WorkingCase::name).toList();
+    }
+
+    /** The names of the run's channels that the training cases lack. */
+    public List<String> missingChannels() {
+        return missingChannels.stream()
+                .sorted()
+                .map(c -> settings.channels().get(c).name())
+                .toList();
     }
 
     /**
-     * Returns a training sample with a seeded random crop and symmetry.
+     * Overwrites the channels that the site lacks.
+     *
+     * @param images [C, H, W] or [B, C, H, W]
+     * @param value -1 for an image, as in the real ones; 0 for a gradient
+     */
+    public FloatTensor blanked(FloatTensor images, float value) {
+        if (missingChannels.isEmpty()) {
+            return images;
+        }
+        int plane = images.dim(images.rank() - 2) * images.dim(images.rank() - 1);
+        float[] values = images.toArray();
+        for (int map = 0; map < values.length / plane; map++) {
+            if (missingChannels.contains(map % settings.channels().size())) {
+                Arrays.fill(values, map * plane, (map + 1) * plane, value);
+            }
+        }
+        return FloatTensor.adopt(values, images.shape());
+    }
+
+    /** The heap that the images and masks occupy, in bytes. */
+    public long heapBytes() {
+        long pixels = Arrays.stream(Split.values())
+                .flatMap(split -> cases(split).stream())
+                .mapToLong(working -> working.labels().size())
+                .sum();
+        return pixels * (2L * settings.channels().size() + 1);
+    }
+
+    /**
+     * Returns a training sample with a seeded random crop.
      *
      * @param index 0 … {@link #trainSize()} - 1
      * @return image [C, N, N] in [-1, 1] and its labels
      */
     public TrainingSample sample(int index, long seed) {
-        WorkingCase working = train.get(index);
-        View view = view(working, index, seed);
-        return new TrainingSample(
-                view.symmetry.of(working.image(view.window)), view.symmetry.of(view.window.of(working.labels())));
+        return train.get(index).sample(window(index, seed));
     }
 
     /** Returns only the labels of {@link #sample}, for the same index and seed. */
     public LabelMap mask(int index, long seed) {
-        WorkingCase working = train.get(index);
-        View view = view(working, index, seed);
-        return view.symmetry.of(view.window.of(working.labels()));
+        return window(index, seed).of(train.get(index).labels());
     }
 
-    /** The test samples, not augmented: centre crops with {@link Fit#RESIZE}, tiles with {@link Fit#CROP}. */
+    /** Tiles that cover the test images. For privacy audits; scores use the original files. */
     public List<TrainingSample> testSamples() {
-        return cut(test);
+        return tiles(test);
     }
 
-    /** The validation samples, cropped like {@link #testSamples()}. */
+    /** Tiles that cover the validation images. */
     public List<TrainingSample> validationSamples() {
-        return cut(validation);
+        return tiles(validation);
     }
 
-    private List<TrainingSample> cut(List<WorkingCase> whole) {
-        List<TrainingSample> samples = new ArrayList<>();
-        for (WorkingCase working : whole) {
-            for (Crop window : windows(working)) {
-                samples.add(new TrainingSample(working.image(window), window.of(working.labels())));
-            }
-        }
-        return List.copyOf(samples);
+    private List<TrainingSample> tiles(List<WorkingCase> whole) {
+        return whole.stream()
+                .flatMap(working ->
+                        Crop.grid(working.labels().height(), working.labels().width(), settings.imageSize()).stream()
+                                .map(working::sample))
+                .toList();
     }
 
-    private List<Crop> windows(WorkingCase working) {
-        int height = working.labels().height();
-        int width = working.labels().width();
-        return settings.fit() == Fit.RESIZE
-                ? List.of(Crop.centre(height, width, settings.imageSize()))
-                : Crop.grid(height, width, settings.imageSize());
-    }
-
-    private View view(WorkingCase working, int index, long seed) {
+    private Crop window(int index, long seed) {
+        LabelMap labels = train.get(index).labels();
         SplittableRandom random = new SplittableRandom(mixed(seed + mixed(index + 1L)));
-        Crop window = Crop.random(working.labels().height(), working.labels().width(), settings.imageSize(), random);
-        return new View(window, settings.augmentation().sample(random));
+        return Crop.random(labels.height(), labels.width(), settings.imageSize(), random);
     }
 
     /** Mixes the bits of a seed, so that consecutive seeds give uncorrelated results. */
@@ -230,8 +256,6 @@ public final class SiteDataset {
 
     @Override
     public String toString() {
-        return "site " + site + ": " + train.size() + " training and " + test.size() + " test cases";
+        return "site " + site + ": " + train.size() + " training and " + test.size() + " test images";
     }
-
-    private record View(Crop window, Dihedral symmetry) {}
 }

@@ -2,8 +2,6 @@ package org.asyndgan.imaging.dataset;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,23 +19,15 @@ import org.asyndgan.base.ErrorCode;
  *
  * @param name the site name, taken from the folder
  * @param cases the cases, sorted by base name
- * @param classes label values by class name, from {@code dataset.json} if there is one
+ * @param description the names of channels, classes and regions, from {@code dataset.json} or the label files
  */
 public record SiteFolder(
-        String name,
-        List<CaseFiles> cases,
-        LabelMapping labelMapping,
-        Map<String, Integer> classes,
-        SkippedFiles skipped) {
+        String name, List<CaseFiles> cases, LabelMapping labelMapping, DatasetJson description, SkippedFiles skipped) {
 
-    private static final Set<String> EXTENSIONS = Set.of("png", "tif", "tiff", "jpg", "jpeg");
-
-    /** The index held out for tuning in each group of five. It is 2 so that a site with three patients has one. */
-    private static final int TUNING_INDEX = 2;
+    private static final Set<String> EXTENSIONS = Set.of("png", "tif", "tiff", "jpg", "jpeg", "bmp", "gif");
 
     public SiteFolder {
         cases = List.copyOf(cases);
-        classes = Map.copyOf(classes);
     }
 
     /**
@@ -84,54 +74,60 @@ public record SiteFolder(
     }
 
     public SiteFolder with(LabelMapping mapping) {
-        return new SiteFolder(name, cases, mapping.of(name), classes, skipped);
+        return new SiteFolder(name, cases, mapping.of(name), description, skipped);
     }
 
     public SiteFolder named(String other) {
-        return new SiteFolder(other, cases, labelMapping, classes, skipped);
-    }
-
-    /** Returns the patient's index in order of first appearance, or the case's position if it has no patient. */
-    static int groupIndex(String patient, int position, Map<String, Integer> patients) {
-        return patient.isBlank() ? position : patients.computeIfAbsent(patient, unknown -> patients.size());
+        return new SiteFolder(other, cases, labelMapping, description, skipped);
     }
 
     /** Whether the path is a visible regular file with an image extension. */
     public static boolean isImage(Path file) {
-        String name = file.getFileName().toString();
-        int dot = name.lastIndexOf('.');
-        return dot > 0
-                && !name.startsWith(".")
-                && EXTENSIONS.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT))
-                && Files.isRegularFile(file);
+        return hasImageExtension(file) && !file.getFileName().toString().startsWith(".") && Files.isRegularFile(file);
     }
 
-    /**
-     * Returns a split for hyperparameter tuning that excludes the real test cases.
-     *
-     * <p>Every fifth training patient becomes the test set, or every fifth training case if no patients are named.
-     */
+    static boolean hasImageExtension(Path file) {
+        String name = file.getFileName().toString();
+        int dot = name.lastIndexOf('.');
+        return dot > 0 && EXTENSIONS.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns a split for hyperparameter tuning: a fifth of the training patients replaces the real test cases. */
     public SiteFolder forTuning() {
-        List<CaseFiles> left = new ArrayList<>();
-        Map<String, Integer> patients = new HashMap<>();
-        int position = 0;
-        for (CaseFiles files : cases) {
-            if (files.split() == Split.TRAIN) {
-                int group = groupIndex(files.patient().orElse(""), position++, patients);
-                left.add(group % HeldOut.EVERY == TUNING_INDEX ? files.with(Split.TEST) : files);
-            } else if (files.split() == Split.VALIDATION) {
-                left.add(files);
-            }
-        }
-        return new SiteFolder(name, left, labelMapping, classes, skipped);
+        Set<String> tested = HeldOut.FIFTH.of(
+                cases(Split.TRAIN).stream().map(CaseFiles::group).toList(), "tuning ");
+        List<CaseFiles> left = cases.stream()
+                .filter(files -> files.split() != Split.TEST)
+                .map(files ->
+                        files.split() == Split.TRAIN && tested.contains(files.group()) ? files.with(Split.TEST) : files)
+                .toList();
+        return new SiteFolder(name, left, labelMapping, description, skipped);
+    }
+
+    /** Returns the site with only the cases of these splits. */
+    public SiteFolder only(Set<Split> splits) {
+        List<CaseFiles> left =
+                cases.stream().filter(files -> splits.contains(files.split())).toList();
+        return new SiteFolder(name, left, labelMapping, description, skipped);
     }
 
     /** Class names by mapped label value; empty if there are none. */
     public Map<Integer, String> classNames() {
         Map<Integer, String> names = new TreeMap<>();
-        new TreeMap<>(classes)
+        new TreeMap<>(description.classes())
                 .forEach((label, value) -> names.merge(labelMapping.becomes(value), label, (a, b) -> a + " or " + b));
+        if (!names.isEmpty()) {
+            names.putIfAbsent(0, "background");
+        }
         return names;
+    }
+
+    /** The mapped label values of each region, by name. */
+    public Map<String, List<Integer>> regions() {
+        Map<String, List<Integer>> regions = description.regions();
+        regions.replaceAll((region, values) ->
+                values.stream().map(labelMapping::becomes).distinct().sorted().toList());
+        return regions;
     }
 
     public List<CaseFiles> cases(Split split) {
@@ -145,14 +141,6 @@ public record SiteFolder(
             files.patient().ifPresent(patients::add);
         }
         return patients;
-    }
-
-    /** The patient of each case of a split, in order; empty unless every case has one. */
-    public List<String> patientOfEach(Split split) {
-        List<CaseFiles> cases = cases(split);
-        List<String> named =
-                cases.stream().flatMap(files -> files.patient().stream()).toList();
-        return named.size() == cases.size() ? named : List.of();
     }
 
     /**
@@ -169,7 +157,7 @@ public record SiteFolder(
                     "Site " + name + " has " + found + " " + purpose + " cases, but " + min
                             + " or more are needed. Add"
                             + " images with labels, or mark more of them \"" + purpose
-                            + "\" in the manifest's split column. Without that column, every fifth case is a test case.");
+                            + "\" in the manifest's split column. Without that column, about a fifth of the patients is held out.");
         }
     }
 }

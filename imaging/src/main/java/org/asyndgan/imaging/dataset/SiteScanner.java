@@ -5,80 +5,147 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.volume.VolumeFiles;
 
 /** Matches a site's images and labels by NFC-normalised base name, and counts skipped files. Use only once. */
 final class SiteScanner {
 
     private final Path folder;
     private final SkippedFiles.Count skipped = new SkippedFiles.Count();
-    private final Map<String, Path> images;
-    private final Map<String, Path> labels;
+    private final List<Path> unsupported = new ArrayList<>();
+    private final Map<String, Path> labels = new TreeMap<>();
+    private final Map<String, ScanFiles> images;
+    private final DatasetJson declared;
 
     SiteScanner(Path folder) {
         this.folder = folder;
-        this.images = files("images");
-        this.labels = files("labels");
+        this.declared = DatasetJson.in(folder);
+        List<Path> imageFiles = entries("images");
+        for (Path label : entries("labels")) {
+            String name = ScanFiles.baseName(label)
+                    .orElse(Manifest.composed(label.getFileName().toString()));
+            Path duplicate = labels.put(name, label);
+            if (duplicate != null) {
+                throw ScanFiles.duplicate(duplicate, label);
+            }
+        }
+        boolean isNnUnet = NnUnet.isOne(folder);
+        this.images = ScanFiles.group(
+                imageFiles,
+                name -> !labels.containsKey(name + "_0000")
+                        && !labels.containsKey(name + "_0001")
+                        && (isNnUnet || labels.containsKey(name)),
+                declared.channelNames());
         countBeside();
     }
 
     SiteFolder scan(String called, Optional<Manifest> manifest, HeldOut heldOut) {
-        String name = NnUnet.site(folder, called);
-        Map<String, Integer> classes =
-                DatasetJson.foundIn(folder).map(DatasetJson::labels).orElse(Map.of());
         if (images.isEmpty()) {
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
-                    "Folder " + folder.resolve("images" + NnUnet.endings(folder).get(0))
-                            + " contains no PNG, TIFF or JPEG file"
-                            + but(skipped.total(List.of()))
-                            + ". A site needs images, each with its label; ./asyndgan import creates them from NIfTI"
-                            + " and DICOM files.");
+                    "Folder " + sub("images") + " contains no image" + others(path -> path.startsWith(sub("images")))
+                            + ". The supported formats are " + ScanFiles.FORMATS + ".");
         }
-        if (manifest.isPresent()) {
-            List<CaseFiles> cases = listed(called, manifest.get(), heldOut);
-            countUnlisted(cases);
-            return new SiteFolder(
-                    name,
-                    cases,
-                    LabelMapping.NONE,
-                    classes,
-                    skipped.total(manifest.get().unusedColumns()));
-        }
-        for (Map.Entry<String, Path> label : labels.entrySet()) {
-            if (!images.containsKey(label.getKey())) {
-                throw new DatasetException(
-                        ErrorCode.UNPAIRED_FILE,
-                        "Label " + label.getValue() + " has no image: there is no " + label.getKey()
-                                + " with a PNG, TIFF or JPEG extension in "
-                                + folder.resolve(
-                                        "images" + NnUnet.endings(folder).get(0))
-                                + ". Add the image, or remove the label.");
-            }
-        }
-        List<CaseFiles> cases = new ArrayList<>();
-        images.forEach((base, image) -> {
-            Split split = NnUnet.split(folder, image).orElse(heldOut.of(cases.size()));
-            cases.add(new CaseFiles(base, image, label(image), split, Map.of()));
-        });
-        return new SiteFolder(name, cases, LabelMapping.NONE, classes, skipped.total(List.of()));
+        List<CaseFiles> found = manifest.isPresent() ? listed(called, manifest.get()) : paired();
+        Set<String> tested = heldOut.of(
+                found.stream()
+                        .filter(files -> files.split() == null)
+                        .map(CaseFiles::group)
+                        .toList(),
+                "");
+        List<CaseFiles> cases = found.stream()
+                .map(files -> files.split() != null
+                        ? files
+                        : files.with(tested.contains(files.group()) ? Split.TEST : Split.TRAIN))
+                .toList();
+        return new SiteFolder(
+                NnUnet.site(folder, called),
+                cases,
+                LabelMapping.NONE,
+                declared.withClasses(LabelReader.namesIn(folder)).withClasses(segments(cases)),
+                skipped.total(manifest.map(Manifest::unusedColumns).orElse(List.of())));
     }
 
-    private static String but(SkippedFiles skipped) {
-        return skipped.description().isEmpty() ? "" : " (but " + skipped.description() + ")";
+    /** Numbers the named segments of all label files alphabetically, after the classes of {@code dataset.json}. */
+    private Map<String, Integer> segments(List<CaseFiles> cases) {
+        SortedSet<String> names = new TreeSet<>();
+        cases.stream()
+                .filter(files -> files.scan().isVolume())
+                .forEach(files -> names.addAll(VolumeFiles.segmentNames(files.label())));
+        names.removeAll(declared.classes().keySet());
+        int last = declared.classes().values().stream().max(Integer::compare).orElse(0);
+        Map<String, Integer> values = new LinkedHashMap<>();
+        names.forEach(name -> values.put(name, last + values.size() + 1));
+        return values;
+    }
+
+    /** Returns all cases. Their split is null unless their folder implies one. */
+    private List<CaseFiles> paired() {
+        labels.forEach((name, label) -> {
+            if (!images.containsKey(name)) {
+                throw unpaired("Label " + label, "image", name);
+            }
+        });
+        return images.values().stream()
+                .map(scan -> caseOf(scan, Optional.empty(), Map.of()))
+                .toList();
+    }
+
+    private CaseFiles caseOf(ScanFiles scan, Optional<Split> split, Map<String, String> metadata) {
+        String name = scan.name().substring(scan.name().lastIndexOf('/') + 1);
+        if (!labels.containsKey(name)) {
+            throw unpaired("Image " + scan.first(), "label", name);
+        }
+        return new CaseFiles(
+                scan,
+                labels.get(name),
+                split.or(() -> NnUnet.split(folder, scan.first())).orElse(null),
+                metadata);
+    }
+
+    private DatasetException unpaired(String subject, String lacking, String name) {
+        String others = others(path -> path.getParent().getFileName().toString().startsWith(lacking)
+                && (path.getFileName() + ".").startsWith(name + "."));
+        return new DatasetException(
+                ErrorCode.UNPAIRED_FILE,
+                subject + " has no " + lacking + " named " + name + " in " + sub(lacking + "s") + others
+                        + (others.isEmpty()
+                                ? ". Add it, or remove the file."
+                                : ". Convert it to " + ScanFiles.FORMATS + "."));
+    }
+
+    /** Names the first matching entry of an unsupported type, for a message. */
+    private String others(Predicate<Path> matches) {
+        return unsupported.stream()
+                .filter(matches)
+                .findFirst()
+                .map(path -> " in a supported format, only " + path.getFileName())
+                .orElse("");
+    }
+
+    private Path sub(String kind) {
+        return folder.resolve(kind + NnUnet.endings(folder).get(0));
     }
 
     private void countBeside() {
-        Set<String> expected = new HashSet<>(Set.of(Manifest.FILE_NAME, "intake.txt", DatasetJson.FILE_NAME));
+        Set<String> expected =
+                new HashSet<>(Set.of(Manifest.FILE_NAME, "intake.txt", "labelmap.txt", DatasetJson.FILE_NAME));
         for (String ending : NnUnet.endings(folder)) {
             expected.addAll(List.of("images" + ending, "labels" + ending));
         }
@@ -87,134 +154,90 @@ final class SiteScanner {
                 .forEach(skipped::addBeside);
     }
 
-    private void countUnlisted(List<CaseFiles> cases) {
-        Set<Path> used = new HashSet<>();
-        for (CaseFiles files : cases) {
-            used.add(files.image());
-            used.add(files.label());
-        }
-        Stream.concat(images.values().stream(), labels.values().stream())
-                .filter(file -> !used.contains(file))
-                .forEach(file -> skipped.add(SkippedFiles.Reason.NOT_LISTED));
-    }
-
-    private List<CaseFiles> listed(String site, Manifest manifest, HeldOut heldOut) {
-        Map<String, List<Manifest.Row>> sites = manifest.bySite();
-        List<Manifest.Row> rows = sites.getOrDefault(manifest.has("site") ? site : "", List.of());
+    /** Returns the cases that a manifest lists. A row names a case or the file of any of its channels. */
+    private List<CaseFiles> listed(String site, Manifest manifest) {
+        List<Manifest.Row> rows = manifest.bySite().getOrDefault(manifest.has("site") ? site : "", List.of());
         if (rows.isEmpty()) {
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
                     "Manifest " + manifest.path() + " lists no images for site " + site
                             + ". Add its images, or remove the manifest to use all files.");
         }
-        Map<String, Manifest.Row> ordered = new TreeMap<>();
+        Map<String, ScanFiles> byFile = new HashMap<>(images);
+        images.values().forEach(scan -> scan.files()
+                .values()
+                .forEach(file -> byFile.put(Manifest.composed(file.getFileName().toString()), scan)));
+        List<CaseFiles> cases = new ArrayList<>();
+        Map<Path, Manifest.Row> labelled = new HashMap<>();
         for (Manifest.Row row : rows) {
-            Manifest.Row duplicate = ordered.put(base(row.file()), row);
+            ScanFiles scan = byFile.containsKey(row.file()) ? byFile.get(row.file()) : inSubfolder(manifest, row);
+            CaseFiles files = caseOf(scan, manifest.split(row), row.metadata());
+            Manifest.Row duplicate = labelled.put(files.label(), row);
             if (duplicate != null) {
                 throw new DatasetException(
                         ErrorCode.DUPLICATE_CASE,
                         "Lines " + duplicate.line() + " and " + row.line() + " of manifest " + manifest.path()
-                                + " both name image " + base(row.file()) + " of site " + site + ". Keep one of them.");
+                                + " list images that would share the label " + files.label()
+                                + ". List each case once, and give each a unique name and its own label.");
             }
+            cases.add(files);
         }
-        List<CaseFiles> cases = new ArrayList<>();
-        Map<String, Integer> patients = new HashMap<>();
-        Map<Path, Manifest.Row> labelled = new HashMap<>();
-        ordered.forEach((base, row) -> {
-            Path image = listedImage(manifest, row);
-            Path label = label(image);
-            requireNoOther(labelled.put(label, row), row, manifest, label);
-            Split split = manifest.split(row)
-                    .or(() -> NnUnet.split(folder, image))
-                    .orElseGet(() -> heldOut.of(
-                            SiteFolder.groupIndex(row.field("patient").orElse(""), cases.size(), patients)));
-            cases.add(new CaseFiles(base, image, label, split, row.metadata()));
-        });
+        Set<ScanFiles> used = cases.stream().map(CaseFiles::scan).collect(Collectors.toSet());
+        Stream.concat(
+                        images.values().stream().filter(scan -> !used.contains(scan)),
+                        labels.values().stream().filter(label -> !labelled.containsKey(label)))
+                .forEach(unlisted -> skipped.add(SkippedFiles.Reason.NOT_LISTED));
+        cases.sort(Comparator.comparing(CaseFiles::name));
         return cases;
     }
 
-    /** Rejects two images with the same name in different subfolders, because they would share a label. */
-    private static void requireNoOther(Manifest.Row duplicate, Manifest.Row row, Manifest manifest, Path label) {
-        if (duplicate != null) {
-            throw new DatasetException(
-                    ErrorCode.DUPLICATE_CASE,
-                    "Lines " + Math.min(duplicate.line(), row.line()) + " and " + Math.max(duplicate.line(), row.line())
-                            + " of manifest " + manifest.path() + " list two images that would share the label " + label
-                            + ". Give each image a unique name and its own label.");
-        }
-    }
-
-    private Path listedImage(Manifest manifest, Manifest.Row row) {
-        Path inside = folder.resolve("images" + NnUnet.endings(folder).get(0));
+    private ScanFiles inSubfolder(Manifest manifest, Manifest.Row row) {
+        Path inside = sub("images");
         Path image = inside.resolve(row.file());
-        if (!image.normalize().startsWith(inside.normalize())) {
+        boolean isInside = image.normalize().startsWith(inside.normalize());
+        Optional<String> base = isInside ? ScanFiles.baseName(image) : Optional.empty();
+        if (base.isEmpty()) {
             throw new DatasetException(
                     ErrorCode.MANIFEST_FILE_MISSING,
-                    "Line " + row.line() + " of manifest " + manifest.path() + " names " + row.file()
-                            + ", which is outside the site folder " + inside
-                            + ". A site can only use images inside that folder.");
+                    "Line " + row.line() + " of manifest " + manifest.path() + " names " + row.file() + ", which is "
+                            + (isInside ? "not an image in " : "outside the site folder ") + inside
+                            + ". Put the image into that folder, or remove the line.");
         }
-        Path sameName = images.get(NnUnet.caseOf(image, base(row.file())));
-        if (sameName != null
-                && Manifest.composed(sameName.getFileName().toString()).equals(row.file())) {
-            return sameName;
-        }
-        if (!Files.isRegularFile(image)) {
-            throw new DatasetException(
-                    ErrorCode.MANIFEST_FILE_MISSING,
-                    "Line " + row.line() + " of manifest " + manifest.path() + " names " + image
-                            + ", which is not a file. Add the image, or remove the line.");
-        }
-        return image;
+        String name = row.file().substring(0, row.file().lastIndexOf('/') + 1) + base.get();
+        return new ScanFiles(name, new TreeMap<>(Map.of(0, image)), declared.channelNames());
     }
 
-    private Path label(Path image) {
-        String base = caseId(image);
-        Path label = labels.get(base);
-        if (label == null) {
-            throw new DatasetException(
-                    ErrorCode.UNPAIRED_FILE,
-                    "Image " + image + " has no label: there is no " + base + " with a PNG, TIFF or JPEG extension in "
-                            + folder.resolve("labels" + NnUnet.endings(folder).get(0))
-                            + ". Add the label, or remove the image.");
-        }
-        return label;
-    }
-
-    /** Image files by case id, sorted. */
-    private Map<String, Path> files(String kind) {
-        Map<String, Path> files = new TreeMap<>();
+    /** The supported entries of the {@code images} or {@code labels} folders. */
+    private List<Path> entries(String kind) {
+        List<Path> entries = new ArrayList<>();
         for (String ending : NnUnet.endings(folder)) {
-            addFiles(kind + ending, files);
-        }
-        return files;
-    }
-
-    private void addFiles(String sub, Map<String, Path> files) {
-        Path inside = folder.resolve(sub);
-        if (!Files.isDirectory(inside)) {
-            throw new DatasetException(
-                    ErrorCode.NO_SITES,
-                    "Folder " + folder + " has no folder " + sub + ". A site folder contains images/NAME.png and"
-                            + " labels/NAME.png, paired by name; TIFF and JPEG also work.");
-        }
-        for (Path file : listing(inside)) {
-            if (!SiteFolder.isImage(file)) {
-                skipped.addInside(file);
-                continue;
-            }
-            Path duplicate = files.put(caseId(file), file);
-            if (duplicate != null) {
+            if (!Files.isDirectory(folder.resolve(kind + ending))) {
                 throw new DatasetException(
-                        ErrorCode.DUPLICATE_CASE,
-                        "Files " + duplicate + " and " + file.getFileName() + " have the same base name, by which"
-                                + " images and labels are paired. Rename one of them.");
+                        ErrorCode.NO_SITES,
+                        "Folder " + folder + " has no folder " + kind + ending + ". A site folder contains images/NAME"
+                                + " and labels/NAME, paired by name, such as images/a.nii.gz and labels/a.nii.gz.");
+            }
+            for (Path entry : listing(folder.resolve(kind + ending))) {
+                if (ScanFiles.baseName(entry).isPresent()
+                        || (kind.equals("labels") && VolumeFiles.isSegmentFolder(entry))) {
+                    entries.add(requireDecodable(entry));
+                } else if (!VolumeFiles.isCompanion(entry)) {
+                    skipped.addInside(entry);
+                    unsupported.add(entry);
+                }
             }
         }
+        return entries;
     }
 
-    private static String caseId(Path file) {
-        return NnUnet.caseOf(file, base(Manifest.composed(file.getFileName().toString())));
+    /** Java replaces bytes that the locale cannot decode with U+FFFD, so different names could be paired. */
+    private static Path requireDecodable(Path entry) {
+        if (entry.getFileName().toString().contains("\ufffd")) {
+            throw new DatasetException(
+                    ErrorCode.DATA_FOLDER_MISSING,
+                    "The name of " + entry + " cannot be decoded in this locale. Set LC_ALL=C.UTF-8, or rename it.");
+        }
+        return entry;
     }
 
     /**
@@ -232,10 +255,5 @@ final class SiteScanner {
                             + "). Give this user read permission.",
                     e);
         }
-    }
-
-    private static String base(String file) {
-        int dot = file.lastIndexOf('.');
-        return dot > 0 ? file.substring(0, dot) : file;
     }
 }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * Counts the ignored entries of a site's folder for reporting.
  *
  * @param counts by reason, without zeros
- * @param types unsupported files by extension, such as {@code .bmp}
+ * @param types unsupported files by extension, such as {@code .npy}
  * @param columns unused manifest columns
  */
 public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> types, List<String> columns) {
@@ -39,7 +39,7 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
         HIDDEN("hidden"),
         BROKEN_LINK("broken links"),
         FOLDER("folders inside images and labels"),
-        /** A file whose extension is not PNG, TIFF or JPEG. */
+        /** A file in an unsupported format. */
         OTHER_TYPE("of other types"),
         NOT_LISTED("not listed in the manifest"),
         BESIDE("outside images and labels");
@@ -55,7 +55,7 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
         return counts.getOrDefault(reason, 0);
     }
 
-    /** Formats the counts, such as {@code 4 hidden, 20 of other types (.bmp 20)}; empty if there are none. */
+    /** Formats the counts, such as {@code 4 hidden, 20 of other types (.npy 20)}; empty if there are none. */
     public String description() {
         StringJoiner words = new StringJoiner(", ");
         for (Reason reason : Reason.values()) {
@@ -84,7 +84,7 @@ public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> typ
         if (count(Reason.OTHER_TYPE) > 0) {
             warnings.add(Warning.minor("Site " + site + ": " + count(Reason.OTHER_TYPE)
                     + " files have unsupported types (" + typeWords()
-                    + ") and are skipped; convert images to PNG or TIFF"
+                    + ") and are skipped; convert images to PNG, TIFF or NIfTI"
                     + (types.containsKey(WEBP) ? ", WebP for example with dwebp IN.webp -o OUT.png." : ".")));
         }
         if (count(Reason.FOLDER) > 0) {

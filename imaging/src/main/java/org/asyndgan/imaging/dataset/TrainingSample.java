@@ -19,6 +19,10 @@ public record TrainingSample(FloatTensor image, LabelMap labels) {
         }
     }
 
+    public boolean hasForeground() {
+        return labels.histogram()[0] < labels.size();
+    }
+
     /** The sample with its image quantised to 8 bits, like synthetic images. */
     public TrainingSample inEightBits() {
         return new TrainingSample(EightBit.rounded(image), labels);

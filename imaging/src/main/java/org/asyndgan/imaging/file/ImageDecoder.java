@@ -6,6 +6,7 @@ import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
 import java.awt.image.ColorModel;
 import java.awt.image.DataBuffer;
+import java.awt.image.DirectColorModel;
 import java.awt.image.IndexColorModel;
 import java.awt.image.Raster;
 import java.io.EOFException;
@@ -27,13 +28,14 @@ import javax.imageio.stream.ImageInputStream;
 import org.asyndgan.base.FileErrors;
 
 /**
- * Decodes PNG, JPEG and TIFF files.
+ * Decodes PNG, JPEG, TIFF, BMP and GIF files.
  *
  * <p>Decoder warnings, such as those for a truncated file, are treated as errors.
  */
 public final class ImageDecoder {
 
     private static final String SAVE_AGAIN = "Save it again as PNG, TIFF or JPEG with 8 or 16 bits per sample.";
+    private static final String OTHER_FORMAT = "it is not a PNG, TIFF, JPEG, BMP or GIF";
     private static final String COPY_AGAIN = "Copy it again from its source.";
     private static final String LFS = "version https://git-lfs";
     private static final long PNG = 0x89504E470D0A1A0AL;
@@ -95,7 +97,7 @@ public final class ImageDecoder {
     private static UnreadableException unopened(Path file) {
         try {
             Files.newInputStream(file).close();
-            return new UnreadableException("it is not a PNG, TIFF or JPEG", SAVE_AGAIN);
+            return new UnreadableException(OTHER_FORMAT, SAVE_AGAIN);
         } catch (IOException e) {
             return new UnreadableException(
                     "it cannot be opened (" + FileErrors.reason(e) + ")", "Give this user read permission.", e);
@@ -162,7 +164,7 @@ public final class ImageDecoder {
             String format = reader.getOriginatingProvider().getFormatNames()[0].toLowerCase(Locale.ROOT);
             // Other readers on the class path may decode a JPEG to different values.
             boolean isOfJdk = reader.getClass().getName().startsWith("com.sun.imageio.");
-            if (isOfJdk && (format.startsWith("png") || format.startsWith("jp"))) {
+            if (isOfJdk && format.matches("png|jpe?g|bmp|gif")) {
                 return reader;
             }
             reader.dispose();
@@ -184,7 +186,7 @@ public final class ImageDecoder {
                     "it is a WebP image, which is not supported",
                     "Convert it to PNG, for example with dwebp IN.webp -o OUT.png (package webp of Debian and Ubuntu).");
         }
-        return new UnreadableException("it is not a PNG, TIFF or JPEG", SAVE_AGAIN);
+        return new UnreadableException(OTHER_FORMAT, SAVE_AGAIN);
     }
 
     private static void requireNoWarning(List<String> warnings) {
@@ -254,6 +256,10 @@ public final class ImageDecoder {
             return raster.getDataBuffer().getDataType() == DataBuffer.TYPE_FLOAT ? 32 : 64;
         }
         int bits = colours instanceof IndexColorModel ? tags.bits().orElse(8) : colours.getComponentSize(0);
+        if (colours instanceof DirectColorModel && bits != 8) {
+            throw new UnreadableException(
+                    "its colours are packed into " + colours.getPixelSize() + " bits per pixel", SAVE_AGAIN);
+        }
         if (bits > 16 || bits < 1 || (bits > 8 && bits < 16)) {
             throw new UnreadableException(
                     "its samples are integers of " + bits + " bits, but only 8 or 16 are supported", SAVE_AGAIN);

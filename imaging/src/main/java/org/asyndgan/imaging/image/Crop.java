@@ -28,12 +28,6 @@ public record Crop(int top, int left, int side) {
         return new Crop(top, random.nextInt(width - side + 1), side);
     }
 
-    /** The centre crop, rounded towards the upper left. */
-    public static Crop centre(int height, int width, int side) {
-        requireRoom(height, width, side);
-        return new Crop((height - side) / 2, (width - side) / 2, side);
-    }
-
     /**
      * The smallest set of tiles that covers an image, in row-major order.
      *

@@ -104,6 +104,13 @@ public final class LabelMap {
         return indices.clone();
     }
 
+    /** Returns slice {@code z} of a volume whose slices of {@code rows} rows are stacked in this map. */
+    public LabelMap slice(int z, int rows) {
+        return rows == height
+                ? this
+                : adopt(rows, width, classes, Arrays.copyOfRange(indices, z * rows * width, (z + 1) * rows * width));
+    }
+
     /** The one-hot encoding, shape [K, H, W]. */
     public FloatTensor oneHot() {
         float[] planes = new float[classes * indices.length];

@@ -2,6 +2,8 @@ package org.asyndgan.imaging.image;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 
 /**
@@ -27,103 +29,42 @@ public record Resize(int height, int width) {
         }
     }
 
-    /** Scales the shorter side to a length and keeps the aspect ratio. */
-    public static Resize shorterSide(int height, int width, int length) {
-        int shorter = Math.min(height, width);
-        return new Resize(
-                Math.max(length, Math.round((float) height * length / shorter)),
-                Math.max(length, Math.round((float) width * length / shorter)));
-    }
-
     /**
      * Resizes an image.
      *
      * @param image [C, H, W]; the result is [C, height, width]
      */
     public FloatTensor of(FloatTensor image) {
-        int channels = image.dim(0);
-        int oldHeight = image.dim(1);
-        int oldWidth = image.dim(2);
-        if (oldHeight == height && oldWidth == width) {
-            return image;
-        }
-        Axis rows = Axis.between(oldHeight, height);
-        Axis columns = Axis.between(oldWidth, width);
-        float[] narrow = new float[channels * oldHeight * width];
-        for (int row = 0; row < channels * oldHeight; row++) {
-            for (int x = 0; x < width; x++) {
-                narrow[row * width + x] = columns.mean(image, row * oldWidth, x);
-            }
-        }
-        float[] result = new float[channels * height * width];
-        for (int c = 0; c < channels; c++) {
-            for (int y = 0; y < height; y++) {
-                rows.meanOfRows(narrow, c * oldHeight * width, y, width, result, (c * height + y) * width);
-            }
-        }
-        return FloatTensor.adopt(result, channels, height, width);
+        int plane = image.dim(1) * image.dim(2);
+        return FloatTensor.concatRows(IntStream.range(0, image.dim(0))
+                .mapToObj(c -> of(image.dim(1), image.dim(2), p -> image.at(c * plane + p)))
+                .toList());
     }
 
     /**
-     * Normalises and resizes row by row, without a full-size float copy.
+     * Resizes one channel without a full-size copy of it.
      *
-     * @param channels the number of output channels; a grey image is copied to each
-     * @return [channels, height, width] in [-1, 1]
+     * @param pixels the value at each row-major position
+     * @return [1, height, width]
      */
-    public FloatTensor of(RawImage image, IntensityWindow window, int channels) {
-        Axis rows = Axis.between(image.height(), height);
-        Axis columns = Axis.between(image.width(), width);
-        float[] result = new float[channels * height * width];
-        for (int c = 0; c < channels; c++) {
-            NarrowRows narrow = new NarrowRows(image, window, Math.min(c, image.channels() - 1), columns, width);
-            for (int y = 0; y < height; y++) {
-                float[] weights = rows.weights[y];
-                int target = (c * height + y) * width;
-                for (int i = 0; i < weights.length; i++) {
-                    float[] row = narrow.row(rows.first[y] + i);
-                    for (int x = 0; x < width; x++) {
-                        result[target + x] += weights[i] * row[x];
-                    }
-                }
+    public FloatTensor of(int oldHeight, int oldWidth, IntToDoubleFunction pixels) {
+        Axis rows = Axis.between(oldHeight, height);
+        Axis columns = Axis.between(oldWidth, width);
+        float[] row = new float[oldWidth];
+        float[] narrow = new float[oldHeight * width];
+        for (int y = 0; y < oldHeight; y++) {
+            for (int x = 0; x < oldWidth; x++) {
+                row[x] = (float) pixels.applyAsDouble(y * oldWidth + x);
+            }
+            for (int x = 0; x < width; x++) {
+                narrow[y * width + x] = columns.mean(row, x);
             }
         }
-        return FloatTensor.adopt(result, channels, height, width);
-    }
-
-    /** Horizontally resized rows; caches the last two, which adjacent output rows share. */
-    private static final class NarrowRows {
-
-        private final RawImage image;
-        private final IntensityWindow window;
-        private final int channel;
-        private final Axis columns;
-        private final float[] whole;
-        private final float[][] narrow;
-        private final int[] numbers = {-1, -1};
-
-        NarrowRows(RawImage image, IntensityWindow window, int channel, Axis columns, int width) {
-            this.image = image;
-            this.window = window;
-            this.channel = channel;
-            this.columns = columns;
-            this.whole = new float[image.width()];
-            this.narrow = new float[2][width];
+        float[] result = new float[height * width];
+        for (int y = 0; y < height; y++) {
+            rows.meanOfRows(narrow, y, width, result, y * width);
         }
-
-        float[] row(int number) {
-            int slot = number & 1;
-            if (numbers[slot] != number) {
-                numbers[slot] = number;
-                int start = (channel * image.height() + number) * image.width();
-                for (int x = 0; x < whole.length; x++) {
-                    whole[x] = window.of(image.at(start + x));
-                }
-                for (int x = 0; x < narrow[slot].length; x++) {
-                    narrow[slot][x] = columns.mean(whole, x);
-                }
-            }
-            return narrow[slot];
-        }
+        return FloatTensor.adopt(result, 1, height, width);
     }
 
     public LabelMap of(LabelMap labels) {
@@ -272,15 +213,6 @@ public record Resize(int height, int width) {
             return axis;
         }
 
-        float mean(FloatTensor image, int rowStart, int x) {
-            float[] w = weights[x];
-            float sum = 0;
-            for (int i = 0; i < w.length; i++) {
-                sum += w[i] * image.at(rowStart + first[x] + i);
-            }
-            return sum;
-        }
-
         float mean(float[] row, int x) {
             float[] w = weights[x];
             float sum = 0;
@@ -290,10 +222,10 @@ public record Resize(int height, int width) {
             return sum;
         }
 
-        void meanOfRows(float[] source, int plane, int y, int width, float[] target, int at) {
+        void meanOfRows(float[] source, int y, int width, float[] target, int at) {
             float[] w = weights[y];
             for (int i = 0; i < w.length; i++) {
-                int row = plane + (first[y] + i) * width;
+                int row = (first[y] + i) * width;
                 for (int x = 0; x < width; x++) {
                     target[at + x] += w[i] * source[row + x];
                 }

@@ -1,50 +1,57 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
 
-/** Checks the class names of {@code dataset.json} against the label values and across sites. */
+/** Checks class names and mask colours, which each site numbers on its own, against the values and across sites. */
 final class ClassNameCheck {
 
     /** nnU-Net's label for pixels that are excluded from the loss. */
     private static final String IGNORED = "ignore";
 
-    private final Map<String, Use> first = new HashMap<>();
     private final List<Warning> warnings = new ArrayList<>();
-
-    private record Use(String site, int value) {}
 
     private ClassNameCheck() {}
 
     /** Returns the warnings; the summary must list the same sites in the same order as the folder. */
     static List<Warning> warnings(DatasetFolder folder, DatasetSummary summary) {
-        ClassNameCheck classes = new ClassNameCheck();
-        for (int i = 0; i < folder.sites().size(); i++) {
-            SiteFolder site = folder.sites().get(i);
-            Map<Integer, String> names = site.classNames();
-            if (!names.isEmpty()) {
-                names.forEach((value, name) -> classes.compare(name, new Use(site.name(), value)));
-                classes.requireNames(site.name(), names, summary.sites().get(i).labelValues());
+        ClassNameCheck check = new ClassNameCheck();
+        List<DatasetSummary.Site> sites = summary.sites();
+        List<Map<Integer, String>> names =
+                folder.sites().stream().map(SiteFolder::classNames).toList();
+        for (int i = 0; i < sites.size(); i++) {
+            DatasetSummary.Site site = sites.get(i);
+            if (!names.get(i).isEmpty()) {
+                // A value that only occurs within regions has no name of its own.
+                List<Integer> values = new ArrayList<>(site.labelValues());
+                folder.sites().get(i).regions().values().forEach(values::removeAll);
+                check.requireNames(site.name(), names.get(i), values);
+            }
+            for (int j = 0; j < i; j++) {
+                DatasetSummary.Site earlier = sites.get(j);
+                String both = "Sites " + earlier.name() + " and " + site.name();
+                if (ClassTable.disagree(names.get(j), names.get(i))) {
+                    check.warn(
+                            both, "classes", names.get(j), names.get(i), "dataset.json with channel_names and labels");
+                }
+                if (ClassTable.disagree(earlier.colours(), site.colours())) {
+                    check.warn(both, "mask colours", earlier.colours(), site.colours(), "labelmap.txt");
+                }
             }
         }
-        return classes.warnings;
+        return check.warnings;
     }
 
-    private void compare(String name, Use use) {
-        Use before = first.putIfAbsent(name.toLowerCase(Locale.ROOT), use);
-        if (before != null && before.value != use.value) {
-            warnings.add(Warning.serious("Sites " + before.site + " and " + use.site + " give the class " + name
-                    + " the values "
-                    + before.value + " and " + use.value + ". Remap one of them with --label-map, such as "
-                    + use.site + ":" + use.value + "=" + before.value + "."));
-        }
+    private void warn(String sites, String what, Map<Integer, String> one, Map<Integer, String> other, String file) {
+        warnings.add(Warning.serious(sites + " number their " + what + " differently (" + Inspection.listed(one)
+                + "; and " + Inspection.listed(other) + "). Give both the same classes in a " + file
+                + ", or remap one with --label-map SITE:FROM=TO."));
     }
 
     private void requireNames(String site, Map<Integer, String> names, List<Integer> values) {

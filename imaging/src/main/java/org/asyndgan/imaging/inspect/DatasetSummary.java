@@ -1,11 +1,15 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseFiles;
@@ -14,22 +18,24 @@ import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.volume.Plane;
 
 /**
  * Statistics of a data set, from one pass over all files.
  *
  * @param sites the statistics of each site, sorted by name
  * @param classes all label values that occur at any site, and 0
- * @param channels 3 if any image is in colour, else 1
+ * @param images the channels and geometry of all cases
  * @param warnings the warnings about individual sites and duplicate images
  * @param notes the names of the first few duplicates
  */
 public record DatasetSummary(
-        List<Site> sites, ClassTable classes, int channels, List<Warning> warnings, List<String> notes) {
+        List<Site> sites, ClassTable classes, ImageSurvey images, List<Warning> warnings, List<String> notes) {
 
     public DatasetSummary {
         sites = List.copyOf(sites);
@@ -48,9 +54,11 @@ public record DatasetSummary(
         List<Warning> warnings = new ArrayList<>();
         DuplicateImages duplicates = new DuplicateImages();
         SortedSet<Integer> values = new TreeSet<>();
+        ImageSurvey images = new ImageSurvey();
         for (SiteFolder site : folder.sites()) {
             Site found = survey(site, duplicates);
             sites.add(found);
+            images.addAll(site.name(), found.images());
             values.addAll(found.labelValues());
             warnings.addAll(found.warnings());
         }
@@ -71,55 +79,89 @@ public record DatasetSummary(
                             + " values.");
         }
         warnings.addAll(duplicates.warnings());
-        int channels = sites.stream().mapToInt(Site::channels).max().orElse(1);
+        if (images.channels().size() > Modality.MAX_CHANNELS) {
+            throw new DatasetException(
+                    ErrorCode.CHANNEL_MISMATCH,
+                    "The sites under " + folder.root() + " have the channels " + Modality.names(images.channels())
+                            + ", but the limit is " + Modality.MAX_CHANNELS + ". Use the same names at all sites.");
+        }
         return new DatasetSummary(
-                sites, ClassTable.of(values).named(folder.classNames()), channels, warnings, duplicates.notes());
+                sites, ClassTable.of(values).named(folder.classNames()), images, warnings, duplicates.notes());
     }
 
     private static Site survey(SiteFolder site, DuplicateImages duplicates) {
         LabelReader reading = LabelReader.of(site);
-        SiteSurvey survey = new SiteSurvey(site, reading);
+        SiteSurvey survey = new SiteSurvey(site, reading, duplicates);
         for (CaseFiles file : site.cases()) {
-            LoadedCase loaded = LoadedCase.read(file, reading);
-            survey.add(loaded);
-            duplicates.add(site.name(), file, loaded.image(), loaded.label());
+            survey.add(LoadedCase.read(site, file, reading, Plane.NONE));
         }
         return survey.site();
     }
 
-    /** The augmentation that keeps the images' orientation realistic. */
+    /** The augmentation that keeps the images' orientation realistic and each class on its side. */
     public Augmentation symmetry() {
-        return OrientationEvidence.symmetryOf(
+        Augmentation upright = OrientationEvidence.symmetryOf(
                 sites.stream().map(Site::uprightness).toList());
+        Augmentation anatomical = images.plane() == Plane.NONE
+                ? Augmentation.DIHEDRAL
+                : images.plane() == Plane.SAGITTAL ? Augmentation.NONE : Augmentation.MIRROR;
+        return Collections.min(List.of(upright, anatomical, images.symmetryLimit()));
+    }
+
+    /** The number of training images: pictures, or slices of volumes. */
+    public int trainImages() {
+        return sites.stream().mapToInt(Site::trainImages).sum();
+    }
+
+    /** The run settings that suit the data, by their path in the run file, for training images of this size. */
+    public Map<String, Object> settings(DatasetFolder folder, int size) {
+        Map<String, Object> settings = new LinkedHashMap<>();
+        settings.put(
+                "image.channels",
+                images.channels().stream().map(Modality::toString).toList());
+        settings.put("image.labels", classes.values());
+        if (!classes.names().isEmpty()) {
+            settings.put(
+                    "image.classNames",
+                    IntStream.range(0, classes.classes())
+                            .mapToObj(k -> validName(classes.name(k)))
+                            .toList());
+        }
+        Map<String, String> regions = new LinkedHashMap<>();
+        folder.sites().forEach(site -> site.regions()
+                .forEach((name, values) -> regions.putIfAbsent(
+                        validName(name),
+                        values.stream()
+                                .filter(classes.values()::contains)
+                                .map(String::valueOf)
+                                .collect(Collectors.joining("+")))));
+        regions.values().removeIf(String::isEmpty);
+        if (!regions.isEmpty()) {
+            settings.put(
+                    "image.regions",
+                    regions.entrySet().stream().map(Object::toString).toList());
+        }
+        settings.put("image.symmetry", symmetry());
+        settings.putAll(new TreeMap<>(images.scale(size)));
+        if (images.plane() != Plane.NONE) {
+            settings.put("image.plane", images.plane());
+            settings.put("image.body", true);
+        }
+        if (images.lacksChannels()) {
+            // No gradient would constrain a missing channel in its site's own style, so all sites share one style.
+            settings.put("generator.siteCode", 0);
+            settings.put("segmentation.augmentation", "strong,drop-channel=1@0.3");
+        }
+        return settings;
+    }
+
+    private static String validName(String name) {
+        String valid = name.replaceAll("[\\p{C}=,]", " ").strip();
+        return valid.isEmpty() ? "unnamed" : valid.substring(0, Math.min(valid.length(), 60));
     }
 
     public int cases(Split split) {
         return sites.stream().mapToInt(site -> site.cases(split)).sum();
-    }
-
-    /** The minimum shorter side over all images, in pixels. */
-    public int minShorterSide() {
-        return shorterSides().firstKey();
-    }
-
-    /** The median shorter side, in pixels. */
-    public int medianShorterSide() {
-        TreeMap<Integer, Integer> all = shorterSides();
-        int images = all.values().stream().mapToInt(Integer::intValue).sum();
-        int seen = 0;
-        for (Map.Entry<Integer, Integer> side : all.descendingMap().entrySet()) {
-            seen += side.getValue();
-            if (2 * seen >= images) {
-                return side.getKey();
-            }
-        }
-        throw new IllegalStateException("a data set without images");
-    }
-
-    private TreeMap<Integer, Integer> shorterSides() {
-        TreeMap<Integer, Integer> all = new TreeMap<>();
-        sites.forEach(site -> site.shorterSides().forEach((side, images) -> all.merge(side, images, Integer::sum)));
-        return all;
     }
 
     /**
@@ -129,12 +171,13 @@ public record DatasetSummary(
      * @param validation number of validation cases
      * @param test number of test cases
      * @param sizes image counts by size, formatted as width x height
-     * @param shorterSides image counts by the length of the shorter side
-     * @param channels 3 if any image is in colour, else 1
+     * @param trainImages number of training pictures or slices
+     * @param images the channels and geometry of its cases
      * @param bits 16 if any image has 16 bits per sample, else 8
      * @param darkest the smallest pixel value in any image
      * @param brightest the largest pixel value in any image
      * @param labelValues values that occur in the labels, ascending
+     * @param colours the colour {@code #rrggbb} of each label value; empty unless the masks have unnamed RGB colours
      * @param foreground the mean fraction of foreground pixels, in [0, 1]
      * @param uprightness evidence of a fixed orientation
      * @param notes how the files are decoded, and which are skipped
@@ -145,12 +188,13 @@ public record DatasetSummary(
             int validation,
             int test,
             TreeMap<String, Integer> sizes,
-            TreeMap<Integer, Integer> shorterSides,
-            int channels,
+            int trainImages,
+            ImageSurvey images,
             int bits,
             int darkest,
             int brightest,
             List<Integer> labelValues,
+            Map<Integer, String> colours,
             double foreground,
             OrientationEvidence uprightness,
             List<String> notes,

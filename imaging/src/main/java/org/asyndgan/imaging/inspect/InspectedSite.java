@@ -4,11 +4,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelReader;
+import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
@@ -18,7 +20,7 @@ import org.asyndgan.imaging.dataset.Warning;
  *
  * @param inspection the inspection of this site alone
  */
-public record InspectedSite(SiteDataset dataset, Inspection inspection) {
+public record InspectedSite(SiteDataset dataset, DatasetSummary summary, Inspection inspection) {
 
     /**
      * Loads a site in one pass if the classes are known, otherwise in two.
@@ -28,19 +30,25 @@ public record InspectedSite(SiteDataset dataset, Inspection inspection) {
      */
     public static InspectedSite load(
             Path data, SiteFolder folder, Optional<ClassTable> classes, DatasetSettings settings) {
+        return load(data, folder, classes, settings, loaded -> {});
+    }
+
+    /** Loads a site, and passes each case to {@code check} before it is resampled. */
+    public static InspectedSite load(
+            Path data,
+            SiteFolder folder,
+            Optional<ClassTable> classes,
+            DatasetSettings settings,
+            Consumer<LoadedCase> check) {
         DatasetFolder alone = new DatasetFolder(data, List.of(folder));
         ClassTable table = classes.orElseGet(() -> DatasetSummary.of(alone).classes());
-        SiteSurvey survey = new SiteSurvey(folder, LabelReader.of(folder));
         DuplicateImages duplicates = new DuplicateImages();
-        SiteDataset dataset = SiteDataset.load(folder, table, settings, loaded -> {
-            survey.add(loaded);
-            duplicates.add(folder.name(), loaded.file(), loaded.image(), loaded.label());
-        });
+        SiteSurvey survey = new SiteSurvey(folder, LabelReader.of(folder), duplicates);
+        SiteDataset dataset = SiteDataset.load(folder, table, settings, check.andThen(survey::add));
         DatasetSummary.Site site = survey.site();
         List<Warning> warnings = new ArrayList<>(site.warnings());
         warnings.addAll(duplicates.warnings());
-        DatasetSummary summary =
-                new DatasetSummary(List.of(site), table, dataset.settings().channels(), warnings, duplicates.notes());
-        return new InspectedSite(dataset, Inspection.of(alone, summary));
+        DatasetSummary summary = new DatasetSummary(List.of(site), table, site.images(), warnings, duplicates.notes());
+        return new InspectedSite(dataset, summary, Inspection.of(alone, summary));
     }
 }

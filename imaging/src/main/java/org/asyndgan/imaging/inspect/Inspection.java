@@ -1,22 +1,23 @@
 package org.asyndgan.imaging.inspect;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.SiteName;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
+import org.asyndgan.imaging.volume.Plane;
 
 /**
  * The inspection report of a data set.
@@ -24,9 +25,8 @@ import org.asyndgan.imaging.dataset.Warning;
  * @param lines the summary
  * @param remarks the lines about decoding and skipped files, prefixed with their site
  * @param warnings problems that leave the data set usable
- * @param refusal the error that makes the data set unusable, if any
  */
-public record Inspection(List<String> lines, List<String> remarks, List<Warning> warnings, Optional<String> refusal) {
+public record Inspection(List<String> lines, List<String> remarks, List<Warning> warnings) {
 
     private static final int FEW_CASES = 20;
     private static final double LITTLE_FOREGROUND = 0.005;
@@ -37,16 +37,6 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         warnings = List.copyOf(warnings);
     }
 
-    /** Reads every image; a {@link DatasetException} is caught and reported as {@link #refusal}. */
-    public static Inspection of(Path root, LabelMapping mapping) {
-        try {
-            DatasetFolder folder = DatasetFolder.open(root).with(mapping);
-            return of(folder, DatasetSummary.of(folder));
-        } catch (DatasetException e) {
-            return new Inspection(List.of(), List.of(), List.of(), Optional.of(e.getMessage()));
-        }
-    }
-
     public static Inspection of(DatasetFolder folder, DatasetSummary summary) {
         List<String> lines = new ArrayList<>();
         List<String> remarks = new ArrayList<>();
@@ -54,7 +44,9 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 + summary.cases(Split.TRAIN) + " training"
                 + (summary.cases(Split.VALIDATION) == 0 ? "" : ", " + summary.cases(Split.VALIDATION) + " validation")
                 + " and " + summary.cases(Split.TEST) + " test cases, "
-                + (summary.channels() == 1 ? "grey" : "colour") + ", label values " + summary.classes());
+                + "channels "
+                + String.join(", ", Modality.names(summary.images().channels())) + ", label values "
+                + summary.classes());
         for (DatasetSummary.Site site : summary.sites()) {
             lines.add(line(site, folder));
             for (String note : site.notes()) {
@@ -62,21 +54,19 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 remarks.add(site.name() + ": " + note);
             }
         }
-        lines.add("  augmentation: " + summary.symmetry().description());
+        lines.add("  augmentation: " + summary.symmetry().description()
+                + (summary.images().symmetryLimit() == Augmentation.NONE ? ", because a class keeps to one side" : ""));
         for (String note : ofAllSites(folder, summary)) {
             lines.add("  " + note);
             remarks.add(note);
         }
-        return new Inspection(lines, remarks, warnings(folder, summary), Optional.empty());
+        return new Inspection(lines, remarks, warnings(folder, summary));
     }
 
     private static List<String> ofAllSites(DatasetFolder folder, DatasetSummary summary) {
         List<String> notes = new ArrayList<>(summary.notes());
         if (!folder.classNames().isEmpty()) {
-            notes.add("Classes: "
-                    + folder.classNames().entrySet().stream()
-                            .map(name -> name.getKey() + " " + name.getValue())
-                            .collect(Collectors.joining(", ")));
+            notes.add("Classes: " + listed(folder.classNames()));
         }
         Set<String> columns = new LinkedHashSet<>();
         folder.sites().forEach(site -> columns.addAll(site.skipped().columns()));
@@ -89,16 +79,17 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         return notes;
     }
 
-    public boolean isUsable() {
-        return refusal.isEmpty();
+    static String listed(Map<Integer, String> byValue) {
+        return byValue.entrySet().stream()
+                .map(name -> name.getKey() + " " + name.getValue())
+                .collect(Collectors.joining(", "));
     }
 
-    /** The full report: summary, warnings and error. */
+    /** The full report: summary and warnings. */
     public List<String> all() {
         List<String> all = new ArrayList<>(lines);
         warnings.forEach(warning -> all.add(warning.text()));
-        refusal.ifPresent(all::add);
-        if (isUsable() && warnings.isEmpty()) {
+        if (warnings.isEmpty()) {
             all.add("No problems found.");
         }
         return all;
@@ -131,7 +122,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         Set<String> tested = files.patients(Split.TEST);
         return String.format(
                 Locale.ROOT,
-                "  %s: %d train, %s%d test%s; %s px; %d bits, %d to %d; labels %s, %.1f %% of the pixels above 0",
+                "  %s: %d train, %s%d test%s; %s px; %s; labels %s, %.1f %% of the pixels above 0",
                 site.name(),
                 site.train(),
                 site.validation() == 0 ? "" : site.validation() + " validation, ",
@@ -140,9 +131,10 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 site.sizes().entrySet().stream()
                         .map(size -> size.getKey() + (site.sizes().size() == 1 ? "" : " (" + size.getValue() + ")"))
                         .collect(Collectors.joining(", ")),
-                site.bits(),
-                site.darkest(),
-                site.brightest(),
+                site.images().plane() == Plane.NONE
+                        ? site.bits() + " bits, " + site.darkest() + " to " + site.brightest()
+                        : site.trainImages() + " " + site.images().plane() + " training slices of "
+                                + String.join(", ", Modality.names(site.images().channels())),
                 site.labelValues(),
                 site.foreground() * 100);
     }
@@ -160,12 +152,14 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
             warnings.add(Warning.minor("There are no test cases, so nothing can be scored."));
         }
         warnings.addAll(PatientOverlap.warnings(folder));
+        warnings.addAll(summary.images().warnings());
+        warnings.addAll(channels(summary));
         warnings.addAll(conventions(summary));
         warnings.addAll(ClassNameCheck.warnings(folder, summary));
         for (DatasetSummary.Site site : summary.sites()) {
-            if (site.train() > 0 && site.train() < FEW_CASES) {
-                warnings.add(Warning.minor("Site " + site.name() + " has " + site.train()
-                        + " training cases, which is few for a discriminator; use --image-fit crop"
+            if (site.train() > 0 && site.trainImages() < FEW_CASES) {
+                warnings.add(Warning.minor("Site " + site.name() + " has " + site.trainImages()
+                        + " training images, which is few for a discriminator; use --image-fit crop"
                         + " with --image-views above 1."));
             }
             if (!site.labelValues()
@@ -187,20 +181,29 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                         + ". Give the worker another name with --name; for train, rename the folder."));
             }
         }
-        String grey = summary.sites().stream()
-                .filter(site -> site.channels() < summary.channels())
-                .map(DatasetSummary.Site::name)
-                .collect(Collectors.joining(", "));
-        if (!grey.isEmpty()) {
-            warnings.add(Warning.minor("These sites are greyscale while others are in colour: " + grey + "."));
-        }
-        long bits = summary.sites().stream()
-                .map(DatasetSummary.Site::bits)
-                .distinct()
-                .count();
-        if (bits > 1) {
-            warnings.add(
-                    Warning.minor("Some sites have 8 and some 16 bits per sample; use --image-scaling percentile."));
+        return warnings;
+    }
+
+    /** Warns about sites that lack channels, and about sites that share none, which suggests different spellings. */
+    private static List<Warning> channels(DatasetSummary summary) {
+        List<Warning> warnings = new ArrayList<>();
+        List<String> all = Modality.names(summary.images().channels());
+        for (DatasetSummary.Site site : summary.sites()) {
+            List<String> own = Modality.names(site.images().channels());
+            if (own.size() < all.size()) {
+                boolean isAlone = !all.equals(Modality.RGB)
+                        && summary.sites().stream()
+                                .filter(other -> !other.name().equals(site.name()))
+                                .flatMap(other -> Modality.names(other.images().channels()).stream())
+                                .noneMatch(name -> own.stream().anyMatch(name::equalsIgnoreCase));
+                warnings.add(new Warning(
+                        "Site " + site.name() + " has only the channels " + own + " of " + all
+                                + (isAlone
+                                        ? ", and shares none with another site. If they are the same modality, give"
+                                                + " them the same name in dataset.json."
+                                        : "."),
+                        isAlone));
+            }
         }
         return warnings;
     }

@@ -2,9 +2,9 @@ package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
 
@@ -88,8 +88,10 @@ final class OrientationSurvey {
 
     private static FloatTensor small(RawImage image) {
         int cells = SIDE * SIDE;
-        FloatTensor scaled =
-                new Resize(SIDE, SIDE).of(image, new IntensityWindow(0, image.ceiling()), image.channels());
+        FloatTensor scaled = FloatTensor.concatRows(IntStream.range(0, image.channels())
+                .mapToObj(c -> new Resize(SIDE, SIDE)
+                        .of(image.height(), image.width(), p -> image.at(c * image.height() * image.width() + p)))
+                .toList());
         double[] grey = new double[cells];
         double mean = 0;
         for (int i = 0; i < scaled.size(); i++) {

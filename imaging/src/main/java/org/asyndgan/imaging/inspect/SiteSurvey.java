@@ -1,8 +1,11 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
@@ -11,6 +14,7 @@ import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LabelSurvey;
 import org.asyndgan.imaging.dataset.LoadedCase;
+import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
@@ -20,6 +24,7 @@ import org.asyndgan.imaging.image.RawImage;
 /** Accumulates the statistics and warnings of one site, case by case. */
 final class SiteSurvey {
 
+    private static final int MAX_REMARKS = 5;
     private static final double MOSTLY_MARKED = 0.9;
 
     /** Inversion is reported if inverted and normal labels each make up at least this fraction. */
@@ -27,11 +32,14 @@ final class SiteSurvey {
 
     private final SiteFolder folder;
     private final boolean isByIndex;
+    private final Map<Integer, String> colours = new TreeMap<>();
     private final LabelSurvey labels = new LabelSurvey();
     private final OrientationSurvey uprightness = new OrientationSurvey();
     private final TreeMap<String, Integer> sizes = new TreeMap<>();
-    private final TreeMap<Integer, Integer> shorterSides = new TreeMap<>();
-    private int channels = 1;
+    private final ImageSurvey images = new ImageSurvey();
+    private final DuplicateImages duplicates;
+    private final Set<String> remarks = new LinkedHashSet<>();
+    private int trainImages;
     private int bits = 8;
     private int darkest = Integer.MAX_VALUE;
     private int brightest;
@@ -42,31 +50,41 @@ final class SiteSurvey {
     private int floats;
     private int whiteZero;
 
-    SiteSurvey(SiteFolder folder, LabelReader reading) {
+    SiteSurvey(SiteFolder folder, LabelReader reading, DuplicateImages duplicates) {
+        this.duplicates = duplicates;
         this.folder = folder;
         this.isByIndex = reading.isByIndex();
+        List<String> table = reading.colours();
+        for (int i = 0; i < table.size(); i++) {
+            colours.merge(folder.labelMapping().becomes(i + 1), table.get(i), (a, b) -> a + " or " + b);
+        }
     }
 
     /** Adds a case; fails with ADG-214 if the site's labels have too many distinct values. */
     void add(LoadedCase loaded) {
-        RawImage image = loaded.image();
+        Scan scan = loaded.scan();
+        RawImage image = scan.preview();
         cases++;
-        sizes.merge(LoadedCase.size(image), 1, Integer::sum);
-        shorterSides.merge(Math.min(image.width(), image.height()), 1, Integer::sum);
-        channels = Math.max(channels, image.channels());
+        trainImages += loaded.file().split() == Split.TRAIN ? scan.slices() : 0;
+        sizes.merge(scan.width() + " x " + scan.height(), 1, Integer::sum);
         bits = Math.max(bits, image.bits());
         for (int i = 0; i < image.size(); i++) {
             darkest = Math.min(darkest, image.at(i));
             brightest = Math.max(brightest, image.at(i));
         }
         uniform += image.isUniform() ? 1 : 0;
-        turned += loaded.traits().isTurned() ? 1 : 0;
-        floats += loaded.traits().isFloat() ? 1 : 0;
-        whiteZero += loaded.traits().isWhiteZero() ? 1 : 0;
-        uprightness.add(loaded.file().patient().orElse(loaded.file().name()), image);
+        turned += loaded.isTurned() ? 1 : 0;
+        floats += scan.isFloat() ? 1 : 0;
+        whiteZero += loaded.isWhiteZero() ? 1 : 0;
+        if (scan.volume().isEmpty()) {
+            uprightness.add(loaded.file().group(), image);
+        }
         labels.add(loaded.label());
         foreground += share(loaded.label());
         requireFewValues(loaded.file());
+        images.add(loaded);
+        duplicates.add(folder.name(), loaded.file(), image, loaded.label());
+        scan.volume().ifPresent(volume -> remarks.addAll(volume.remarks()));
     }
 
     private static double share(RawImage label) {
@@ -94,12 +112,13 @@ final class SiteSurvey {
                 folder.cases(Split.VALIDATION).size(),
                 folder.cases(Split.TEST).size(),
                 sizes,
-                shorterSides,
-                channels,
+                trainImages,
+                images,
                 bits,
                 darkest,
                 brightest,
                 List.copyOf(labels.values()),
+                colours,
                 foreground / cases,
                 uprightness.found(),
                 notes(),
@@ -110,6 +129,9 @@ final class SiteSurvey {
         List<String> notes = new ArrayList<>();
         if (isByIndex) {
             notes.add("labels are read as palette indices");
+        }
+        if (!colours.isEmpty()) {
+            notes.add("label colours: " + Inspection.listed(colours));
         }
         if (!folder.labelMapping().rules().isEmpty()) {
             notes.add("label values mapped by " + folder.labelMapping());
@@ -133,6 +155,11 @@ final class SiteSurvey {
     private List<Warning> warnings() {
         String site = "Site " + folder.name();
         List<Warning> warnings = new ArrayList<>(folder.skipped().warnings(folder.name()));
+        remarks.stream().limit(MAX_REMARKS).forEach(remark -> warnings.add(Warning.minor(remark + ".")));
+        if (remarks.size() > MAX_REMARKS) {
+            warnings.add(
+                    Warning.minor(site + " has " + (remarks.size() - MAX_REMARKS) + " more warnings about volumes."));
+        }
         if (uniform == cases) {
             warnings.add(Warning.serious(site + ": every image is constant. Export the images again."));
         } else if (uniform > 0) {
@@ -159,10 +186,21 @@ final class SiteSurvey {
                     site + " stores the foreground as 1 in some labels and as 255 in others; if they are one"
                             + " class, merge them with --label-map 255=1."));
         }
+        if (labels.looksLikeVoid()
+                && (isByIndex || (labels.hasVoidRim() && !folder.classNames().containsKey(255)))) {
+            warnings.add(
+                    Warning.serious(site + ": the label value 255 occurs beside small class numbers. In PASCAL VOC it"
+                            + " marks pixels that are not to be judged, but here it would be trained and scored as a class."
+                            + " Make it background with --label-map 255=0."));
+        }
         int framed = labels.framed();
         if (framed >= SWAPPED * cases && framed <= (1 - SWAPPED) * cases) {
             warnings.add(Warning.minor(site + ": " + framed + " of " + cases + " labels have foreground along the whole"
                     + " border, unlike the others; if they are inverted, export them again."));
+        }
+        if (folder.classNames().keySet().containsAll(labels.values().tailSet(1))) {
+            // Named values are classes, whatever their shape.
+            return warnings;
         }
         if (labels.looksLikeJpeg()) {
             warnings.add(Warning.serious(site + ": label values cluster near 0 and 255, which suggests JPEG artefacts."

@@ -17,35 +17,37 @@ final class DistanceTransform {
     private DistanceTransform() {}
 
     /**
-     * Returns the squared distance of each pixel to the nearest marked pixel, in row-major order.
+     * Returns the squared distance of each pixel to the nearest marked pixel, row-major, in the spacing's unit.
      *
      * @param marked the marked pixels; at least one must be true
      */
-    static double[] squared(boolean[] marked, int height, int width) {
+    static double[] squared(boolean[] marked, int height, int width, double rowSpacing, double columnSpacing) {
         double[] distance = new double[marked.length];
         for (int p = 0; p < marked.length; p++) {
             distance[p] = marked[p] ? 0 : FAR;
         }
-        Envelope columns = new Envelope(height);
+        Envelope columns = new Envelope(height, rowSpacing);
         for (int x = 0; x < width; x++) {
             columns.transform(distance, x, width);
         }
-        Envelope rows = new Envelope(width);
+        Envelope rows = new Envelope(width, columnSpacing);
         for (int y = 0; y < height; y++) {
             rows.transform(distance, y * width, 1);
         }
         return distance;
     }
 
-    /** The one-dimensional transform: d(q) = min over p of (q - p)² + f(p). */
+    /** The one-dimensional transform: d(q) = min over p of spacing² (q - p)² + f(p). */
     private static final class Envelope {
 
         private final int length;
+        private final double weight;
         private final double[] line;
         private final int[] apex;
         private final double[] from;
 
-        Envelope(int length) {
+        Envelope(int length, double spacing) {
+            this.weight = spacing * spacing;
             this.length = length;
             line = new double[length];
             apex = new int[length];
@@ -54,7 +56,7 @@ final class DistanceTransform {
 
         void transform(double[] values, int start, int stride) {
             for (int q = 0; q < length; q++) {
-                line[q] = values[start + q * stride];
+                line[q] = values[start + q * stride] / weight;
             }
             build();
             int parabola = 0;
@@ -63,7 +65,7 @@ final class DistanceTransform {
                     parabola++;
                 }
                 int offset = q - apex[parabola];
-                values[start + q * stride] = offset * (double) offset + line[apex[parabola]];
+                values[start + q * stride] = weight * (offset * (double) offset + line[apex[parabola]]);
             }
         }
 

@@ -10,22 +10,24 @@ import java.util.function.ToDoubleFunction;
 /**
  * Segmentation metrics on a test set, for one class or averaged over classes.
  *
- * <p>Per class, each metric is a mean over images. Like nnU-Net, Dice, HD95 and the object metrics exclude images where
- * the class is absent from both ground truth and prediction. Classes absent from all images are excluded from the
- * average.
+ * <p>Per class, each metric is a mean over patients. A patient's cases are pooled for Dice, sensitivity and specificity,
+ * and averaged for the other metrics. As in nnU-Net, Dice is undefined for a patient if the class is absent from both
+ * ground truth and prediction, and 0 if it is only predicted. Regions, and classes that no patient has, are excluded
+ * from the average over classes.
  *
- * @param images the number of test images; per class, those that contain it
- * @param dice the Dice score; all metrics except {@code hd95} are in [0, 1], and any is NaN if no image defines it
- * @param sensitivity the mean over the images that contain the class
- * @param specificity the mean over the images that contain another class
- * @param hd95 95th percentile Hausdorff distance in pixels; the image diagonal if only one mask contains the class
- * @param pooledDice the Dice score over the pooled pixels of all images
- * @param objectDice see {@link ObjectMetrics}
- * @param aggregatedJaccard see {@link ObjectMetrics}
- * @param classes the score of each foreground class by name, in class order; empty in a per-class score
+ * @param patients the number of test patients; per class, those that have it
+ * @param dice the Dice score; all metrics except {@code hd95} are in [0, 1], and any is NaN if no patient defines it
+ * @param sensitivity the mean over the patients that have the class
+ * @param specificity the mean over the patients that have another class
+ * @param hd95 95th percentile Hausdorff distance in millimetres, or in pixels for pictures; a case counts with its
+ *     diagonal if only one mask contains the class
+ * @param pooledDice the Dice score over the pooled pixels of all patients
+ * @param objectDice see {@link ObjectMetrics}; NaN for volumes
+ * @param aggregatedJaccard see {@link ObjectMetrics}; NaN for volumes
+ * @param classes the score of each foreground class and then each region, by name; empty in a per-class score
  */
 public record SegmentationScore(
-        int images,
+        int patients,
         double dice,
         double sensitivity,
         double specificity,
@@ -39,11 +41,12 @@ public record SegmentationScore(
         classes = Collections.unmodifiableMap(new LinkedHashMap<>(classes));
     }
 
-    static SegmentationScore over(int images, Map<String, SegmentationScore> classes) {
+    static SegmentationScore over(
+            int patients, Collection<SegmentationScore> averaged, Map<String, SegmentationScore> classes) {
         List<SegmentationScore> shown =
-                classes.values().stream().filter(one -> one.images > 0).toList();
+                averaged.stream().filter(one -> one.patients > 0).toList();
         return new SegmentationScore(
-                images,
+                patients,
                 mean(shown, SegmentationScore::dice),
                 mean(shown, SegmentationScore::sensitivity),
                 mean(shown, SegmentationScore::specificity),
@@ -63,10 +66,10 @@ public record SegmentationScore(
                 .orElse(Double.NaN);
     }
 
-    /** Averages over the named classes only. */
+    /** Averages over the named classes or regions only. */
     public SegmentationScore of(Collection<String> names) {
         Map<String, SegmentationScore> chosen = new LinkedHashMap<>(classes);
         chosen.keySet().retainAll(names);
-        return over(images, chosen);
+        return over(patients, chosen.values(), chosen);
     }
 }

@@ -4,101 +4,134 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
+import java.util.Set;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * Scores predicted label maps against the ground truth, per image and class.
+ * Scores predicted label maps against the ground truth, per patient and target.
  *
- * <p>Each foreground class is scored one-versus-rest. Not thread-safe.
+ * <p>A target is a class or a region of several classes, and is scored one-versus-rest. Not thread-safe.
  */
 public final class SegmentationScorer {
 
-    private final int minObjectArea;
-    /** The results per image and foreground class. */
-    private final List<List<ClassInImage>> images = new ArrayList<>();
+    private static final ObjectMetrics NO_OBJECTS = new ObjectMetrics(Double.NaN, Double.NaN);
 
-    /** Creates a scorer whose object metrics ignore objects below a minimum area in pixels; 0 keeps all. */
-    public SegmentationScorer(int minObjectArea) {
+    private final Map<String, Set<Integer>> targets;
+    private final int classes;
+    private final int minObjectArea;
+    /** The results by patient, case and target. */
+    private final Map<String, List<Map<String, Result>>> patients = new LinkedHashMap<>();
+
+    /**
+     * Creates a scorer without cases.
+     *
+     * @param targets the class indices of each target by name, in order
+     * @param classes the number of leading targets that are single classes and form the mean; the rest are regions
+     * @param minObjectArea the object metrics ignore objects with fewer pixels; 0 keeps all
+     */
+    public SegmentationScorer(Map<String, Set<Integer>> targets, int classes, int minObjectArea) {
+        this.targets = new LinkedHashMap<>(targets);
+        this.classes = classes;
         this.minObjectArea = minObjectArea;
     }
 
     /**
-     * Compares the prediction for one image with its ground truth.
+     * Compares the prediction for one picture or volume with its ground truth.
      *
-     * @param truth the ground truth, which must have the same number of classes for all images
-     * @throws IllegalArgumentException if the two maps differ in size
+     * @param truth shape [slices · height, width]
+     * @param slices 1 for a picture
+     * @param spacing the distances between slices, rows and columns in millimetres; {1, 1, 1} for a picture
+     * @throws IllegalArgumentException if the maps differ in size, or their rows do not divide into the slices
      */
-    public void add(LabelMap truth, LabelMap prediction) {
-        int height = truth.height();
+    public void add(String patient, LabelMap truth, LabelMap prediction, int slices, double[] spacing) {
         int width = truth.width();
-        if (prediction.height() != height || prediction.width() != width) {
+        if (prediction.height() != truth.height() || prediction.width() != width) {
             throw new IllegalArgumentException("A prediction " + prediction + " cannot be scored against " + truth
                     + "; both need the same height and width");
         }
-        images.add(IntStream.range(1, truth.classes())
-                .mapToObj(k -> {
-                    boolean[] actual = mask(truth, k);
-                    boolean[] found = mask(prediction, k);
-                    return new ClassInImage(
-                            ConfusionMatrix.of(actual, found),
-                            SurfaceDistance.hausdorff95(actual, found, height, width),
-                            ObjectMetrics.of(actual, found, height, width, minObjectArea));
-                })
-                .toList());
+        if (slices < 1 || truth.height() % slices != 0) {
+            throw new IllegalArgumentException("The rows of " + truth + " do not divide into " + slices + " slices");
+        }
+        int height = truth.height() / slices;
+        Map<String, Result> results = new LinkedHashMap<>();
+        targets.forEach((name, indices) -> {
+            boolean[] actual = mask(truth, indices);
+            boolean[] found = mask(prediction, indices);
+            ObjectMetrics objects =
+                    slices == 1 ? ObjectMetrics.of(actual, found, height, width, minObjectArea) : NO_OBJECTS;
+            double hd95 = SurfaceDistance.hausdorff95(actual, found, height, width, spacing);
+            results.put(name, new Result(ConfusionMatrix.of(actual, found), hd95, objects));
+        });
+        casesOf(patient).add(results);
     }
 
-    private static boolean[] mask(LabelMap labels, int k) {
+    private static boolean[] mask(LabelMap labels, Set<Integer> indices) {
+        boolean[] isTarget = new boolean[LabelMap.MAX_CLASSES];
+        indices.forEach(index -> isTarget[index] = true);
         boolean[] mask = new boolean[labels.size()];
         for (int p = 0; p < mask.length; p++) {
-            mask[p] = labels.at(p) == k;
+            mask[p] = isTarget[labels.at(p)];
         }
         return mask;
     }
 
+    /** Adds the cases of a scorer with the same targets. Patients with the same name are one patient. */
     public void addAll(SegmentationScorer other) {
-        images.addAll(other.images);
+        other.patients.forEach((patient, cases) -> casesOf(patient).addAll(cases));
+    }
+
+    private List<Map<String, Result>> casesOf(String patient) {
+        return patients.computeIfAbsent(patient, key -> new ArrayList<>());
     }
 
     /**
-     * The score of all images added so far.
+     * Returns the score of all cases added so far.
      *
-     * @param name maps a foreground class index to its name
-     * @throws IllegalStateException if no image was added
+     * @throws IllegalStateException if no case was added
      */
-    public SegmentationScore score(IntFunction<String> name) {
-        if (images.isEmpty()) {
+    public SegmentationScore score() {
+        if (patients.isEmpty()) {
             throw new IllegalStateException("Cannot compute a score without test images; add at least one");
         }
         Map<String, SegmentationScore> all = new LinkedHashMap<>();
-        for (int k = 1; k <= images.get(0).size(); k++) {
-            int place = k - 1;
-            all.put(
-                    name.apply(k),
-                    scoreOf(images.stream().map(image -> image.get(place)).toList()));
-        }
-        return SegmentationScore.over(images.size(), all);
+        targets.keySet().forEach(name -> all.put(name, scoreOf(name)));
+        return SegmentationScore.over(
+                patients.size(), all.values().stream().limit(classes).toList(), all);
     }
 
-    private static SegmentationScore scoreOf(List<ClassInImage> images) {
+    private SegmentationScore scoreOf(String target) {
+        List<Result> byPatient = patients.values().stream()
+                .map(cases ->
+                        Result.of(cases.stream().map(one -> one.get(target)).toList()))
+                .toList();
+        Result all = Result.of(byPatient);
         return new SegmentationScore(
-                (int) images.stream()
-                        .filter(image -> !Double.isNaN(image.pixels.sensitivity()))
+                (int) byPatient.stream()
+                        .filter(one -> !Double.isNaN(one.pixels.sensitivity()))
                         .count(),
-                SegmentationScore.mean(images, image -> image.pixels.dice()),
-                SegmentationScore.mean(images, image -> image.pixels.sensitivity()),
-                SegmentationScore.mean(images, image -> image.pixels.specificity()),
-                SegmentationScore.mean(images, image -> image.hd95),
-                images.stream()
-                        .map(image -> image.pixels)
-                        .reduce(ConfusionMatrix::plus)
-                        .orElseThrow()
-                        .dice(),
-                SegmentationScore.mean(images, image -> image.objects.objectDice()),
-                SegmentationScore.mean(images, image -> image.objects.aggregatedJaccard()),
+                SegmentationScore.mean(byPatient, one -> one.pixels.dice()),
+                SegmentationScore.mean(byPatient, one -> one.pixels.sensitivity()),
+                SegmentationScore.mean(byPatient, one -> one.pixels.specificity()),
+                all.hd95,
+                all.pixels.dice(),
+                all.objects.objectDice(),
+                all.objects.aggregatedJaccard(),
                 Map.of());
     }
 
-    private record ClassInImage(ConfusionMatrix pixels, double hd95, ObjectMetrics objects) {}
+    private record Result(ConfusionMatrix pixels, double hd95, ObjectMetrics objects) {
+
+        /** Pools the pixels and averages the other metrics. */
+        static Result of(List<Result> parts) {
+            return new Result(
+                    parts.stream()
+                            .map(Result::pixels)
+                            .reduce(ConfusionMatrix::plus)
+                            .orElseThrow(),
+                    SegmentationScore.mean(parts, Result::hd95),
+                    new ObjectMetrics(
+                            SegmentationScore.mean(parts, one -> one.objects.objectDice()),
+                            SegmentationScore.mean(parts, one -> one.objects.aggregatedJaccard())));
+        }
+    }
 }

@@ -9,6 +9,8 @@ import java.util.List;
  */
 final class AxisOrder {
 
+    static final AxisOrder IDENTITY = new AxisOrder(new int[] {0, 1, 2}, new boolean[3]);
+
     private static final List<int[]> PERMUTATIONS = List.of(
             new int[] {0, 1, 2},
             new int[] {0, 2, 1},
@@ -80,14 +82,5 @@ final class AxisOrder {
 
     boolean isReversed(int n) {
         return isReversed[n];
-    }
-
-    boolean isStraight() {
-        for (int n = 0; n < axes.length; n++) {
-            if (axes[n] != n || isReversed[n]) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -14,22 +14,14 @@ final class CtPadding {
 
     private CtPadding() {}
 
-    /**
-     * Replaces padding with NaN.
-     *
-     * @return the padding values found, if any
-     */
-    static Optional<String> clear(float[] voxels) {
-        StringBuilder cleared = new StringBuilder();
-        Optional<Float> value = lowest(voxels);
-        while (value.isPresent()) {
+    /** Replaces padding with NaN. */
+    static void clear(float[] voxels) {
+        for (Optional<Float> value = lowest(voxels); value.isPresent(); value = lowest(voxels)) {
+            float padding = value.get();
             for (int i = 0; i < voxels.length; i++) {
-                voxels[i] = voxels[i] == value.get() ? Float.NaN : voxels[i];
+                voxels[i] = voxels[i] == padding ? Float.NaN : voxels[i];
             }
-            cleared.append(cleared.isEmpty() ? "" : ", ").append(Math.round(value.get()));
-            value = lowest(voxels);
         }
-        return cleared.isEmpty() ? Optional.empty() : Optional.of(cleared.toString());
     }
 
     private static Optional<Float> lowest(float[] voxels) {

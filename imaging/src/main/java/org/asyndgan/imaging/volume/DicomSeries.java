@@ -8,11 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.DicomFile.Element;
 import org.asyndgan.imaging.volume.DicomSlice.Place;
-import org.asyndgan.imaging.volume.UnusedFiles.Reason;
+import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
 /**
  * The slices of one series, sorted along the slice normal.
@@ -27,6 +29,21 @@ final class DicomSeries {
     /** Slice gaps that exceed the smallest by more than this fraction are reported. */
     private static final double UNEVEN = 0.1;
 
+    /** A folder with one series, or a single slice in a .dcm file. */
+    static final VolumeFormat FORMAT = new VolumeFormat() {
+        @Override
+        public Optional<String> baseName(Path entry) {
+            Optional<String> name =
+                    Files.isDirectory(entry) ? Optional.of(Listing.name(entry)) : VolumeFormat.without("\\.dcm", entry);
+            return name.filter(unused -> files(entry).findAny().isPresent());
+        }
+
+        @Override
+        public List<Volume> read(Path entry, Use use) {
+            return List.of(DicomSeries.read(entry, use));
+        }
+    };
+
     private final Path folder;
     private final boolean isPlaced;
     private final List<DicomSlice> slices;
@@ -38,37 +55,26 @@ final class DicomSeries {
                 read.stream().sorted(Comparator.comparingDouble(this::height)).toList();
     }
 
-    /** Whether there is a DICOM file in the folder. */
-    static boolean isIn(Path folder) {
-        return Listing.of(folder, "", new UnusedFiles()).stream()
-                .anyMatch(file -> Files.isRegularFile(file) && DicomFile.isOne(file));
+    private static Stream<Path> files(Path entry) {
+        return (Files.isDirectory(entry) ? Listing.of(entry) : List.of(entry))
+                .stream().filter(file -> Files.isRegularFile(file) && DicomFile.isOne(file));
     }
 
     /**
      * Reads all DICOM images of a folder as one volume and skips other files.
      *
-     * @param under path prefix for reporting skipped files
      * @param use whether the series holds images or labels; padding values are ignored for labels
      * @throws CodedException ADG-635 if there is no image, more than one series, or an invalid file
      */
-    static Volume read(Path folder, String under, Use use, UnusedFiles skipped) {
+    private static Volume read(Path folder, Use use) {
         List<DicomSlice> slices = new ArrayList<>();
         boolean hasContours = false;
-        for (Path path : Listing.of(folder, under, skipped)) {
-            String name = under + Listing.name(path);
-            if (Files.isDirectory(path)) {
-                skipped.add(Reason.FOLDER, name);
-            } else if (!DicomFile.isOne(path)) {
-                skipped.add(Reason.OTHER_KIND, name);
-            } else {
-                DicomFile file = DicomFile.read(path);
-                if (file.has(Element.ROWS)) {
-                    slices.add(DicomSlice.of(file, use));
-                } else {
-                    skipped.add(Reason.NO_PIXELS, name);
-                    hasContours |= file.text(Element.MODALITY).orElse("").equals("RTSTRUCT");
-                }
+        for (Path path : files(folder).toList()) {
+            DicomFile file = DicomFile.read(path);
+            if (file.has(Element.ROWS)) {
+                slices.add(DicomSlice.of(file, use));
             }
+            hasContours |= file.text(Element.MODALITY).orElse("").equals("RTSTRUCT");
         }
         if (slices.isEmpty()) {
             throw refused(
@@ -83,11 +89,6 @@ final class DicomSeries {
         series.requireUniformSlices();
         series.requireDistinctPositions();
         return series.volume();
-    }
-
-    enum Use {
-        IMAGE,
-        LABEL
     }
 
     private void requireOneSeries() {
@@ -208,6 +209,9 @@ final class DicomSeries {
     }
 
     private static CodedException refused(Path folder, String why) {
-        return new CodedException(ErrorCode.DICOM_INVALID, "DICOM folder " + folder + " cannot be used: " + why + ".");
+        return new CodedException(
+                ErrorCode.DICOM_INVALID,
+                "DICOM " + (Files.isDirectory(folder) ? "folder " : "file ") + folder + " cannot be used: " + why
+                        + ".");
     }
 }

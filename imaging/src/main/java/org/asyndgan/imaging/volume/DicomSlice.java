@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import org.asyndgan.imaging.volume.DicomFile.Element;
+import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
 /**
  * One slice of a series, with the rescale slope and intercept applied.
@@ -48,7 +49,7 @@ record DicomSlice(
     }
 
     /** Decodes a slice; fails with ADG-635 if the file is unsupported. */
-    static DicomSlice of(DicomFile file, DicomSeries.Use use) {
+    static DicomSlice of(DicomFile file, Use use) {
         requireSupported(file, use);
         int height = file.number(Element.ROWS, 0);
         int width = file.number(Element.COLUMNS, 0);
@@ -70,7 +71,7 @@ record DicomSlice(
                 pixels.values());
     }
 
-    private static void requireSupported(DicomFile file, DicomSeries.Use use) {
+    private static void requireSupported(DicomFile file, Use use) {
         double frames = several(file, Element.FRAMES, 1).orElse(new double[] {1})[0];
         if (file.has(Element.SEGMENTATION_TYPE)
                 || file.text(Element.MODALITY).orElse("").equals("SEG")) {
@@ -89,7 +90,7 @@ record DicomSlice(
             throw file.refused("its pixels are " + photometric + ", but only MONOCHROME1 and MONOCHROME2 are"
                     + " supported. Save colour images as PNG, TIFF or JPEG; they need no import");
         }
-        if (use == DicomSeries.Use.LABEL && photometric.equals("MONOCHROME1")) {
+        if (use == Use.LABEL && photometric.equals("MONOCHROME1")) {
             throw file.refused("it shows 0 as white (MONOCHROME1), so the background value is"
                     + " ambiguous. Save labels as MONOCHROME2, or as NIfTI");
         }
@@ -131,7 +132,7 @@ record DicomSlice(
     /** Values of the pixels, after decoding and rescaling. */
     private record DicomPixels(double rounding, float[] values) {
 
-        static DicomPixels of(DicomFile file, int count, DicomSeries.Use use) {
+        static DicomPixels of(DicomFile file, int count, Use use) {
             int allocated = file.number(Element.BITS_ALLOCATED, 16);
             int stored = file.number(Element.BITS_STORED, allocated);
             int unused = file.number(Element.HIGH_BIT, stored - 1) + 1 - stored;
@@ -150,7 +151,7 @@ record DicomSlice(
                 throw file.refused("it has an invalid rescale slope or intercept: " + slope + " and " + intercept);
             }
             boolean isSigned = file.number(Element.IS_SIGNED, 0) == 1;
-            PaddingRange padding = use == DicomSeries.Use.LABEL ? PaddingRange.NONE : PaddingRange.of(file, isSigned);
+            PaddingRange padding = use == Use.LABEL ? PaddingRange.NONE : PaddingRange.of(file, isSigned);
             float[] values = new float[count];
             int above = Long.SIZE - stored - unused;
             int around = Long.SIZE - stored;

@@ -3,6 +3,7 @@ package org.asyndgan.imaging.volume;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Maps voxel indices to patient coordinates (DICOM LPS, mm).
@@ -39,11 +40,21 @@ final class Geometry {
                 columns[column][row] = toPatient[row][column];
             }
         }
+        return ofAxes(size, Arrays.copyOf(columns, 3), columns[3]);
+    }
+
+    /** Creates a geometry from the voxel counts [3], the step along each axis [3][3] and the first voxel's position. */
+    static Geometry ofAxes(int[] size, double[][] axes, double[] origin) {
         double[][] corners = new double[size[2]][];
-        for (int k = 0; k < corners.length; k++) {
-            corners[k] = Vector.plus(columns[3], k, columns[2]);
-        }
-        return new Geometry(size.clone(), Arrays.copyOf(columns, 3), corners);
+        Arrays.setAll(corners, k -> Vector.plus(origin, k, axes[2]));
+        return new Geometry(size.clone(), axes, corners);
+    }
+
+    /** Returns the rows of the affine to RAS, [3 · 4]. Unevenly spaced slices get their mean spacing. */
+    double[] toRas() {
+        double[] rows = new double[12];
+        Arrays.setAll(rows, n -> (n < 8 ? -1 : 1) * (n % 4 < 3 ? axes[n % 4] : corners[0])[n / 4] + 0.0);
+        return rows;
     }
 
     /**
@@ -81,12 +92,12 @@ final class Geometry {
         return Vector.plus(Vector.plus(corners[voxel[2]], voxel[0], axes[0]), voxel[1], axes[1]);
     }
 
-    private double spacing(int axis) {
+    double spacing(int axis) {
         return Vector.length(axes[axis]);
     }
 
     /** The tolerance in mm. It ignores the thickness of a single slice, which many files omit. */
-    double tolerance() {
+    private double tolerance() {
         double shortest = Math.min(spacing(0), spacing(1));
         for (int k = 1; k < corners.length; k++) {
             shortest = Math.min(shortest, Vector.length(Vector.minus(corners[k], corners[k - 1])));
@@ -106,27 +117,63 @@ final class Geometry {
      * @return the differing property and its values; empty if the grids match within the tolerance
      */
     Optional<String> differenceTo(Geometry other, AxisOrder along) {
+        return hasSizeOf(other, along)
+                ? differenceToBox(other, along, new int[3])
+                : Optional.of("size: " + voxels() + " and " + other.voxels() + " voxels");
+    }
+
+    boolean hasSizeOf(Geometry other, AxisOrder along) {
+        return IntStream.range(0, 3).allMatch(axis -> size[axis] == other.size[along.axis(axis)]);
+    }
+
+    /**
+     * Returns the voxel of this grid at which a box begins; it may lie outside. A box of the same size must begin at
+     * 0, because a shifted copy of the grid suggests a wrong origin rather than cropping.
+     */
+    int[] startOf(Geometry box, AxisOrder along) {
+        int[] start = new int[3];
+        if (!hasSizeOf(box, along)) {
+            double[] offset = Vector.minus(box.at(new int[3], along), corners[0]);
+            for (int axis = 0; axis < 3; axis++) {
+                double[] normal = Vector.normal(axes[(axis + 1) % 3], axes[(axis + 2) % 3]);
+                start[axis] = (int) Math.rint(Vector.dot(normal, offset) / Vector.dot(normal, axes[axis]));
+            }
+        }
+        return start;
+    }
+
+    /** Describes a mismatch between this grid and a box that begins at the voxel {@code start}. */
+    Optional<String> differenceToBox(Geometry box, AxisOrder along, int[] start) {
         double tolerance = tolerance();
         for (int axis = 0; axis < 3; axis++) {
-            if (size[axis] != other.size[along.axis(axis)]) {
-                return Optional.of("size: " + voxels() + " and " + other.voxels() + " voxels");
+            double off = Math.abs(spacing(axis) - box.spacing(along.axis(axis)));
+            if (off * (box.size[along.axis(axis)] - 1) > tolerance) {
+                return Optional.of("spacing: " + spacings() + " and " + box.spacings() + " mm");
             }
         }
+        int[] first = new int[3];
+        int[] last = new int[3];
         for (int axis = 0; axis < 3; axis++) {
-            double off = Math.abs(spacing(axis) - other.spacing(along.axis(axis)));
-            if (off * (size[axis] - 1) > tolerance) {
-                return Optional.of("spacing: " + spacings() + " and " + other.spacings() + " mm");
+            int length = box.size[along.axis(axis)];
+            double angle = angle(axes[axis], box.axes[along.axis(axis)]);
+            if (angle * spacing(axis) * (length - 1) > tolerance) {
+                return Optional.of(text("direction: they are rotated by %.2f degrees", Math.toDegrees(angle)));
+            }
+            first[axis] = Math.max(0, start[axis]);
+            last[axis] = (int) Math.min(size[axis], (long) start[axis] + length) - 1;
+        }
+        if (IntStream.range(0, 3).anyMatch(axis -> first[axis] > last[axis])) {
+            return Optional.of("position: they do not overlap");
+        }
+        // The largest distance between corresponding voxels always occurs at a slice corner.
+        double farthest = 0;
+        for (int k = first[2]; k <= last[2]; k++) {
+            for (int corner = 0; corner < 4; corner++) {
+                int[] here = {corner % 2 == 0 ? first[0] : last[0], corner < 2 ? first[1] : last[1], k};
+                int[] there = {here[0] - start[0], here[1] - start[1], k - start[2]};
+                farthest = Math.max(farthest, Vector.length(Vector.minus(at(here), box.at(there, along))));
             }
         }
-        for (int axis = 0; axis < 3; axis++) {
-            double angle = angle(axes[axis], other.axes[along.axis(axis)]);
-            if (angle * spacing(axis) * (size[axis] - 1) > tolerance) {
-                return Optional.of(text(
-                        "direction: they are rotated by %.2f degrees", //
-                        Math.toDegrees(angle)));
-            }
-        }
-        double farthest = farthest(other, along);
         return farthest <= tolerance
                 ? Optional.empty()
                 : Optional.of(text("position: corresponding voxels are %.2f mm apart", farthest));
@@ -141,21 +188,13 @@ final class Geometry {
         return 2 * Math.asin(Math.min(1, Vector.length(Vector.plus(one, -sign / Vector.length(b), b)) / 2));
     }
 
-    /** Returns the largest distance between corresponding voxels in mm, which always occurs at a slice corner. */
-    private double farthest(Geometry other, AxisOrder along) {
-        double farthest = 0;
-        for (int k = 0; k < size[2]; k++) {
-            for (int corner = 0; corner < 4; corner++) {
-                int[] here = {(corner & 1) * (size[0] - 1), (corner >> 1) * (size[1] - 1), k};
-                int[] there = new int[3];
-                for (int axis = 0; axis < 3; axis++) {
-                    there[along.axis(axis)] = along.isReversed(axis) ? size[axis] - 1 - here[axis] : here[axis];
-                }
-                double apart = Vector.length(Vector.minus(at(here), other.at(there)));
-                farthest = Math.max(farthest, apart);
-            }
+    /** Returns the position of a voxel whose indices follow another grid's axes; {@code along} maps those to these. */
+    private double[] at(int[] voxel, AxisOrder along) {
+        int[] own = new int[3];
+        for (int n = 0; n < 3; n++) {
+            own[along.axis(n)] = along.isReversed(n) ? size[along.axis(n)] - 1 - voxel[n] : voxel[n];
         }
-        return farthest;
+        return at(own);
     }
 
     /**
@@ -174,7 +213,7 @@ final class Geometry {
         int odd = 0;
         int largest = 2;
         for (int axis = 2; axis >= 0; axis--) {
-            if (isSquareAcross(axis, SAME_SPACING)) {
+            if (isSquareAcross(axis)) {
                 equal++;
                 odd = axis;
             }
@@ -207,17 +246,17 @@ final class Geometry {
     }
 
     /** Whether the in-plane spacings are equal within a relative tolerance. */
-    boolean isSquareAcross(int sliceAxis, double part) {
+    private boolean isSquareAcross(int sliceAxis) {
         double one = spacing((sliceAxis + 1) % 3);
         double other = spacing((sliceAxis + 2) % 3);
-        return Math.abs(one - other) <= part * Math.max(one, other);
+        return Math.abs(one - other) <= SAME_SPACING * Math.max(one, other);
     }
 
     String voxels() {
         return size[0] + " x " + size[1] + " x " + size[2];
     }
 
-    String spacings() {
+    private String spacings() {
         return text("%.3f x %.3f x %.3f", spacing(0), spacing(1), spacing(2));
     }
 

@@ -3,17 +3,14 @@ package org.asyndgan.imaging.volume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
-import org.asyndgan.imaging.volume.UnusedFiles.Reason;
 
 /** Lists folders, sorted by NFC-normalised name. */
 final class Listing {
@@ -26,29 +23,13 @@ final class Listing {
     /**
      * Lists files and folders, skipping hidden entries and broken links.
      *
-     * @param under path prefix for reporting skipped entries
      * @throws CodedException ADG-634 if the folder cannot be listed or a name cannot be read in this locale
      */
-    static List<Path> of(Path folder, String under, UnusedFiles skipped) {
-        List<Path> entries = new ArrayList<>();
-        for (Path entry : all(folder)) {
-            String name = under + name(entry);
-            if (name(entry).startsWith(".")) {
-                skipped.add(Reason.HIDDEN, name);
-            } else if (Files.isSymbolicLink(entry) && !Files.exists(entry)) {
-                skipped.add(Reason.BROKEN_LINK, name);
-            } else if (Files.isDirectory(entry) || Files.isRegularFile(entry)) {
-                entries.add(entry);
-            } else if (Files.exists(entry, LinkOption.NOFOLLOW_LINKS)) {
-                skipped.add(Reason.OTHER_KIND, name);
-            }
-        }
-        return entries;
-    }
-
-    private static List<Path> all(Path folder) {
+    static List<Path> of(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
-            List<Path> all = entries.sorted(Comparator.comparing(Listing::name).thenComparing(Path::toString))
+            List<Path> all = entries.filter(entry -> !name(entry).startsWith("."))
+                    .filter(entry -> Files.isDirectory(entry) || Files.isRegularFile(entry))
+                    .sorted(Comparator.comparing(Listing::name).thenComparing(Path::toString))
                     .toList();
             all.forEach(Listing::requireReadableName);
             return all;
@@ -71,6 +52,6 @@ final class Listing {
 
     /** The file name, normalised to Unicode NFC. */
     static String name(Path path) {
-        return Normalizer.normalize(path.getFileName().toString(), Normalizer.Form.NFC);
+        return Normalizer.normalize(String.valueOf(path.getFileName()), Normalizer.Form.NFC);
     }
 }

@@ -61,18 +61,20 @@ enum NiftiField {
                 .toArray();
     }
 
-    /** Sets every element to the value. */
-    void set(ByteBuffer header, int value) {
-        offsets(header).forEach(at -> {
+    /** Sets the elements to the values; the last value fills the remaining elements. */
+    void set(ByteBuffer header, double... values) {
+        int[] offsets = offsets(header).toArray();
+        for (int i = 0; i < count; i++) {
+            double value = values[Math.min(i, values.length - 1)];
             switch (type(header)) {
-                case CHAR -> header.put(at, (byte) value);
-                case SHORT -> header.putShort(at, (short) value);
-                case INT -> header.putInt(at, value);
-                case LONG -> header.putLong(at, value);
-                case FLOAT -> header.putFloat(at, (float) value);
-                case DOUBLE -> header.putDouble(at, value);
+                case CHAR -> header.put(offsets[i], (byte) value);
+                case SHORT -> header.putShort(offsets[i], (short) value);
+                case INT -> header.putInt(offsets[i], (int) value);
+                case LONG -> header.putLong(offsets[i], (long) value);
+                case FLOAT -> header.putFloat(offsets[i], (float) value);
+                case DOUBLE -> header.putDouble(offsets[i], value);
             }
-        });
+        }
     }
 
     private IntStream offsets(ByteBuffer header) {

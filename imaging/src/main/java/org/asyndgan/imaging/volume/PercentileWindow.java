@@ -1,7 +1,6 @@
 package org.asyndgan.imaging.volume;
 
 import java.util.Arrays;
-import java.util.Locale;
 
 /**
  * An intensity window from the 0.5th to the 99.5th percentile.
@@ -15,7 +14,7 @@ import java.util.Locale;
  * @param floor the minimum, including the background
  * @param background the excluded value; NaN if there is none
  */
-record PercentileWindow(float low, float high, float floor, float background) {
+public record PercentileWindow(float low, float high, float floor, float background) {
 
     private static final double LOW = 0.005;
     private static final double HIGH = 0.995;
@@ -24,7 +23,7 @@ record PercentileWindow(float low, float high, float floor, float background) {
     private static final int CEILING = 65535;
 
     /** Computes the window of slices, each [channels · height · width] with NaN for missing values. */
-    static PercentileWindow of(int height, int width, float[]... slices) {
+    public static PercentileWindow of(int height, int width, float[]... slices) {
         float[] sorted = measured(slices);
         if (sorted.length == 0) {
             return new PercentileWindow(Float.NaN, Float.NaN, Float.NaN, Float.NaN);
@@ -93,27 +92,12 @@ record PercentileWindow(float low, float high, float floor, float background) {
         return sorted[from + (int) (part < OF_EDGE ? Math.floor(at) : Math.ceil(at))];
     }
 
-    boolean hasContrast() {
-        return high > low;
-    }
-
     /** Maps a value to a grey level in 0 … 65535. Non-finite values map to 0. */
-    int level(float value) {
+    public int level(float value) {
         if (!Float.isFinite(value)) {
             return 0;
         }
         double unit = ((double) value - low) / ((double) high - low);
         return (int) Math.round(CEILING * Math.max(0, Math.min(1, unit)));
-    }
-
-    /** Interpolates between {@code floor} and {@code high}. */
-    float above(double part) {
-        return (float) (floor + part * (high - floor));
-    }
-
-    @Override
-    public String toString() {
-        return String.format(Locale.ROOT, "%s to %s", low, high)
-                + (Float.isNaN(background) ? "" : ", without the background of " + background);
     }
 }

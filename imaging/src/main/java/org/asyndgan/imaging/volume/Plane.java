@@ -9,7 +9,9 @@ public enum Plane {
     /** Slices run from anterior to posterior. The patient's right is displayed on the left, superior at the top. */
     CORONAL,
     /** Slices run from inferior to superior. The patient's right is displayed on the left, anterior at the top. */
-    AXIAL;
+    AXIAL,
+    /** Pictures, which have no plane. */
+    NONE;
 
     /** The plane normal to an LPS axis. */
     static Plane across(int bodyAxis) {
@@ -21,7 +23,7 @@ public enum Plane {
         return switch (this) {
             case SAGITTAL -> new AxisOrder(new int[] {1, 2, 0}, new boolean[] {false, true, false});
             case CORONAL -> new AxisOrder(new int[] {0, 2, 1}, new boolean[] {false, true, false});
-            case AXIAL -> new AxisOrder(new int[] {0, 1, 2}, new boolean[] {false, false, false});
+            case AXIAL, NONE -> AxisOrder.IDENTITY;
         };
     }
 

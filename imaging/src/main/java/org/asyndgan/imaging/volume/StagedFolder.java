@@ -2,12 +2,9 @@ package org.asyndgan.imaging.volume;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,15 +13,16 @@ import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
 
 /**
  * Stages a site folder under a hidden name and renames it when complete, so an interrupted import leaves no partial
  * site. Only the owner can access the folder.
  */
-final class StagedFolder {
+public final class StagedFolder {
 
     /** Marks a folder as written by an import; other folders are never replaced. */
-    private static final String OURS = "intake.txt";
+    public static final String OURS = "intake.txt";
 
     private final Path out;
     private final Path folder;
@@ -32,7 +30,8 @@ final class StagedFolder {
     private final boolean overwrite;
     private Path fresh;
 
-    StagedFolder(Path out, String site, boolean overwrite) {
+    /** Prepares to write the folder {@code out/site}. */
+    public StagedFolder(Path out, String site, boolean overwrite) {
         this.out = out;
         this.folder = out.resolve(site);
         this.hidden = "." + site + ".import-";
@@ -40,7 +39,7 @@ final class StagedFolder {
     }
 
     /** Creates the staging folder; fails with ADG-633 if the target must not be replaced, or ADG-637 on I/O errors. */
-    void open() {
+    public void open() {
         if (Files.exists(folder) && !overwrite) {
             throw new CodedException(
                     ErrorCode.IMPORT_FOLDER_EXISTS,
@@ -56,9 +55,7 @@ final class StagedFolder {
         }
         try {
             fresh = out.resolve(hidden + ProcessHandle.current().pid());
-            if (Files.exists(fresh)) {
-                delete(fresh);
-            }
+            FolderTree.remove(fresh);
             Files.createDirectories(fresh);
             if (fresh.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rwx------"));
@@ -68,12 +65,13 @@ final class StagedFolder {
         }
     }
 
-    Path folder() {
+    /** Returns the final location of the folder. */
+    public Path folder() {
         return folder;
     }
 
     /** Returns the path of a file in the staging folder. */
-    Path resolve(String file) {
+    public Path resolve(String file) {
         return fresh.resolve(file);
     }
 
@@ -82,14 +80,12 @@ final class StagedFolder {
      *
      * @return warnings about leftover folders
      */
-    List<String> keep() throws IOException {
+    public List<String> keep() throws IOException {
         Path former = fresh.resolveSibling(fresh.getFileName() + ".former");
         boolean isReplaced = Files.exists(folder);
         if (isReplaced) {
-            if (Files.exists(former)) {
-                // A killed import with the same process id, which is common in containers, may have left this folder.
-                delete(former);
-            }
+            // A killed import with the same process id, which is common in containers, may have left this folder.
+            FolderTree.remove(former);
             Files.move(folder, former, StandardCopyOption.ATOMIC_MOVE);
         }
         try {
@@ -119,9 +115,9 @@ final class StagedFolder {
     }
 
     /** Deletes the replaced folder; a failure is only a warning. */
-    static Optional<String> removeFormer(Path former) {
+    private static Optional<String> removeFormer(Path former) {
         try {
-            delete(former);
+            FolderTree.remove(former);
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of("The folder that was replaced could not be removed (" + FileErrors.reason(e)
@@ -130,36 +126,16 @@ final class StagedFolder {
     }
 
     /** Deletes the staged folder if it was not renamed. */
-    void close() {
+    public void close() {
         try {
-            if (Files.exists(fresh)) {
-                delete(fresh);
-            }
+            FolderTree.remove(fresh);
         } catch (IOException e) {
             // Do not mask the import's own failure; nothing reads the hidden folder.
         }
     }
 
-    private static void delete(Path folder) throws IOException {
-        Files.walkFileTree(folder, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.delete(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path inside, IOException failure) throws IOException {
-                if (failure != null) {
-                    throw failure;
-                }
-                Files.delete(inside);
-                return FileVisitResult.CONTINUE;
-            }
-        });
-    }
-
-    CodedException unwritable(IOException e) {
+    /** Creates the ADG-637 error for a failed write. */
+    public CodedException unwritable(IOException e) {
         return new CodedException(
                 ErrorCode.SLICES_NOT_WRITTEN,
                 "The slices cannot be written to " + folder + ": " + FileErrors.reason(e)

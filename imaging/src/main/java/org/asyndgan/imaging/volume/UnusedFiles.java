@@ -7,22 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The files and folders that an import skipped, by reason. */
+/** The entries that an import skipped, by reason. */
 public final class UnusedFiles {
 
     private static final int NAMED = 3;
 
     private final Map<Reason, List<String>> names = new EnumMap<>(Reason.class);
 
-    void add(Reason reason, String name) {
+    public void add(Reason reason, String name) {
         names.computeIfAbsent(reason, none -> new ArrayList<>()).add(name);
     }
 
-    boolean isEmpty() {
-        return names.isEmpty();
-    }
-
-    /** Returns the count and first names per reason, such as {@code "2 hidden files (.a, .b)"}. */
+    /** Returns the count and first names per reason, such as {@code "2 unused HDF5 groups (a, b)"}. */
     @Override
     public String toString() {
         return names.entrySet().stream()
@@ -38,13 +34,7 @@ public final class UnusedFiles {
         return names.size() > NAMED ? first + ", …" : first;
     }
 
-    enum Reason {
-        HIDDEN("hidden file", "hidden files"),
-        BROKEN_LINK("broken link", "broken links"),
-        OTHER_KIND("unsupported file", "unsupported files"),
-        FOLDER("unsearched folder", "unsearched folders"),
-        LOOSE_SLICE("DICOM file outside a patient folder", "DICOM files outside a patient folder"),
-        NO_PIXELS("DICOM file without pixels", "DICOM files without pixels"),
+    public enum Reason {
         GROUP("unused HDF5 group", "unused HDF5 groups"),
         NO_IMAGE("label without an image", "labels without an image");
 

@@ -1,12 +1,14 @@
 package org.asyndgan.imaging.volume;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * The voxels and geometry of a NIfTI file or DICOM series.
+ * The voxels and geometry of one channel of a file or DICOM series.
  *
- * @param geometry the voxel grid; if the file has no position, it follows the storage order and is comparable only with
- *     that of another such file of the same format
+ * @param geometry the voxel grid; if the file has no position, it follows the storage order
  * @param isPlaced whether the file has position and orientation
  * @param sliceAxis the acquisition's slice axis
  * @param isInverted whether the smallest value is shown white
@@ -23,6 +25,35 @@ record Volume(
         double rounding,
         float[] voxels,
         List<String> remarks) {
+
+    private static final int MAX_VOXELS = (1 << 28) - 1;
+
+    /** Returns the product of a header's axis lengths; fails with ADG-630 if they are invalid or too large. */
+    static int count(double[] lengths, Path file) {
+        double count = Arrays.stream(lengths).reduce(1, (a, b) -> a * b);
+        if (count > MAX_VOXELS || !Arrays.stream(lengths).allMatch(length -> length >= 1 && length % 1 == 0)) {
+            throw VolumeFormat.invalid(
+                    file,
+                    "its axes have the lengths " + Arrays.toString(lengths) + ", but only 1 to " + MAX_VOXELS
+                            + " voxels are supported");
+        }
+        return (int) count;
+    }
+
+    /** Separates the channels of voxels that were read in file order, where they alternate every {@code run} values. */
+    List<Volume> channels(int run) {
+        int length = geometry.size(0) * geometry.size(1) * geometry.size(2);
+        int count = voxels.length / length;
+        List<Volume> channels = new ArrayList<>();
+        for (int c = 0; c < count; c++) {
+            float[] channel = count == 1 ? voxels : new float[length];
+            for (int at = 0; count > 1 && at < length; at += run) {
+                System.arraycopy(voxels, at * count + c * run, channel, at, run);
+            }
+            channels.add(new Volume(geometry, isPlaced, sliceAxis, isInverted, rounding, channel, remarks));
+        }
+        return channels;
+    }
 
     /**
      * Extracts one slice.

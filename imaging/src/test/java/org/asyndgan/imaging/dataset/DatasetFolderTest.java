@@ -7,7 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -36,8 +40,9 @@ class DatasetFolderTest {
         TestImages.site(root, 5);
         manifest("file,patient", "00.png,Müller", "01.png,b", "02.png,c", "03.png,d", "04.png,Mu\u0308ller\u00a0");
 
-        // A fifth patient would be held out.
-        assertThat(SiteFolder.open(root).patientOfEach(Split.TRAIN)).containsExactly("Müller", "b", "c", "d", "Müller");
+        assertThat(SiteFolder.open(root).cases())
+                .extracting(CaseFiles::group)
+                .containsExactly("Müller", "b", "c", "d", "Müller");
     }
 
     @Test
@@ -72,12 +77,12 @@ class DatasetFolderTest {
     }
 
     @Test
-    void testsOnEveryFifthPairWithoutAManifest() {
+    void selectsTestCasesByTheHashOfTheirNamesWithoutAManifest() {
         TestImages.site(root.resolve("mercy"), 11);
 
         assertThat(SiteFolder.open(root.resolve("mercy")).cases(Split.TEST))
                 .extracting(CaseFiles::name)
-                .containsExactly("04", "09");
+                .containsExactly("03", "07", "08");
     }
 
     @Test
@@ -121,8 +126,8 @@ class DatasetFolderTest {
                 "02.png,mercy,p3",
                 "03.png,mercy,p4",
                 "04.png,mercy,p4",
-                "05.png,mercy,p5",
-                "06.png,mercy,p5");
+                "05.png,mercy,p7",
+                "06.png,mercy,p7");
 
         assertThat(DatasetFolder.open(root).sites().get(0).cases(Split.TEST))
                 .extracting(CaseFiles::name)
@@ -159,28 +164,28 @@ class DatasetFolderTest {
                 "00.png,mercy,p1,train",
                 "01.png,mercy,p2,test",
                 "02.png,mercy,p3,train",
-                "03.png,mercy,p4,train",
-                "04.png,mercy,p4,train",
+                "03.png,mercy,p6,train",
+                "04.png,mercy,p6,train",
                 "05.png,mercy,p5,val",
-                "06.png,mercy,p6,train",
+                "06.png,mercy,p4,train",
                 "00.png,st-mary,p7,test");
 
         DatasetFolder folder = DatasetFolder.open(root).forTuning();
 
         SiteFolder mercy = folder.sites().get(0);
         assertThat(folder.sites()).containsExactly(mercy);
-        assertThat(mercy.patients(Split.TRAIN)).containsExactly("p1", "p3", "p6");
+        assertThat(mercy.patients(Split.TRAIN)).containsExactly("p1", "p3", "p4");
         assertThat(mercy.patients(Split.VALIDATION)).containsExactly("p5");
         assertThat(mercy.cases(Split.TEST)).extracting(CaseFiles::name).containsExactly("03", "04");
     }
 
     @Test
-    void letsEveryFifthPairStandInWhereNoPatientsAreNamed() {
+    void selectsTuningCasesByAnIndependentHashWhereNoPatientsAreNamed() {
         TestImages.site(root.resolve("mercy"), 10);
 
         assertThat(SiteFolder.open(root.resolve("mercy")).forTuning().cases(Split.TEST))
                 .extracting(CaseFiles::name)
-                .containsExactly("02", "08");
+                .containsExactly("00", "01", "04", "05", "06");
     }
 
     @Test
@@ -208,7 +213,8 @@ class DatasetFolderTest {
         TestImages.site(root.resolve("mercy"), 2);
         manifest("file,site," + column, "00.png,mercy,p1", "01.png,mercy,p2");
 
-        assertThat(DatasetFolder.open(root).sites().get(0).patients(Split.TRAIN))
+        assertThat(DatasetFolder.open(root).sites().get(0).cases())
+                .extracting(CaseFiles::group)
                 .containsExactly("p1", "p2");
     }
 
@@ -220,6 +226,14 @@ class DatasetFolderTest {
         assertThat(DatasetFolder.open(root).sites().get(0).cases(Split.TEST))
                 .extracting(CaseFiles::name)
                 .containsExactly("01", "03");
+    }
+
+    @Test
+    void refusesABlankFoldWithItsLine() {
+        TestImages.site(root.resolve("mercy"), 3);
+        manifest("file,site,fold", "00.png,mercy,0", "01.png,mercy, ", "02.png,mercy,1");
+
+        assertThatThrownBy(() -> DatasetFolder.open(root)).hasMessageContainingAll("Line 3", "fold", "ADG-212");
     }
 
     @Test
@@ -237,6 +251,47 @@ class DatasetFolderTest {
 
         assertThat(DatasetFolder.open(root).sites().get(0).skipped().description())
                 .isEqualTo("4 not listed in the manifest");
+    }
+
+    @Test
+    void addingFilesDoesNotMoveATrainingCaseIntoTheTestSet() {
+        Set<String> trained = new HashSet<>();
+        for (int count = 1; count <= 40; count++) {
+            // Each new name sorts before all others.
+            emptyCase("%02d".formatted(99 - count));
+            SiteFolder site = SiteFolder.open(root);
+
+            assertThat(site.cases(Split.TEST)).noneMatch(files -> trained.contains(files.name()));
+            assertThat(site.cases(Split.TEST).isEmpty()).isEqualTo(count == 1);
+            if (count > 1) {
+                site.cases(Split.TRAIN).forEach(files -> trained.add(files.name()));
+            }
+        }
+    }
+
+    @Test
+    void holdsOutAboutAFifth() {
+        List<String> names = IntStream.range(0, 1000).mapToObj(i -> "case" + i).toList();
+
+        assertThat(HeldOut.FIFTH.of(names, "")).hasSizeBetween(160, 240);
+        assertThat(HeldOut.ALL.of(names, "")).hasSize(1000);
+    }
+
+    @Test
+    void keepsTheSessionsOfABidsSubjectTogether() {
+        for (int i = 0; i < 30; i++) {
+            emptyCase("sub-" + i / 3 + "_ses-" + i % 3 + "_T1w");
+        }
+
+        SiteFolder site = SiteFolder.open(root);
+
+        assertThat(site.patients(Split.TEST)).isNotEmpty().doesNotContainAnyElementsOf(site.patients(Split.TRAIN));
+        assertThat(site.cases(Split.TEST)).hasSize(3 * site.patients(Split.TEST).size());
+    }
+
+    private void emptyCase(String name) {
+        TestImages.grey(root.resolve("images/" + name + ".png"), 8, new int[64]);
+        TestImages.grey(root.resolve("labels/" + name + ".png"), 8, new int[64]);
     }
 
     @Nested
@@ -262,10 +317,9 @@ class DatasetFolderTest {
         void aSiteWithoutImagesFolder() throws IOException {
             Files.createDirectories(root.resolve("mercy/labels"));
 
-            refused(
-                    () -> DatasetFolder.open(root),
-                    "Folder " + root.resolve("mercy") + " has no folder images. A site folder contains images/NAME.png"
-                            + " and labels/NAME.png, paired by name; TIFF and JPEG also work. (ADG-202)");
+            assertThatThrownBy(() -> DatasetFolder.open(root))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessageContainingAll(root.resolve("mercy").toString(), "no folder images", "ADG-202");
         }
 
         @Test
@@ -273,11 +327,10 @@ class DatasetFolderTest {
             Files.createDirectories(root.resolve("mercy/labels"));
             Files.createDirectories(root.resolve("mercy/images"));
 
-            refused(
-                    () -> DatasetFolder.open(root),
-                    "Folder " + root.resolve("mercy/images")
-                            + " contains no PNG, TIFF or JPEG file. A site needs images,"
-                            + " each with its label; ./asyndgan import creates them from NIfTI and DICOM files. (ADG-203)");
+            assertThatThrownBy(() -> DatasetFolder.open(root))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessageContainingAll(
+                            root.resolve("mercy/images").toString(), "no image", "PNG", "NIfTI", "ADG-203");
         }
 
         @Test
@@ -297,11 +350,9 @@ class DatasetFolderTest {
             TestImages.site(root, 2);
             Files.delete(root.resolve("labels/01.png"));
 
-            refused(
-                    () -> SiteFolder.open(root),
-                    "Image " + root.resolve("images/01.png") + " has no label: there is no 01 with a PNG, TIFF or JPEG"
-                            + " extension in " + root.resolve("labels")
-                            + ". Add the label, or remove the image. (ADG-204)");
+            assertThatThrownBy(() -> SiteFolder.open(root))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessageContainingAll(root.resolve("images/01.png").toString(), "no label named 01", "ADG-204");
         }
 
         @Test
@@ -309,11 +360,9 @@ class DatasetFolderTest {
             TestImages.site(root, 2);
             Files.delete(root.resolve("images/01.png"));
 
-            refused(
-                    () -> SiteFolder.open(root),
-                    "Label " + root.resolve("labels/01.png") + " has no image: there is no 01 with a PNG, TIFF or JPEG"
-                            + " extension in " + root.resolve("images")
-                            + ". Add the image, or remove the label. (ADG-204)");
+            assertThatThrownBy(() -> SiteFolder.open(root))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessageContainingAll(root.resolve("labels/01.png").toString(), "no image named 01", "ADG-204");
         }
 
         @Test
@@ -330,13 +379,11 @@ class DatasetFolderTest {
 
         @Test
         void tooFewTestPairs() {
-            TestImages.site(root.resolve("mercy"), 4);
+            TestImages.site(root.resolve("mercy"), 1);
 
-            refused(
-                    () -> SiteFolder.open(root.resolve("mercy")).require(Split.TEST, 1),
-                    "Site mercy has 0 test cases, but 1 or more are needed. Add images with labels, or mark more of"
-                            + " them \"test\" in the manifest's split column. Without that column, every fifth case is"
-                            + " a test case. (ADG-208)");
+            assertThatThrownBy(() -> SiteFolder.open(root.resolve("mercy")).require(Split.TEST, 1))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessageContainingAll("mercy has 0 test cases", "split column", "ADG-208");
         }
 
         @Test
@@ -344,11 +391,10 @@ class DatasetFolderTest {
             TestImages.site(root.resolve("mercy"), 1);
             manifest("file,site", "00.png,mercy", "77.png,mercy");
 
-            refused(
-                    () -> DatasetFolder.open(root),
-                    "Line 3 of manifest " + root.resolve("manifest.csv") + " names "
-                            + root.resolve("mercy/images/77.png")
-                            + ", which is not a file. Add the image, or remove the line. (ADG-211)");
+            assertThatThrownBy(() -> DatasetFolder.open(root))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessageContainingAll(
+                            "Line 3", "77.png", root.resolve("mercy/images").toString(), "ADG-211");
         }
 
         @Test
@@ -413,11 +459,10 @@ class DatasetFolderTest {
             TestImages.grey(root.resolve("mercy/images/p2/00.png"), 8, new int[64]);
             manifest("file,site", "p2/00.png,mercy", "p1/00.png,mercy");
 
-            refused(
-                    () -> DatasetFolder.open(root),
-                    "Lines 2 and 3 of manifest " + root.resolve("manifest.csv")
-                            + " list two images that would share the label " + root.resolve("mercy/labels/00.png")
-                            + ". Give each image a unique name and its own label. (ADG-213)");
+            assertThatThrownBy(() -> DatasetFolder.open(root))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessageContainingAll(
+                            "Lines 2 and 3", root.resolve("mercy/labels/00.png").toString(), "ADG-213");
         }
 
         @Test
@@ -425,10 +470,9 @@ class DatasetFolderTest {
             TestImages.site(root.resolve("mercy"), 1);
             manifest("file,site", "00.png,mercy", "00.png,mercy");
 
-            refused(
-                    () -> DatasetFolder.open(root),
-                    "Lines 2 and 3 of manifest " + root.resolve("manifest.csv")
-                            + " both name image 00 of site mercy. Keep one of them. (ADG-213)");
+            assertThatThrownBy(() -> DatasetFolder.open(root))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessageContainingAll("Lines 2 and 3", "each case once", "ADG-213");
         }
 
         @Test
@@ -469,12 +513,10 @@ class DatasetFolderTest {
             TestImages.site(root.resolve("st-mary"), 1);
             manifest("file,site", "00.png,mercy", "../../mercy/images/00.png,st-mary");
 
-            refused(
-                    () -> DatasetFolder.open(root),
-                    "Line 3 of manifest " + root.resolve("manifest.csv")
-                            + " names ../../mercy/images/00.png, which is outside the site folder "
-                            + root.resolve("st-mary/images")
-                            + ". A site can only use images inside that folder. (ADG-211)");
+            assertThatThrownBy(() -> DatasetFolder.open(root))
+                    .isInstanceOf(DatasetException.class)
+                    .hasMessageContainingAll(
+                            "Line 3", "../../mercy/images/00.png", "outside the site folder", "ADG-211");
         }
 
         @Test
@@ -557,6 +599,24 @@ class DatasetFolderTest {
 
             refused(() -> DatasetFolder.open(root), why);
             refused(() -> SiteFolder.open(root.resolve("mercy")), why);
+        }
+
+        @Test
+        void aLabelInAnUnsupportedFormatAndNamesIt() throws IOException {
+            TestImages.site(root, 2);
+            Files.move(root.resolve("labels/01.png"), root.resolve("labels/01.npy"));
+
+            assertThatThrownBy(() -> SiteFolder.open(root))
+                    .hasMessageContainingAll("only 01.npy", "Convert", "ADG-204");
+        }
+
+        @Test
+        void aNameThatTheLocaleCannotDecode() {
+            TestImages.site(root, 1);
+            TestImages.grey(root.resolve("images/M\ufffdller.png"), 8, new int[64]);
+            TestImages.grey(root.resolve("labels/M\ufffdller.png"), 8, new int[64]);
+
+            assertThatThrownBy(() -> SiteFolder.open(root)).hasMessageContainingAll("ller.png", "LC_ALL", "ADG-201");
         }
 
         private void refused(ThrowingCallable call, String message) {

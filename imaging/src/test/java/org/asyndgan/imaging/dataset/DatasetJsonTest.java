@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,16 +33,14 @@ class DatasetJsonTest {
         DatasetJson read = DatasetJson.in(folder);
 
         assertThat(read.channelNames()).containsExactly(entry(0, "T2"), entry(1, "ADC"));
-        assertThat(read.labels()).containsExactly(entry("background", 0), entry("PZ", 1), entry("TZ", 2));
-        assertThat(read.numTraining()).isEqualTo(32);
-        assertThat(read.fileEnding()).isEqualTo(".nii.gz");
+        assertThat(read.classes()).containsExactly(entry("background", 0), entry("PZ", 1), entry("TZ", 2));
     }
 
     @Test
     void writesTheNamesThatNnUNetReads() throws IOException {
-        DatasetJson written = new DatasetJson(Map.of(0, "grey"), Map.of("background", 0), 7, ".png");
+        DatasetJson written = new DatasetJson(Map.of(0, "grey"), Map.of("background", List.of(0)));
 
-        written.writeTo(folder);
+        written.writeTo(folder, 7, ".png", List.of());
 
         assertThat(folder.resolve("dataset.json"))
                 .content()
@@ -54,26 +53,25 @@ class DatasetJsonTest {
     }
 
     @Test
-    void saysWhatIsMissing() throws IOException {
-        write("{\"channel_names\": {\"0\": \"CT\"}, \"labels\": {\"background\": 0}, \"numTraining\": 1}");
+    void takesEitherKeyAloneAndRefusesInvalidValues() throws IOException {
+        write("{\"channel_names\": {\"0\": \"T1\"}}");
+        assertThat(DatasetJson.in(folder).channelNames()).containsEntry(0, "T1");
+        write("{\"labels\": {\"background\": 0, \"liver\": 1}}");
+        assertThat(DatasetJson.in(folder).classes()).containsEntry("liver", 1);
+        write("{\"labels\": {\"background\": 0, \"liver\": \"one\"}}");
 
-        assertThatThrownBy(() -> DatasetJson.in(folder))
-                .isInstanceOf(DatasetException.class)
-                .hasMessageStartingWith(folder.resolve("dataset.json")
-                        + " is not an nnU-Net v2 dataset.json: Missing required creator property 'file_ending'")
-                .hasMessageEndingWith("It needs channel_names, labels (one integer per name), numTraining and"
-                        + " file_ending. (ADG-221)");
+        assertThatThrownBy(() -> DatasetJson.in(folder)).hasMessageContainingAll("dataset.json", "ADG-221");
     }
 
     @Test
-    void refusesRegionsOfSeveralLabels() throws IOException {
+    void readsRegionsOfSeveralLabels() throws IOException {
         write(
                 """
                 {"channel_names": {"0": "CT"}, "labels": {"background": 0, "tumour": [1, 2]}, "numTraining": 1,
                  "file_ending": ".png"}
                 """);
 
-        assertThatThrownBy(() -> DatasetJson.in(folder)).hasMessageContaining("one integer per name");
+        assertThat(DatasetJson.in(folder).regions()).containsExactly(entry("tumour", List.of(1, 2)));
     }
 
     private void write(String json) throws IOException {

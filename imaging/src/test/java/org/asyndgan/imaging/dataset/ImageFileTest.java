@@ -117,9 +117,9 @@ class ImageFileTest {
 
         assertThatThrownBy(() -> ImageFile.read(file))
                 .isInstanceOf(DatasetException.class)
-                .hasMessage(
-                        "File " + file + " cannot be read: it is not a PNG, TIFF or JPEG. Save it again as PNG, TIFF or"
-                                + " JPEG with 8 or 16 bits per sample. (ADG-206)");
+                .hasMessage("File " + file
+                        + " cannot be read: it is not a PNG, TIFF, JPEG, BMP or GIF. Save it again as PNG, TIFF or"
+                        + " JPEG with 8 or 16 bits per sample. (ADG-206)");
     }
 
     @Test
@@ -150,7 +150,7 @@ class ImageFileTest {
         Path file = Files.createFile(folder.resolve("a.png"));
 
         assertThatThrownBy(() -> ImageFile.read(file))
-                .hasMessageStartingWith("File " + file + " cannot be read: it is not a PNG, TIFF or JPEG.");
+                .hasMessageStartingWith("File " + file + " cannot be read: it is not a PNG, TIFF, JPEG, BMP or GIF.");
     }
 
     static int[] samples(RawImage image) {

@@ -3,13 +3,24 @@ package org.asyndgan.imaging.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import javax.imageio.IIOImage;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageWriter;
 import org.asyndgan.imaging.file.TiffBytes;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LabelReaderTest {
 
@@ -69,13 +80,119 @@ class LabelReaderTest {
     }
 
     @Test
-    void refusesALabelInColour() {
-        TestImages.rgb(image("a"), 2, new int[12]);
-        TestImages.rgb(label("a"), 2, 0, 0, 0, 1, 2, 3, 0, 0, 0, 0, 0, 0);
+    void numbersTheColoursOfRgbMasksInAscendingOrder() {
+        pair("a", rgb(0, 0xFA3253, 0x3DF53D, 0));
+        pair("b", rgb(0, 0, 0, 0xFFFFFF));
+        pairOfGrey("c", 255, 0, 0, 0);
+        pair("d", rgb(0, 0, 0, 0));
 
-        refused("Label " + label("a")
-                + " is in colour. Labels need one integer class per pixel: save it as greyscale or"
-                + " with a palette. (ADG-215)");
+        assertThat(reader().colours()).containsExactly("#3df53d", "#fa3253", "#ffffff");
+        assertThat(values(label("a"))).containsExactly(0, 2, 1, 0);
+        assertThat(values(label("b"))).containsExactly(0, 0, 0, 3);
+        assertThat(values(label("c"))).containsExactly(3, 0, 0, 0);
+        assertThat(values(label("d"))).containsExactly(0, 0, 0, 0);
+        assertThat(LabelReader.namesIn(root.resolve("mercy"))).isEmpty();
+    }
+
+    @Test
+    void takesValuesAndNamesFromALabelMapEvenIfTheSiteHasOnlyWhite() {
+        pair("a", rgb(0, 0xFFFFFF, 0, 0));
+        TestImages.text(
+                root.resolve("labelmap.txt"),
+                "# label:color_rgb:parts:actions",
+                "artery:250,50,83::",
+                "background:0,0,0::",
+                "vein:255,255,255::");
+
+        assertThat(values(label("a"))).containsExactly(0, 2, 0, 0);
+        assertThat(reader().colours()).isEmpty();
+        assertThat(LabelReader.namesIn(root.resolve("mercy")))
+                .isEqualTo(Map.of("background", 0, "artery", 1, "vein", 2));
+
+        pair("b", rgb(0, 0xFA3253, 0x010203, 0));
+        assertThatThrownBy(() -> values(label("b"))).hasMessageContainingAll("#010203", "ADG-215");
+    }
+
+    @Test
+    void refusesALabelMapWithAnInvalidOrRepeatedColour() {
+        for (String line : List.of("vein:256,0,0::", "vein:1,2,3::")) {
+            TestImages.text(root.resolve("labelmap.txt"), "artery:1,2,3::", line);
+
+            assertThatThrownBy(() -> LabelReader.namesIn(root)).hasMessageContainingAll("Line 2", "ADG-215");
+        }
+    }
+
+    @Test
+    void refusesAnAntiAliasedColourMask() {
+        pair("a", rgb(IntStream.range(0, 64).map(shade -> shade << 18).toArray()));
+
+        assertThatThrownBy(this::reader).hasMessageContainingAll("anti-aliasing", "ADG-215");
+    }
+
+    /** Files written by Pillow. The palettes are white, black, grey; and black, maroon, green. */
+    @ParameterizedTest
+    @CsvSource({
+        "bmp, 0 128 0 255, Qk1KAAAAAAAAAEIAAAAoAAAAAgAAAAIAAAABAAgAAAAAAAgAAADEDgAAxA4AAAMAAAADAAAA////AAAAAACAgIAAAQAAAAECAAA=",
+        "gif, 0 128 0 255, R0lGODdhAgACAIEAAP///wAAAICAgAAAACwAAAAAAgACAAAIBwADCAgAICAAOw==",
+        "bmp, 0 1 2 2, Qk1KAAAAAAAAAEIAAAAoAAAAAgAAAAIAAAABAAgAAAAAAAgAAADEDgAAxA4AAAMAAAADAAAAAAAAAAAAgAAAgAAAAgIAAAABAAA=",
+        "gif, 0 1 2 2, R0lGODdhAgACAIEAAAAAAIAAAACAAAAAACwAAAAAAgACAAAIBwABBBAgICAAOw=="
+    })
+    void readsBmpAndGifWithTheirPalettes(String type, String expected, String base64) throws IOException {
+        Path image = root.resolve("mercy/images/a.bmp");
+        TestImages.write(image, rgb(0x010203, 0, 0, 0));
+        Path label = Files.createDirectories(root.resolve("mercy/labels")).resolve("a." + type);
+        Files.write(label, Base64.getDecoder().decode(base64));
+
+        assertThat(values(label))
+                .containsExactly(Arrays.stream(expected.split(" "))
+                        .mapToInt(Integer::parseInt)
+                        .toArray());
+        assertThat(ImageFileTest.samples(ImageFile.read(image).shown()))
+                .containsExactly(1, 0, 0, 0, 2, 0, 0, 0, 3, 0, 0, 0);
+    }
+
+    @Test
+    void refusesAnAnimatedGifAndABmpOfPackedColours() throws IOException {
+        Path gif = root.resolve("a.gif");
+        ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
+        try (var out = ImageIO.createImageOutputStream(gif.toFile())) {
+            writer.setOutput(out);
+            writer.prepareWriteSequence(null);
+            for (int frame = 0; frame < 2; frame++) {
+                writer.writeToSequence(new IIOImage(TestImages.indexed(2, VOC, 0, 1, 0, frame), null, null), null);
+            }
+            writer.endWriteSequence();
+        }
+        TestImages.write(root.resolve("a.bmp"), new BufferedImage(2, 2, BufferedImage.TYPE_USHORT_565_RGB));
+
+        assertThatThrownBy(() -> ImageFile.read(gif)).hasMessageContainingAll("2 images", "ADG-206");
+        assertThatThrownBy(() -> ImageFile.read(root.resolve("a.bmp")))
+                .hasMessageContainingAll("16 bits per pixel", "ADG-206");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 1 1 0 255 255 0, true",
+        "false, 0 255 255 1 1 0, true",
+        "false, 1 1 0 255 255 0, false",
+        "false, 0 1 255 255 1 0, false",
+        "false, 0 255 255 128 128 0, false",
+        "true, 0 128 255 255 0 0, false"
+    })
+    void warnsOfVoidInPalettesAndThinRims(boolean hasPalette, String row, boolean warns) {
+        int[] samples =
+                Arrays.stream(row.split(" ")).mapToInt(Integer::parseInt).toArray();
+        pair(
+                "a",
+                hasPalette
+                        ? TestImages.indexed(6, Arrays.copyOf(VOC, 256), samples)
+                        : TestImages.filled(BufferedImage.TYPE_BYTE_GRAY, 6, 1, samples));
+
+        assertThat(summary(LabelMapping.NONE).warnings())
+                .filteredOn(warning -> warning.spoilsScores() && warning.text().contains("--label-map 255=0"))
+                .hasSize(warns ? 1 : 0);
+        assertThat(summary(LabelMapping.parse(List.of("255=0"))).warnings())
+                .noneMatch(warning -> warning.text().contains("--label-map 255=0"));
     }
 
     @Test
@@ -184,7 +301,7 @@ class LabelReaderTest {
                                 + " a range, and the prefix SITE: for a single site");
     }
 
-    private void pair(String name, java.awt.image.BufferedImage label) {
+    private void pair(String name, BufferedImage label) {
         TestImages.grey(image(name), label.getWidth(), new int[label.getWidth() * label.getHeight()]);
         TestImages.write(label(name), label);
     }
@@ -210,5 +327,19 @@ class LabelReaderTest {
         assertThatThrownBy(() -> summary(LabelMapping.NONE))
                 .isInstanceOf(DatasetException.class)
                 .hasMessage(message);
+    }
+
+    private static BufferedImage rgb(int... colours) {
+        BufferedImage image = new BufferedImage(2, colours.length / 2, BufferedImage.TYPE_INT_RGB);
+        image.setRGB(0, 0, 2, colours.length / 2, colours, 0, 2);
+        return image;
+    }
+
+    private LabelReader reader() {
+        return LabelReader.of(SiteFolder.open(root.resolve("mercy")));
+    }
+
+    private int[] values(Path label) {
+        return ImageFileTest.samples(reader().numbers(ImageFile.read(label), label));
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class NnUnetTest {
 
         assertThat(site.name()).isEqualTo("mercy");
         assertThat(site.cases()).extracting(CaseFiles::name).containsExactly("c_0", "c_1", "c_2", "c_3", "c_4");
-        assertThat(site.cases(Split.TEST)).extracting(CaseFiles::name).containsExactly("c_4");
+        assertThat(site.cases(Split.TEST)).extracting(CaseFiles::name).containsExactly("c_0", "c_1", "c_2");
         assertThat(site.cases().get(1).image()).isEqualTo(mercy.resolve("imagesTr/c_1_0000.png"));
         assertThat(site.cases().get(1).label()).isEqualTo(mercy.resolve("labelsTr/c_1.png"));
         assertThat(site.classNames()).isEqualTo(Map.of(0, "background", 1, "edema", 2, "core"));
@@ -53,7 +54,8 @@ class NnUnetTest {
 
         SiteFolder site = SiteFolder.open(mercy);
 
-        assertThat(site.cases(Split.TEST)).hasSize(1);
+        assertThat(site.cases()).hasSize(5);
+        assertThat(site.cases(Split.TEST)).isNotEmpty();
         assertThat(site.skipped().description()).isEqualTo("1 outside images and labels");
     }
 
@@ -79,21 +81,18 @@ class NnUnetTest {
                 .containsExactly(Split.TEST, Split.TRAIN);
     }
 
+    @Test
+    void groupsTheChannelFilesOfACase() throws IOException {
+        Path mercy = dataset("Dataset001_Mercy", "Tr", 1, "\"background\": 0, \"cell\": 1");
+        TestImages.grey(mercy.resolve("imagesTr/c_0_0001.png"), 8, new int[64]);
+
+        assertThat(SiteFolder.open(mercy).cases())
+                .singleElement()
+                .satisfies(files -> assertThat(files.scan().files()).containsOnlyKeys(0, 1));
+    }
+
     @Nested
     class Refuses {
-
-        @Test
-        void severalChannelsACase() throws IOException {
-            Path mercy = dataset("Dataset001_Mercy", "Tr", 1, "\"background\": 0, \"cell\": 1");
-            TestImages.grey(mercy.resolve("imagesTr/c_0_0001.png"), 2, 1, 2, 3, 4);
-
-            assertThatThrownBy(() -> SiteFolder.open(mercy))
-                    .isInstanceOf(DatasetException.class)
-                    .hasMessage(
-                            "Image " + mercy.resolve("imagesTr/c_0_0001.png") + " is an additional channel of case c_0,"
-                                    + " but only one file per case is supported, grey or RGB. Keep the channel that"
-                                    + " matters most, as c_0_0000. (ADG-222)");
-        }
 
         @Test
         void twoDataSetsThatWouldBeOneSite() throws IOException {
@@ -115,8 +114,9 @@ class NnUnetTest {
             dataset("Dataset002_North", "Tr", 2, "\"background\": 0, \"Core\": 1, \"edema\": 2");
 
             assertThat(seriousWarnings())
-                    .contains("Sites mercy and north give the class Core the values 2 and 1. Remap one of them with"
-                            + " --label-map, such as north:1=2.");
+                    .singleElement()
+                    .asString()
+                    .contains("mercy and north", "1 edema, 2 core", "1 Core, 2 edema", "--label-map");
             assertThat(seriousWarnings("north:1=2", "north:2=1")).isEmpty();
         }
 
@@ -132,8 +132,19 @@ class NnUnetTest {
                             + " class. Map them to the background with --label-map 1=0, or to another class.");
         }
 
+        @Test
+        void aValueThatHasAnotherClassAtAnotherSite() throws IOException {
+            dataset("Dataset001_Mercy", "Tr", 2, "\"background\": 0, \"edema\": 1, \"core\": 2");
+            dataset("Dataset002_North", "Tr", 2, "\"clear\": 0, \"edema\": 1, \"cyst\": 2");
+
+            assertThat(seriousWarnings()).singleElement().asString().contains("2 core", "2 cyst");
+            assertThat(seriousWarnings("north:2=3")).isEmpty();
+            assertThat(seriousWarnings("2=1")).isEmpty();
+        }
+
         private List<String> seriousWarnings(String... rules) {
-            return Inspection.of(root, LabelMapping.parse(List.of(rules))).seriousWarnings().stream()
+            DatasetFolder folder = DatasetFolder.open(root).with(LabelMapping.parse(List.of(rules)));
+            return Inspection.of(folder, DatasetSummary.of(folder)).seriousWarnings().stream()
                     .map(Warning::text)
                     .toList();
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.Test;
 
 /** Reads the images that ship with the repository. */
@@ -21,7 +22,9 @@ public class SamplesTest {
                 .containsExactly("cytology", "fluorescence-a", "fluorescence-b", "tissue");
         assertThat(summary.sites()).extracting(DatasetSummary.Site::train).containsExactly(39, 40, 28, 40);
         assertThat(summary.sites()).extracting(DatasetSummary.Site::test).containsExactly(9, 10, 10, 10);
-        assertThat(summary.sites()).extracting(DatasetSummary.Site::channels).containsExactly(1, 1, 1, 3);
+        assertThat(summary.sites())
+                .extracting(site -> site.images().channels().size())
+                .containsExactly(1, 1, 1, 3);
         assertThat(summary.classes().values()).isEqualTo(List.of(0, 255));
     }
 
@@ -31,17 +34,10 @@ public class SamplesTest {
         SiteDataset site = SiteDataset.load(
                 folder,
                 new ClassTable(List.of(0, 255)),
-                new DatasetSettings(
-                        64,
-                        Fit.CROP,
-                        128,
-                        DatasetSettings.AUTO_CHANNELS,
-                        IntensityScaling.PERCENTILE,
-                        Augmentation.DIHEDRAL));
+                new DatasetSettings(64, Fit.CROP, 128, List.of(Modality.parse("grey")), 0, Plane.NONE, false));
 
         assertThat(site.trainSize()).isEqualTo(28);
-        assertThat(site.testSize()).isEqualTo(10);
-        // 128 x 128 pixels take 2 x 2 windows each.
+        // The 10 test images of 128 x 128 pixels take 2 x 2 windows each.
         assertThat(site.testSamples()).hasSize(40);
         assertThat(site.sample(0, 1).image().shape()).containsExactly(1, 64, 64);
     }

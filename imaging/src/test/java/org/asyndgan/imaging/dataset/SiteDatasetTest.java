@@ -10,11 +10,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -23,24 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 class SiteDatasetTest {
 
     static final ClassTable TABLE = new ClassTable(List.of(0, 255));
-    static final DatasetSettings PLAIN =
-            new DatasetSettings(8, Fit.CROP, 0, 1, IntensityScaling.NONE, Augmentation.NONE);
+    static final DatasetSettings PLAIN = settings(8, Fit.CROP, "grey:none");
 
     @TempDir
     Path root;
-
-    /** 3 · 30,000 · 30,000 is 2.7 thousand million, above the 2,147,483,647 that an array holds. */
-    @Test
-    void refusesAnImageOfMoreSamplesThanCanBeHeld() {
-        CaseFiles file = new CaseFiles("0", root.resolve("0.png"), root.resolve("0.png"), Split.TRAIN, Map.of());
-
-        assertThat(WorkingCase.samples(file, 1, 30_000, 30_000)).isEqualTo(900_000_000);
-        assertThatThrownBy(() -> WorkingCase.samples(file, 3, 30_000, 30_000))
-                .isInstanceOf(DatasetException.class)
-                .hasMessage(
-                        "Image " + root.resolve("0.png") + " is 30000 x 30000 pixels, which in 3 channels exceeds the"
-                                + " maximum array size. Split it into smaller images, or use --image-fit resize. (ADG-206)");
-    }
 
     @Nested
     class OfEightByTwelvePixels {
@@ -56,6 +42,14 @@ class SiteDatasetTest {
                 TestImages.grey(root.resolve("images/" + i + ".png"), 12, image);
                 TestImages.grey(root.resolve("labels/" + i + ".png"), 12, label);
             }
+            TestImages.text(
+                    root.resolve("manifest.csv"),
+                    "file,split",
+                    "0.png,train",
+                    "1.png,train",
+                    "2.png,train",
+                    "3.png,train",
+                    "4.png,test");
         }
 
         @Test
@@ -88,7 +82,7 @@ class SiteDatasetTest {
             SiteDataset site = load(PLAIN);
 
             assertThat(site.trainSize()).isEqualTo(2);
-            assertThat(site.testSize()).isEqualTo(1);
+            assertThat(site.testSamples()).hasSize(2);
             // Two windows of 8 x 8 cover an image of 8 x 12.
             assertThat(site.validationSamples()).hasSize(4);
             assertThat(SiteDataset.pooled("both", List.of(site, site)).validationSamples())
@@ -97,7 +91,7 @@ class SiteDatasetTest {
 
         @Test
         void givesTheMaskOfAPairAlone() {
-            SiteDataset site = load(PLAIN.with(Augmentation.DIHEDRAL));
+            SiteDataset site = load(PLAIN);
 
             for (long seed = 0; seed < 20; seed++) {
                 assertThat(site.mask(1, seed)).isEqualTo(site.sample(1, seed).labels());
@@ -105,15 +99,15 @@ class SiteDatasetTest {
         }
 
         @Test
-        void drawsEveryWindowAndEverySymmetry() {
-            SiteDataset site = load(PLAIN.with(Augmentation.DIHEDRAL));
+        void samplesEveryCrop() {
+            SiteDataset site = load(PLAIN);
             Set<FloatTensor> seen = new HashSet<>();
             for (long seed = 0; seed < 500; seed++) {
                 seen.add(site.sample(0, seed).image());
             }
 
-            // 5 crops along the longer side; all rows are equal, so only 4 of the 8 symmetries differ.
-            assertThat(seen).hasSize(20);
+            // 5 crops along the longer side.
+            assertThat(seen).hasSize(5);
         }
 
         @Test
@@ -125,23 +119,17 @@ class SiteDatasetTest {
         }
 
         @Test
-        void scalesTheShorterSideAndTestsOnTheMiddleWithResize() {
-            TestImages.grey(root.resolve("images/9.png"), 24, new int[24 * 16]);
-            TestImages.grey(root.resolve("labels/9.png"), 24, new int[24 * 16]);
-            DatasetSettings resized =
-                    new DatasetSettings(8, Fit.RESIZE, 0, 1, IntensityScaling.NONE, Augmentation.NONE);
+        void scalesTheShorterSideWithResize() {
+            TestImages.grey(root.resolve("images/4.png"), 32, new int[32 * 16]);
+            TestImages.grey(root.resolve("labels/4.png"), 32, new int[32 * 16]);
 
-            SiteDataset site = load(resized);
-
-            // The test case is 4.png, which already has the right height: columns 2 to 9.
-            assertThat(site.testSamples()).hasSize(1);
-            assertThat(firstSample(site.testSamples().get(0))).isEqualTo(40);
-            assertThat(site.sample(4, 0).image().shape()).containsExactly(1, 8, 8);
+            // 16 x 32 pixels become 8 x 16, which two tiles cover.
+            assertThat(load(settings(8, Fit.RESIZE, "grey")).testSamples()).hasSize(2);
         }
 
         @Test
         void repeatsGreyInThreeChannelsWhereTheRunIsInColour() {
-            SiteDataset site = load(PLAIN.withChannels(3));
+            SiteDataset site = load(settings(8, Fit.CROP, "R:none", "G:none", "B:none"));
 
             FloatTensor image = site.sample(0, 0).image();
             assertThat(image.shape()).containsExactly(3, 8, 8);
@@ -150,15 +138,7 @@ class SiteDatasetTest {
 
         @Test
         void printsCountsOnly() {
-            assertThat(load(PLAIN)).hasToString("site " + root.getFileName() + ": 4 training and 1 test cases");
-        }
-
-        @Test
-        void decidesTheChannelsFromItsImages() {
-            assertThat(load(PLAIN.withChannels(DatasetSettings.AUTO_CHANNELS))
-                            .settings()
-                            .channels())
-                    .isEqualTo(1);
+            assertThat(load(PLAIN)).hasToString("site " + root.getFileName() + ": 4 training and 1 test images");
         }
     }
 
@@ -207,29 +187,13 @@ class SiteDatasetTest {
         }
 
         @Test
-        void anImageSmallerThanTheWindow() {
-            TestImages.site(root, 1);
-            DatasetSettings wide = new DatasetSettings(16, Fit.CROP, 0, 1, IntensityScaling.NONE, Augmentation.NONE);
-
-            refused(
-                    () -> load(wide),
-                    "Image " + root.resolve("images/00.png")
-                            + " is 8 x 8 pixels, too small for a crop of 16 x 16. Lower"
-                            + " --image-size, or use --image-fit resize. (ADG-209)");
-        }
-
-        @Test
         void colourWhereTheRunIsGrey() {
             int[] colour = new int[192];
             colour[0] = 9;
             TestImages.rgb(root.resolve("images/a.png"), 8, colour);
             TestImages.grey(root.resolve("labels/a.png"), 8, new int[64]);
 
-            refused(
-                    () -> load(PLAIN),
-                    "Image " + root.resolve("images/a.png")
-                            + " is in colour, but the run's images have 1 channel. Start the run with --image-channels 3"
-                            + ", or convert the image to grey. (ADG-210)");
+            assertThatThrownBy(() -> load(PLAIN)).hasMessageContainingAll("a.png", "--image-channels R,G,B", "ADG-210");
         }
 
         @Test
@@ -240,7 +204,7 @@ class SiteDatasetTest {
             refused(
                     () -> load(PLAIN),
                     "File " + root.resolve("images/00.png")
-                            + " cannot be read: it is not a PNG, TIFF or JPEG. Save it again"
+                            + " cannot be read: it is not a PNG, TIFF, JPEG, BMP or GIF. Save it again"
                             + " as PNG, TIFF or JPEG with 8 or 16 bits per sample. (ADG-206)");
         }
 
@@ -262,8 +226,7 @@ class SiteDatasetTest {
         TestImages.grey(root.resolve("images/a.png"), 32, new int[1024]);
         TestImages.grey(root.resolve("labels/a.png"), 32, label);
 
-        LabelMap mask = load(new DatasetSettings(8, Fit.RESIZE, 0, 1, IntensityScaling.NONE, Augmentation.NONE))
-                .mask(0, 0);
+        LabelMap mask = load(settings(8, Fit.RESIZE, "grey:none")).mask(0, 0);
 
         assertThat(mask.histogram()).containsExactly(63, 1);
         assertThat(mask.at(5 * 8 + 5)).isEqualTo(1);
@@ -282,11 +245,29 @@ class SiteDatasetTest {
         // label.
         assertThat(CaseMemory.of(folder, PLAIN).loading()).isEqualTo(3 * 64 * 3 + 2 * 64 + 8 * 64);
         // At 16 pixels per side the stored cases are four times as large.
-        DatasetSettings scaled = new DatasetSettings(16, Fit.RESIZE, 0, 1, IntensityScaling.NONE, Augmentation.NONE);
+        DatasetSettings scaled = settings(16, Fit.RESIZE, "grey:none");
         assertThat(CaseMemory.of(folder, scaled).loading()).isEqualTo(3 * 256 * 3 + 2 * 64 + 8 * 64);
     }
 
     private SiteDataset load(DatasetSettings settings) {
         return SiteDataset.load(SiteFolder.open(root), TABLE, settings);
+    }
+
+    @Test
+    void padsAnImageSmallerThanTheCrop() {
+        TestImages.site(root, 1);
+
+        TrainingSample sample = load(settings(16, Fit.CROP, "grey:none")).sample(0, 0);
+
+        // The mark at row 1, column 1 moves by the margin of 4 pixels.
+        assertThat(sample.labels().histogram()).containsExactly(255, 1);
+        assertThat(sample.labels().at(5 * 16 + 5)).isEqualTo(1);
+        assertThat(sample.image().at(5 * 16 + 5)).isPositive();
+        assertThat(sample.image().at(0)).isEqualTo(-1);
+    }
+
+    static DatasetSettings settings(int size, Fit fit, String... channels) {
+        return new DatasetSettings(
+                size, fit, 0, Arrays.stream(channels).map(Modality::parse).toList(), 0, Plane.NONE, false);
     }
 }

@@ -35,11 +35,6 @@ class CropTest {
     }
 
     @Test
-    void takesTheUpperLeftOfTwoMiddles() {
-        assertThat(Crop.centre(7, 4, 4)).isEqualTo(new Crop(1, 0, 4));
-    }
-
-    @Test
     void coversAnImageWithTheFewestWindows() {
         // 10 rows take 3 windows of 4, starting at 0, 3, 6; 4 columns take one.
         assertThat(Crop.grid(10, 4, 4)).containsExactly(new Crop(0, 0, 4), new Crop(3, 0, 4), new Crop(6, 0, 4));
@@ -47,7 +42,7 @@ class CropTest {
 
     @Test
     void refusesAnImageThatIsTooSmall() {
-        assertThatThrownBy(() -> Crop.centre(3, 9, 4))
+        assertThatThrownBy(() -> Crop.grid(3, 9, 4))
                 .hasMessage("An image of 3 x 9 pixels is too small for a crop of" + " side 4");
     }
 }

@@ -11,12 +11,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ResizeTest {
 
-    @Test
-    void keepsTheAspect() {
-        // 520 x 696 to 64: 696 · 64 / 520 = 85.66.
-        assertThat(Resize.shorterSide(520, 696, 64)).isEqualTo(new Resize(64, 86));
-    }
-
     @Nested
     class Images {
 
@@ -50,20 +44,18 @@ class ResizeTest {
         @ParameterizedTest
         @CsvSource({"4, 3", "7, 9", "16, 20", "5, 17", "10, 13"})
         void areTheSameWhetherScaledWholeOrRowByRow(int height, int width) {
-            RawImage.Builder file = RawImage.builder(1, 10, 13, 8);
+
             float[] whole = new float[130];
             IntensityWindow window = new IntensityWindow(20, 200);
             for (int p = 0; p < 130; p++) {
-                file.set(0, p / 13, p % 13, p * 37 % 256);
+
                 whole[p] = window.of(p * 37 % 256);
             }
             FloatTensor once = new Resize(height, width).of(FloatTensor.adopt(whole, 1, 10, 13));
 
-            FloatTensor rowByRow = new Resize(height, width).of(file.build(), window, 3);
+            FloatTensor rowByRow = new Resize(height, width).of(10, 13, p -> window.of(p * 37 % 256));
 
-            for (int p = 0; p < rowByRow.size(); p++) {
-                assertThat(rowByRow.at(p)).isEqualTo(once.at(p % once.size()));
-            }
+            assertThat(rowByRow).isEqualTo(once);
         }
 
         @Test

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.TestImages;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,8 +78,8 @@ class DatasetSummaryTest {
         TestImages.grey(root.resolve("st-mary/images/b.png"), 16, new int[16 * 20]);
         TestImages.grey(root.resolve("st-mary/labels/b.png"), 16, new int[16 * 20]);
 
-        assertThat(summary().minShorterSide()).isEqualTo(4);
-        assertThat(summary().medianShorterSide()).isEqualTo(8);
+        assertThat(summary().images().shorterSide(0)).isEqualTo(4);
+        assertThat(summary().images().shorterSide(0.5)).isEqualTo(8);
     }
 
     @Test
@@ -89,7 +90,7 @@ class DatasetSummaryTest {
         TestImages.rgb(root.resolve("mercy/images/99.png"), 8, colour);
         TestImages.grey(root.resolve("mercy/labels/99.png"), 8, new int[64]);
 
-        assertThat(summary().channels()).isEqualTo(3);
+        assertThat(Modality.names(summary().images().channels())).isEqualTo(Modality.RGB);
     }
 
     @Test

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.SamplesTest;
 import org.asyndgan.imaging.dataset.TestImages;
@@ -25,25 +27,21 @@ class InspectionTest {
 
     @Test
     void saysWhatTheSamplesAre() {
-        Inspection inspection = Inspection.of(SamplesTest.SAMPLES, LabelMapping.NONE);
+        Inspection inspection = inspect(SamplesTest.SAMPLES, LabelMapping.NONE);
 
-        assertThat(inspection.isUsable()).isTrue();
         assertThat(inspection.lines().get(0))
-                .isEqualTo(
-                        SamplesTest.SAMPLES + ": 4 sites, 147 training and 39 test cases, colour, label values 0, 255");
+                .isEqualTo(SamplesTest.SAMPLES
+                        + ": 4 sites, 147 training and 39 test cases, channels R, G, B, label values 0, 255");
         assertThat(inspection.lines().get(1))
                 .isEqualTo(
                         "  cytology: 39 train, 9 test; 128 x 128 px; 8 bits, 30 to 254; labels [0, 255], 5.3 % of the"
                                 + " pixels above 0");
-        assertThat(inspection.all())
-                .last()
-                .isEqualTo(
-                        "These sites are greyscale while others are in colour: cytology, fluorescence-a, fluorescence-b.");
+        assertThat(inspection.all()).last().isEqualTo("Site fluorescence-b has only the channels [grey] of [R, G, B].");
     }
 
     @Test
     void findsNothingWrongWithOneSiteOfThem() {
-        assertThat(Inspection.of(SamplesTest.SAMPLES.resolve("tissue"), LabelMapping.NONE)
+        assertThat(inspect(SamplesTest.SAMPLES.resolve("tissue"), LabelMapping.NONE)
                         .all())
                 .last()
                 .isEqualTo("No problems found.");
@@ -56,21 +54,16 @@ class InspectionTest {
                 root.resolve("manifest.csv"),
                 "file,site,patient,split\n00.png,mercy,p1,train\n01.png,mercy,p1,test\n02.png,mercy,p2,train\n");
 
-        assertThat(Inspection.of(root, LabelMapping.NONE).all())
+        assertThat(inspect(root, LabelMapping.NONE).all())
                 .contains(
                         "Site mercy: 1 patients are both in and outside the test set; this leakage inflates test scores.",
-                        "Site mercy has 2 training cases, which is few for a discriminator; use --image-fit crop with"
+                        "Site mercy has 2 training images, which is few for a discriminator; use --image-fit crop with"
                                 + " --image-views above 1.");
     }
 
     @Test
     void saysWhyAFolderCannotBeUsed() {
-        Inspection inspection = Inspection.of(root, LabelMapping.NONE);
-
-        assertThat(inspection.isUsable()).isFalse();
-        assertThat(inspection.all())
-                .containsExactly("Folder " + root + " contains no site. A site is a folder with the subfolders images"
-                        + " and labels. (ADG-202)");
+        assertThatThrownBy(this::inspection).hasMessageContainingAll(root + " contains no site", "ADG-202");
     }
 
     @Nested
@@ -101,9 +94,9 @@ class InspectionTest {
 
         @Test
         void ofOneImageInTrainingAndTest() {
-            // Five cases: the fifth is the test case.
+            // The hash of the names makes 03 the only test case.
             TestImages.site(root.resolve("mercy"), 4);
-            TestImages.grey(root.resolve("mercy/images/04.png"), 8, image(2));
+            TestImages.grey(root.resolve("mercy/images/04.png"), 8, image(3));
             TestImages.grey(root.resolve("mercy/labels/04.png"), 8, marked(255));
 
             assertThat(serious())
@@ -226,7 +219,7 @@ class InspectionTest {
             assertThat(serious())
                     .containsExactly("Site mercy: label values cluster near 0 and 255, which suggests JPEG artefacts."
                             + " Export the labels again as PNG, or map them with --label-map 1-127=0,128-255=255.");
-            assertThat(Inspection.of(root, LabelMapping.parse(List.of("1-127=0", "128-255=255")))
+            assertThat(inspect(root, LabelMapping.parse(List.of("1-127=0", "128-255=255")))
                             .seriousWarnings())
                     .isEmpty();
         }
@@ -287,7 +280,7 @@ class InspectionTest {
         }
 
         assertThat(inspection().all())
-                .contains("Site mercy: if the files starting with P1 belong to one patient, that patient is both in and"
+                .contains("Site mercy: if the files starting with P0 belong to one patient, that patient is both in and"
                         + " outside the test set, and so are 1 more; a patient column in manifest.csv keeps"
                         + " patients together.");
     }
@@ -310,7 +303,7 @@ class InspectionTest {
         Path images = root.resolve("mercy/images");
         Files.createFile(images.resolve(".DS_Store"));
         Files.createFile(images.resolve("Thumbs.db"));
-        Files.createFile(images.resolve("scan.bmp"));
+        Files.createFile(images.resolve("scan.npy"));
         Files.createDirectory(images.resolve("p1"));
         Files.createSymbolicLink(images.resolve("02.png"), Path.of("../.git/annex/objects/gone"));
         Files.createFile(root.resolve("mercy/notes.txt"));
@@ -319,12 +312,12 @@ class InspectionTest {
         assertThat(inspection().all())
                 .contains(
                         "    skipped: 2 hidden, 1 broken links, 1 folders inside images and labels, 1 of other"
-                                + " types (.bmp 1), 1 outside images and labels",
+                                + " types (.npy 1), 1 outside images and labels",
                         "  Folders that are not sites: results",
                         "Site mercy: 1 images and labels are broken links and are skipped; fetch their content first,"
                                 + " for example with git annex get or dvc pull.",
-                        "Site mercy: 1 files have unsupported types (.bmp 1) and are skipped; convert images"
-                                + " to PNG or TIFF.",
+                        "Site mercy: 1 files have unsupported types (.npy 1) and are skipped; convert images"
+                                + " to PNG, TIFF or NIfTI.",
                         "Site mercy: 1 folders inside images and labels are not searched; move their files up and"
                                 + " give them unique names.");
     }
@@ -354,8 +347,33 @@ class InspectionTest {
                 .doesNotThrowAnyException();
     }
 
+    @Test
+    void printsTheColoursOfRgbMasksAndWarnsIfSitesNumberThemDifferently() {
+        colouredSite("mercy", 10, 0x00FF00, 0xFF0000);
+        colouredSite("north", 20, 0x00FF00, 0x00FF00);
+        assertThat(inspection().remarks()).contains("mercy: label colours: 1 #00ff00, 2 #ff0000");
+        assertThat(inspection().seriousWarnings()).isEmpty();
+
+        colouredSite("north", 20, 0xFF0000, 0xFF0000);
+        assertThat(inspection().seriousWarnings())
+                .extracting(Warning::text)
+                .singleElement()
+                .asString()
+                .contains("mercy and north", "2 #ff0000", "1 #ff0000", "labelmap.txt");
+        assertThat(inspect(root, LabelMapping.parse(List.of("north:1=2"))).seriousWarnings())
+                .isEmpty();
+    }
+
+    private void colouredSite(String name, int grey, int first, int second) {
+        BufferedImage mask = new BufferedImage(8, 8, BufferedImage.TYPE_INT_RGB);
+        mask.setRGB(1, 1, first);
+        mask.setRGB(5, 5, second);
+        TestImages.grey(root.resolve(name + "/images/00.png"), 8, image(grey));
+        TestImages.write(root.resolve(name + "/labels/00.png"), mask);
+    }
+
     private Inspection inspection() {
-        return Inspection.of(root, LabelMapping.NONE);
+        return inspect(root, LabelMapping.NONE);
     }
 
     private void manifest(String... lines) throws IOException {
@@ -379,5 +397,10 @@ class InspectionTest {
         int[] label = new int[64];
         label[9] = value;
         return label;
+    }
+
+    private static Inspection inspect(Path data, LabelMapping mapping) {
+        DatasetFolder folder = DatasetFolder.open(data).with(mapping);
+        return Inspection.of(folder, DatasetSummary.of(folder));
     }
 }

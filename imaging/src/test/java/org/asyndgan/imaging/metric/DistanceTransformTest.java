@@ -18,7 +18,7 @@ class DistanceTransformTest {
                 marked[random.nextInt(marked.length)] = true;
             }
 
-            assertThat(DistanceTransform.squared(marked, height, width))
+            assertThat(DistanceTransform.squared(marked, height, width, 1, 1))
                     .as("seed %d", seed)
                     .isEqualTo(byTryingEveryPixel(marked, width));
         }

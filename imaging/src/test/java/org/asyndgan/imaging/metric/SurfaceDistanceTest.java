@@ -7,11 +7,13 @@ import org.junit.jupiter.api.Test;
 
 class SurfaceDistanceTest {
 
+    private static final double[] UNIT = {1, 1, 1};
+
     @Test
     void isZeroForEqualMasks() {
         boolean[] mask = Masks.mask(".11.", ".11.", "....");
 
-        assertThat(SurfaceDistance.hausdorff95(mask, mask, 3, 4)).isZero();
+        assertThat(SurfaceDistance.hausdorff95(mask, mask, 3, 4, UNIT)).isZero();
     }
 
     @Test
@@ -20,7 +22,7 @@ class SurfaceDistanceTest {
         boolean[] first = Masks.mask("1....", ".....", ".....", ".....", ".....");
         boolean[] second = Masks.mask(".....", ".....", ".....", ".....", "...1.");
 
-        assertThat(SurfaceDistance.hausdorff95(first, second, 5, 5)).isEqualTo(5);
+        assertThat(SurfaceDistance.hausdorff95(first, second, 5, 5, UNIT)).isEqualTo(5);
     }
 
     @Test
@@ -30,8 +32,8 @@ class SurfaceDistanceTest {
         boolean[] pair = Masks.mask("1.........1");
         boolean[] single = Masks.mask("1..........");
 
-        assertThat(SurfaceDistance.hausdorff95(pair, single, 1, 11)).isCloseTo(9.5, within(1e-12));
-        assertThat(SurfaceDistance.hausdorff95(single, pair, 1, 11)).isCloseTo(9.5, within(1e-12));
+        assertThat(SurfaceDistance.hausdorff95(pair, single, 1, 11, UNIT)).isCloseTo(9.5, within(1e-12));
+        assertThat(SurfaceDistance.hausdorff95(single, pair, 1, 11, UNIT)).isCloseTo(9.5, within(1e-12));
     }
 
     @Test
@@ -42,14 +44,14 @@ class SurfaceDistanceTest {
         boolean[] full = Masks.mask("11111", "11111", "11111", "11111", "11111");
         boolean[] holed = Masks.mask("11111", "11111", "11.11", "11111", "11111");
 
-        assertThat(SurfaceDistance.hausdorff95(full, holed, 5, 5)).isEqualTo(1);
+        assertThat(SurfaceDistance.hausdorff95(full, holed, 5, 5, UNIT)).isEqualTo(1);
     }
 
     @Test
     void isNoneWhereThereIsNothingAndNothingWasFound() {
         boolean[] none = new boolean[12];
 
-        assertThat(SurfaceDistance.hausdorff95(none, none, 3, 4)).isNaN();
+        assertThat(SurfaceDistance.hausdorff95(none, none, 3, 4, UNIT)).isNaN();
     }
 
     @Test
@@ -57,7 +59,21 @@ class SurfaceDistanceTest {
         boolean[] none = new boolean[12];
 
         // sqrt(3² + 4²)
-        assertThat(SurfaceDistance.hausdorff95(Masks.mask("....", ".1..", "...."), none, 3, 4))
+        assertThat(SurfaceDistance.hausdorff95(Masks.mask("....", ".1..", "...."), none, 3, 4, UNIT))
                 .isEqualTo(5);
+    }
+
+    @Test
+    void countsTheFacesOfAVolumeAsBoundaryButNotItsCentre() {
+        boolean[] cube = Masks.mask("111", "111", "111", "111", "111", "111", "111", "111", "111");
+        boolean[] centre = Masks.mask("...", "...", "...", "...", ".1.", "...", "...", "...", "...");
+
+        // The 8 corners of the 26 boundary voxels are farthest: √(6² + 3² + 2²) = 7.
+        assertThat(SurfaceDistance.hausdorff95(cube, centre, 3, 3, new double[] {6, 3, 2}))
+                .isCloseTo(7, within(1e-9));
+        // Only the centre voxel differs, and it is not on the boundary.
+        boolean[] hollow = cube.clone();
+        hollow[13] = false;
+        assertThat(SurfaceDistance.hausdorff95(cube, hollow, 3, 3, UNIT)).isZero();
     }
 }

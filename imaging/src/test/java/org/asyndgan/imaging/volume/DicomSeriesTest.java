@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.asyndgan.base.CodedException;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -24,12 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DicomSeriesTest {
 
     private static final int WIDTH = 3;
-    private static final ImportSettings SETTINGS =
-            new ImportSettings("ours", 1, false, true, "t2", Optional.empty(), false, false);
-    private static final ImportSettings BY_INDEX =
-            new ImportSettings("ours", 1, false, true, "t2", Optional.empty(), true, false);
-
-    private final ImportNotes findings = new ImportNotes();
 
     @TempDir
     private Path folder;
@@ -46,9 +41,8 @@ class DicomSeriesTest {
             label(2, 2).write(labels("y"));
             label(3, 3).write(labels("x"));
 
-            Scan scan = read();
+            ReadCase scan = read();
 
-            assertThat(scan.patient()).isEqualTo("p1");
             assertThat(List.of(scan.slices(), scan.height(), scan.width())).containsExactly(3, 2, 3);
             assertThat(scan.images()[0]).containsExactly(10, 11, 12, 13, 14, 15);
             assertThat(scan.images()[2][0]).isEqualTo(30);
@@ -63,20 +57,20 @@ class DicomSeriesTest {
             label(1, 1).position(-100, -90, 5).write(labels("a"));
             label(2, 2).position(-100, -90, 7).write(labels("b"));
 
-            Scan scan = read();
+            ReadCase scan = read();
 
             assertThat(scan.images()[0][0]).isEqualTo(20);
             assertThat(scan.labels()[0][0]).isEqualTo(1);
         }
 
         @Test
-        void slicesByTheirNumberIfTheyDoNotSayWhereTheyLieAndOneAsksForIt() throws IOException {
+        void slicesByTheirNumberIfTheyDoNotSayWhereTheyLie() throws IOException {
             image(10, 100).without(0x00200032).write(images("a"));
             image(9, 90).without(0x00200032).write(images("b"));
             label(9, 1).without(0x00200032).write(labels("a"));
             label(10, 2).without(0x00200032).write(labels("b"));
 
-            Scan scan = read(BY_INDEX);
+            ReadCase scan = read();
 
             assertThat(scan.images()[0][0]).isEqualTo(90);
             assertThat(scan.labels()[0][0]).isEqualTo(1);
@@ -124,7 +118,7 @@ class DicomSeriesTest {
             label(1, 1).write(labels("a"));
             label(2, 2).write(labels("b"));
 
-            Scan scan = read();
+            ReadCase scan = read();
 
             assertThat(scan.images()[0]).containsExactly(10, 11, 12, 13, 14, 15);
         }
@@ -139,10 +133,6 @@ class DicomSeriesTest {
             Files.writeString(images("notes.txt"), "Nothing of DICOM");
 
             assertThat(read().slices()).isEqualTo(1);
-            assertThat(findings.unused().toString())
-                    .isEqualTo(
-                            "1 hidden file (images/p1/.hidden), 1 unsupported file (images/p1/notes.txt), 1 unsearched"
-                                    + " folder (images/p1/further), 1 DICOM file without pixels (images/p1/DICOMDIR)");
         }
 
         @Test
@@ -184,7 +174,7 @@ class DicomSeriesTest {
                     .write(images("a"));
             label(1, 1).whole(0x00280120, 0).write(labels("a"));
 
-            Scan scan = read();
+            ReadCase scan = read();
 
             assertThat(scan.images()[0]).containsExactly(Float.NaN, Float.NaN, -1989, 0, 1, 2);
             // A padding value that the labels inherited from their image still counts as a class
@@ -197,7 +187,6 @@ class DicomSeriesTest {
             label(1, 1).write(labels("a"));
 
             assertThat(read().images()[0]).containsExactly(Float.NaN, -1000, Float.NaN, 0, 1, 2);
-            assertThat(findings.facts()).contains("p1: treated as padding: -2000");
         }
 
         @Test
@@ -225,7 +214,7 @@ class DicomSeriesTest {
             image(1, 10).compressed("1.2.840.10008.1.2.5", frame.array()).write(images("a"));
             label(1, 1).write(labels("a"));
 
-            Scan scan = read();
+            ReadCase scan = read();
 
             assertThat(scan.images()[0]).containsExactly(1, 2, 3, 4, -2, -1);
         }
@@ -255,7 +244,7 @@ class DicomSeriesTest {
             image(1, 10).text(0x00200037, "DS", "-1\\0\\0\\0\\-1\\0").write(images("a"));
             label(1, 1).text(0x00200037, "DS", "-1\\0\\0\\0\\-1\\0").write(labels("a"));
 
-            Scan scan = read();
+            ReadCase scan = read();
 
             assertThat(scan.images()[0]).containsExactly(15, 14, 13, 12, 11, 10);
             assertThat(scan.labels()[0]).containsExactly(0, 0, 0, 0, 0, 1);
@@ -274,6 +263,24 @@ class DicomSeriesTest {
         }
 
         @Test
+        void labelsThatLackASliceAndSaysSo() throws IOException {
+            image(1, 10).write(images("a"));
+            image(2, 20).write(images("b"));
+            label(2, 1).write(labels("a"));
+
+            assertThat(read().labels()).isDeepEqualTo(new int[][] {{0, 0, 0, 0, 0, 0}, {1, 0, 0, 0, 0, 0}});
+            assertThat(read().remarks()).singleElement().asString().contains("missing");
+        }
+
+        @Test
+        void aSingleFile() throws IOException {
+            image(1, 10).write(folder.resolve("images/p1.dcm"));
+            label(1, 1).write(folder.resolve("labels/p1.dcm"));
+
+            assertThat(read().images()[0]).containsExactly(10, 11, 12, 13, 14, 15);
+        }
+
+        @Test
         void aSeriesWithAGapAndSaysSo() throws IOException {
             for (int number : new int[] {1, 2, 4}) {
                 image(number, 10).write(images("i" + number));
@@ -281,7 +288,7 @@ class DicomSeriesTest {
             }
 
             assertThat(read().slices()).isEqualTo(3);
-            assertThat(findings.warnings())
+            assertThat(read().remarks())
                     .contains("Slices i2 and i4 of " + folder.resolve("images/p1")
                             + " are 4.00 mm apart, others 2.00: a slice may be missing");
         }
@@ -299,7 +306,7 @@ class DicomSeriesTest {
             series(3);
             nifti(new int[] {3, 2, 3}, new float[] {-.25f, 0, 0, 100, 0, -.5f, 0, 90, 0, 0, 2, 2}, VALUES);
 
-            Scan scan = read();
+            ReadCase scan = read();
 
             assertThat(scan.labels()[0]).containsExactly(1, 2, 3, 4, 5, 6);
             assertThat(scan.labels()[2]).containsExactly(21, 22, 23, 24, 25, 26);
@@ -319,7 +326,7 @@ class DicomSeriesTest {
             // i counts the slices downwards, j the columns, k the rows
             nifti(new int[] {3, 3, 2}, new float[] {0, -.25f, 0, 100, 0, 0, -.5f, 90, -2, 0, 0, 6}, VALUES);
 
-            Scan scan = read();
+            ReadCase scan = read();
 
             // (i, j, k) is at i + 3 j + 9 k: the lowest slice is i = 2
             assertThat(scan.labels()[0]).containsExactly(3, 6, 13, 16, 23, 26);
@@ -355,7 +362,8 @@ class DicomSeriesTest {
             Path file = nifti(new int[] {3, 2, 3}, new float[12], VALUES);
 
             refuses("Volume " + folder.resolve("images/p1") + " and its labels " + file + " cannot be"
-                    + " aligned: only the volume file has a position. Save both with orientation and position."
+                    + " aligned: only " + folder.resolve("images/p1")
+                    + " has a position. Save both with orientation and position."
                     + " (ADG-631)");
         }
 
@@ -364,7 +372,8 @@ class DicomSeriesTest {
             series(2);
             Path file = nifti(new int[] {3, 2, 3}, new float[] {-.25f, 0, 0, 100, 0, -.5f, 0, 90, 0, 0, 2, 2}, VALUES);
 
-            refuses(doNotFit(file, "size: 3 x 2 x 2 and 3 x 2 x 3 voxels"));
+            assertThatThrownBy(DicomSeriesTest.this::read)
+                    .hasMessageContainingAll(file.toString(), "outside", "ADG-631");
         }
 
         private void series(int slices) throws IOException {
@@ -485,24 +494,6 @@ class DicomSeriesTest {
     class RefusesLabels {
 
         @Test
-        void thatAreNotThere() throws IOException {
-            image(1, 10).write(images("a"));
-
-            refuses("Volume " + folder.resolve("images/p1") + " has no labels: there is no p1.nii or .nii.gz and no"
-                    + " folder p1 with DICOM files in " + folder.resolve("labels")
-                    + ". Add it, or remove the volume. (ADG-631)");
-        }
-
-        @Test
-        void thatLackASlice() throws IOException {
-            image(1, 10).write(images("a"));
-            image(2, 20).write(images("b"));
-            label(1, 1).write(labels("a"));
-
-            refuses(doNotFit(folder.resolve("labels/p1"), "size: 3 x 2 x 2 and 3 x 2 x 1 voxels"));
-        }
-
-        @Test
         void thatSkipASliceWhichTheImageHas() throws IOException {
             for (int number : new int[] {1, 2, 3}) {
                 image(number, 10).write(images("i" + number));
@@ -512,14 +503,6 @@ class DicomSeriesTest {
             // Slices at 2, 4, 6 mm and at 2, 6, 8 mm
             refuses(doNotFit(
                     folder.resolve("labels/p1"), "spacing: 0.250 x 0.500 x 2.000 and 0.250 x 0.500 x 3.000" + " mm"));
-        }
-
-        @Test
-        void ofAnotherSize() throws IOException {
-            image(1, 10).write(images("a"));
-            new DicomWriter(1, 2, 0, 0, 0, 0).write(labels("a"));
-
-            refuses(doNotFit(folder.resolve("labels/p1"), "size: 3 x 2 x 1 and 2 x 2 x 1 voxels"));
         }
 
         @Test
@@ -548,17 +531,6 @@ class DicomSeriesTest {
                     .write(labels("a"));
 
             refuses(doNotFit(folder.resolve("labels/p1"), "direction: they are rotated by 30.00 degrees"));
-        }
-
-        @Test
-        void whenNeitherSaysWhereItLies() throws IOException {
-            image(1, 10).without(0x00200032).write(images("a"));
-            label(1, 1).without(0x00200032).write(labels("a"));
-
-            refuses("Volume " + folder.resolve("images/p1") + " and its labels " + folder.resolve("labels/p1")
-                    + " have no spatial position (NIfTI: sform_code and qform_code are 0; DICOM: no position,"
-                    + " orientation or pixel spacing). Save them with orientation and position, or, if you know that"
-                    + " their voxel order is the same, match them with import --by-index. (ADG-631)");
         }
 
         @Test
@@ -609,14 +581,12 @@ class DicomSeriesTest {
         image(1, 10).write(images("a"));
         label(1, 1).write(labels("a"));
 
-        new VolumeImport(SETTINGS, folder.resolve("out")).take(folder);
+        Slices slices = Slices.read(List.of(folder.resolve("images/p1")), Optional.empty());
+        slices.writeChannel(folder.resolve("out.nii.gz"), slices.channels().get(0));
 
-        assertThat(Files.readString(folder.resolve("out/ours/manifest.csv")))
-                .isEqualTo("file,patient,slice\n00000.png,\"p1\",0\n");
-        try (Stream<Path> files = Files.walk(folder.resolve("out")).filter(Files::isRegularFile)) {
-            assertThat(files).hasSize(4).allSatisfy(file -> assertThat(
-                            new String(Files.readAllBytes(file), java.nio.charset.StandardCharsets.ISO_8859_1))
-                    .doesNotContain("Doe", "4711", "1.2.3"));
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(folder.resolve("out.nii.gz")))) {
+            assertThat(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1))
+                    .doesNotContain("Doe", "4711", "1.2.3");
         }
     }
 
@@ -658,15 +628,8 @@ class DicomSeriesTest {
         return folder.resolve("labels/p1").resolve(name);
     }
 
-    private Scan read() {
-        return read(SETTINGS);
-    }
-
-    private Scan read(ImportSettings settings) {
-        List<Scan> scans = new ArrayList<>();
-        new VolumeSource(folder, settings, findings).read(scans::add);
-        assertThat(scans).hasSize(1);
-        return scans.get(0);
+    private ReadCase read() {
+        return ReadCase.of(folder, Optional.empty());
     }
 
     private void refuses(String message) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.function.BiConsumer;
 
 /** Writes a volume as a NIfTI file: floats in RAS with voxels of 1 x 1 x 3 mm unless told otherwise. */
-final class NiftiWriter {
+public final class NiftiWriter {
 
     private static final int HEADER_1 = 348;
     private static final int HEADER_2 = 540;
@@ -25,49 +25,56 @@ final class NiftiWriter {
     private double[] affine = {1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 3, 0};
     private boolean isPlaced = true;
     private int sliceAxis = -1;
+    private int channels = 1;
 
     /** Creates a volume whose values vary fastest in i, then j, then k. */
-    NiftiWriter(int width, int height, int depth, double... values) {
+    public NiftiWriter(int width, int height, int depth, double... values) {
         this.size = new int[] {width, height, depth};
         this.values = values;
     }
 
     /** Rows of the affine, x to the right, y to the front, z to the head. */
-    NiftiWriter affine(double... rows) {
+    public NiftiWriter affine(double... rows) {
         affine = rows;
         return this;
     }
 
-    NiftiWriter unplaced() {
+    public NiftiWriter unplaced() {
         isPlaced = false;
         return this;
     }
 
-    NiftiWriter version(int number, ByteOrder bytes) {
+    public NiftiWriter version(int number, ByteOrder bytes) {
         version = number;
         order = bytes;
         return this;
     }
 
-    NiftiWriter type(int code, int width, BiConsumer<ByteBuffer, Double> writing) {
+    public NiftiWriter type(int code, int width, BiConsumer<ByteBuffer, Double> writing) {
         type = code;
         bytes = width;
         put = writing;
         return this;
     }
 
-    NiftiWriter scaled(double by, double plus) {
+    public NiftiWriter scaled(double by, double plus) {
         slope = by;
         intercept = plus;
         return this;
     }
 
-    NiftiWriter slicesAlong(int axis) {
+    public NiftiWriter slicesAlong(int axis) {
         sliceAxis = axis;
         return this;
     }
 
-    Path write(Path file) throws IOException {
+    /** Makes the file 4-D; the channel varies slowest. */
+    public NiftiWriter channels(int count) {
+        channels = count;
+        return this;
+    }
+
+    public Path write(Path file) throws IOException {
         int header = version == 1 ? HEADER_1 : HEADER_2;
         ByteBuffer buffer =
                 ByteBuffer.allocate(header + 4 + values.length * bytes).order(order);
@@ -86,7 +93,10 @@ final class NiftiWriter {
     }
 
     private void version1(ByteBuffer buffer) {
-        buffer.put(39, (byte) ((sliceAxis + 1) << 4)).putShort(40, (short) 3).putShort(70, (short) type);
+        buffer.put(39, (byte) ((sliceAxis + 1) << 4))
+                .putShort(40, (short) (channels > 1 ? 4 : 3))
+                .putShort(48, (short) channels)
+                .putShort(70, (short) type);
         for (int axis = 0; axis < 3; axis++) {
             buffer.putShort(42 + 2 * axis, (short) size[axis]);
         }
@@ -100,7 +110,7 @@ final class NiftiWriter {
 
     private void version2(ByteBuffer buffer) {
         buffer.put(4, new byte[] {'n', '+', '2', 0, '\r', '\n', 26, '\n'});
-        buffer.putShort(12, (short) type).putLong(16, 3);
+        buffer.putShort(12, (short) type).putLong(16, channels > 1 ? 4 : 3).putLong(48, channels);
         for (int axis = 0; axis < 3; axis++) {
             buffer.putLong(24 + 8 * axis, size[axis]);
         }

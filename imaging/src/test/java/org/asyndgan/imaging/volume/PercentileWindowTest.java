@@ -3,7 +3,6 @@ package org.asyndgan.imaging.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PercentileWindowTest {
@@ -85,15 +84,15 @@ class PercentileWindowTest {
         float[] none = new float[100];
         Arrays.fill(none, Float.NaN);
 
-        assertThat(PercentileWindow.of(10, 10, same).hasContrast()).isFalse();
-        assertThat(PercentileWindow.of(10, 10, none).hasContrast()).isFalse();
+        assertThat(PercentileWindow.of(10, 10, same)).isEqualTo(new PercentileWindow(7, 7, 7, Float.NaN));
+        assertThat(PercentileWindow.of(10, 10, none).high()).isNaN();
     }
 
     @Test
     void clearsPaddingThatIsFarBelowAllElse() {
         float[] voxels = {-2000, -32768, -1000, 5, -2000};
 
-        assertThat(CtPadding.clear(voxels)).isEqualTo(Optional.of("-32768, -2000"));
+        CtPadding.clear(voxels);
         assertThat(voxels).containsExactly(Float.NaN, Float.NaN, -1000, 5, Float.NaN);
     }
 
@@ -102,8 +101,9 @@ class PercentileWindowTest {
         float[] measured = {-2000, -1999, -1000, 5};
         float[] all = {-2000, -2000};
 
-        assertThat(CtPadding.clear(measured)).isEmpty();
-        assertThat(CtPadding.clear(all)).isEmpty();
+        CtPadding.clear(measured);
+        CtPadding.clear(all);
+        assertThat(all).containsExactly(-2000, -2000);
         assertThat(measured).containsExactly(-2000, -1999, -1000, 5);
     }
 

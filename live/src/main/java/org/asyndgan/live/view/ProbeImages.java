@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.Preview;
+import org.asyndgan.worker.page.Drawing;
 
 /**
  * Stores previews by step within a memory limit. When the limit is exceeded, every other step is evicted, except the
@@ -42,7 +43,7 @@ final class ProbeImages {
     }
 
     /** Returns the probe masks of the latest step. */
-    List<RunSummary.ProbeMask> probes() {
+    List<RunSummary.ProbeMask> probes(boolean isRgb) {
         Collection<Preview> latest =
                 byStep.isEmpty() ? List.of() : byStep.lastEntry().getValue().values();
         return latest.stream()
@@ -50,7 +51,8 @@ final class ProbeImages {
                         preview.probe(),
                         preview.site().slug(),
                         preview.labels().height(),
-                        preview.labels().width()))
+                        preview.labels().width(),
+                        Drawing.tiles(preview.image().dim(0), isRgb)))
                 .toList();
     }
 }

@@ -60,7 +60,7 @@ public record RunSummary(
             String privacy) {}
 
     /** A fixed mask from which previews are generated. Sizes are in pixels. */
-    public record ProbeMask(int probe, String site, int height, int width) {}
+    public record ProbeMask(int probe, String site, int height, int width, int tiles) {}
 
     /** One line of the activity feed. */
     public record Activity(long at, String source, String text) {}

@@ -54,6 +54,11 @@ public final class RunView {
         sites.forEach(this::site);
     }
 
+    /** Whether the previews' channels are red, green and blue. */
+    public boolean isRgb() {
+        return run.isRgb();
+    }
+
     /** Adds an event whose source the transport has verified. Site events never affect series or scores. */
     public synchronized void event(RunEvent event) {
         boolean isFromSite = event.source().startsWith(SITE);
@@ -162,7 +167,7 @@ public final class RunView {
                 List.copyOf(scores),
                 rows,
                 previews.steps(),
-                previews.probes(),
+                previews.probes(isRgb()),
                 alerts(now, rows, convergence),
                 convergence,
                 messages.latest(),

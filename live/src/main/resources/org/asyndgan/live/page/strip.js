@@ -110,10 +110,11 @@ export class Strip {
   }
 
   figure(probe, step, other) {
-    const size = sized(this.view.zoom, probe, this.parts.strip, 3);
+    const tile = sized(this.view.zoom, probe, this.parts.strip, Math.max(3, probe.tiles + 1));
+    const size = [tile[0] * probe.tiles, tile[1]];
     const views = element('div', undefined, 'views');
     views.append(
-      cell(size, [this.image(step, probe, 'mask', 'Mask')]),
+      cell(tile, [this.image(step, probe, 'mask', 'Mask')]),
       other === undefined || other === step
         ? cell(size, [this.image(step, probe, 'image', 'Synthetic image', true)])
         : this.comparison(size, probe, step, other),

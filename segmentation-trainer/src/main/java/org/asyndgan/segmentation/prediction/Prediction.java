@@ -5,59 +5,90 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.HashMap;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.core.checkpoint.NetworkFile;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.SampleAugmentation;
+import org.asyndgan.core.segmentation.Segmenter;
 import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.dataset.Fit;
+import org.asyndgan.imaging.dataset.LabelFile;
+import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.dataset.ScanFiles;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.volume.VolumeFiles;
+import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.network.StateDictionary;
 
 /**
- * Segments a folder of images with a trained network.
+ * Segments pictures and volumes with a trained network.
  *
- * @param kind file format of the images
- * @param images folder of images of any size
+ * @param images one image file, one DICOM series, or a folder of them; {@code CASE_0000} and so on are one case
  * @param weights network weights, as written by the segmentation trainer
  * @param out output folder for the masks
  * @param overwrite whether to replace existing masks
+ * @param keepsScale whether pictures have the magnification of the training pictures, whatever their size
  */
-public record Prediction(ImageKind kind, Path images, Path weights, Path out, boolean overwrite) {
+public record Prediction(Path images, Path weights, Path out, boolean overwrite, boolean keepsScale) {
+
+    /** A picture whose size differs from the training pictures' by more than this factor gets a warning. */
+    private static final double MAX_SIZE_RATIO = 1.25;
 
     /**
-     * Writes one mask per image, with the image's name and size. Either all masks are written or none.
+     * Writes one mask per case, on the case's grid: {@code CASE.png} or {@code CASE.nii.gz}. Writes all masks or none.
      *
-     * @param progress receives the number of completed masks, starting at 0, and the number of images
-     * @throws CodedException ADG-627 if the images or folders are invalid, ADG-628 if masks cannot be written
+     * @param progress receives the number of completed masks, starting at 0, and the number of cases
+     * @throws CodedException ADG-626 if the weights are invalid, ADG-210 or 627 if the images or folders are invalid or
+     *     do not fit the network, ADG-628 if masks cannot be written
      */
     public WrittenMasks run(BiConsumer<Integer, Integer> progress) {
-        try (Segmenter network = Segmenter.open(weights)) {
+        NetworkFile file = readWeights();
+        RunSettings trained = file.run().orElseThrow(() -> unusable("the run settings are missing", null));
+        RunSettings run = keepsScale && !trained.dataset().hasVolumes()
+                ? trained.with(Map.of("image.spacing", trained.image().sourcePixels(), "image.loadSize", 0))
+                : trained;
+        try (UNet network = new UNet(run.uNet(), 0)) {
+            assign(file, network);
             List<Path> entries = entries();
-            List<Path> files = entries.stream().filter(kind::matches).toList();
-            requireImages(files);
-            requireDistinctPaths(files);
-            requireNoOverwrite(files);
+            List<ScanFiles> cases = cases(entries, run);
+            requireDistinctPaths(cases);
+            requireNoOverwrite(cases);
+            Segmenter segmenter = new Segmenter(run, network);
+            Set<String> warnings = new LinkedHashSet<>();
             Path staging = createStagingFolder();
             try {
                 int done = 0;
-                progress.accept(done, files.size());
-                for (Path file : files) {
-                    segment(file, network, staging);
-                    progress.accept(++done, files.size());
+                progress.accept(done, cases.size());
+                for (ScanFiles files : cases) {
+                    Scan scan = Scan.read(files, run.image().plane());
+                    check(scan, run, warnings);
+                    write(scan, segmenter.predict(scan), run.classTable(), staging);
+                    progress.accept(++done, cases.size());
                 }
-                publish(files, staging);
+                publish(cases, staging);
             } finally {
                 discard(staging);
             }
-            return new WrittenMasks(
-                    network.classes(),
-                    entries.stream()
-                            .filter(entry -> !kind.matches(entry))
-                            .map(entry -> entry.getFileName().toString())
-                            .toList());
+            List<String> skipped = entries.stream()
+                    .filter(entry -> ScanFiles.baseName(entry).isEmpty() && !VolumeFiles.isCompanion(entry))
+                    .map(entry -> entry.getFileName().toString())
+                    .toList();
+            return new WrittenMasks(run.classTable(), skipped, List.copyOf(warnings));
         }
     }
 
@@ -66,12 +97,92 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
      *
      * @param classes maps mask values to classes
      * @param skipped names of the skipped files
+     * @param warnings differences from the training data that may lower the accuracy
      */
-    public record WrittenMasks(ClassTable classes, List<String> skipped) {
+    public record WrittenMasks(ClassTable classes, List<String> skipped, List<String> warnings) {}
 
-        public WrittenMasks {
-            skipped = List.copyOf(skipped);
+    private NetworkFile readWeights() {
+        try {
+            return NetworkFile.read(weights);
+        } catch (IOException e) {
+            throw unusable(FileErrors.reason(e), e);
         }
+    }
+
+    private void assign(NetworkFile file, UNet network) {
+        try {
+            StateDictionary.assign(network.parameters(), file.tensors());
+        } catch (IllegalArgumentException e) {
+            throw unusable(e.getMessage(), e);
+        }
+    }
+
+    private CodedException unusable(String reason, Exception cause) {
+        return new CodedException(
+                ErrorCode.WEIGHTS_INVALID,
+                "The weights " + weights + " cannot be used (" + reason
+                        + "). Use a network.safetensors written by the segmentation trainer.",
+                cause);
+    }
+
+    /** Groups the files into cases. The channel names are those of a {@code dataset.json} beside the folder, if any. */
+    private List<ScanFiles> cases(List<Path> entries, RunSettings run) {
+        List<Path> files = entries.stream()
+                .filter(entry -> ScanFiles.baseName(entry).isPresent())
+                .toList();
+        if (files.isEmpty()) {
+            throw new CodedException(
+                    ErrorCode.PREDICTION_INPUT_INVALID,
+                    images + " is not an image and contains none. The supported formats are " + ScanFiles.FORMATS
+                            + ".");
+        }
+        Path folder = files.get(0).toAbsolutePath().normalize().getParent();
+        boolean isInDataset =
+                folder.getParent() != null && folder.getFileName().toString().startsWith("images");
+        Map<Integer, String> names =
+                isInDataset ? DatasetJson.in(folder.getParent()).channelNames() : Map.of();
+        Set<String> bases = files.stream()
+                .flatMap(file -> ScanFiles.baseName(file).stream())
+                .collect(Collectors.toSet());
+        // For a network of one channel, or of RGB, pictures NAME_0000 and NAME_0001 are numbered images, not channels.
+        boolean hasChannelFiles = names.size() > 1 || (run.channels() > 1 && !run.isRgb());
+        boolean hasVolumes = !files.stream().allMatch(SiteFolder::isImage);
+        Predicate<String> isCase = name ->
+                hasChannelFiles || (bases.contains(name + "_0000") && (hasVolumes || !bases.contains(name + "_0001")));
+        return List.copyOf(ScanFiles.group(files, isCase, names).values());
+    }
+
+    private static void check(Scan scan, RunSettings run, Set<String> warnings) {
+        RunSettings.ImageSettings image = run.image();
+        boolean lacksChannel = Arrays.stream(scan.positionsOf(run.dataset())).anyMatch(position -> position < 0);
+        var augmentation = SampleAugmentation.parse(run.segmentation().augmentation());
+        if (lacksChannel && !augmentation.changes().containsKey(SampleAugmentation.Kind.DROP_CHANNEL)) {
+            throw new CodedException(
+                    ErrorCode.CHANNEL_MISMATCH,
+                    "Case " + scan.files().first() + " has only the channels " + scan.channelNames()
+                            + ", but the network needs " + Modality.names(image.modalities()) + ". Add the missing"
+                            + " files, or train with --segmentation-augmentation strong,drop-channel=1@0.3.");
+        }
+        scan.volume().ifPresent(volume -> volume.remarks().forEach(remark -> warnings.add(remark + ".")));
+        double ratio = (double) Math.min(scan.height(), scan.width()) / image.sourceSize();
+        boolean isResized = image.spacing() == 0 && (image.fit() == Fit.RESIZE || image.loadSize() > 0);
+        if (isResized && image.sourceSize() > 0 && Math.max(ratio, 1 / ratio) > MAX_SIZE_RATIO) {
+            warnings.add("Some images are not about " + image.sourceSize() + " pixels on the shorter side, as the"
+                    + " training images were, and have been resized to that. If they show a larger or smaller field at"
+                    + " the same magnification, these masks are poor: repeat with --keep-scale.");
+        }
+        if (scan.volume().isPresent() && !run.dataset().hasVolumes()) {
+            warnings.add("The network was trained on pictures, so the spacing and plane of volumes cannot be matched.");
+        }
+        if (scan.spacing()[1] > 2 * Math.max(scan.spacing()[2], image.spacing())
+                || scan.spacing()[2] > 2 * Math.max(scan.spacing()[1], image.spacing())) {
+            warnings.add("Some volumes have thick slices in another plane than that of training, " + image.plane()
+                    + ". They were resliced, which blurs them.");
+        }
+    }
+
+    private static String mask(ScanFiles files) {
+        return files.name() + (files.isVolume() ? ".nii.gz" : ".png");
     }
 
     /** Creates a unique temporary folder, so that concurrent commands can share the output folder. */
@@ -92,21 +203,26 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    private void segment(Path file, Segmenter network, Path staging) {
+    private static void write(Scan scan, LabelMap mask, ClassTable classes, Path staging) {
+        Path file = staging.resolve(mask(scan.files()));
         try {
-            kind.segment(file, network, staging.resolve(kind.mask(file)));
-        } catch (UncheckedIOException e) {
+            if (scan.volume().isPresent()) {
+                scan.volume().get().writeLabels(file, classes.valuesOf(mask));
+            } else {
+                LabelFile.write(file, mask, classes);
+            }
+        } catch (IOException | UncheckedIOException e) {
             throw notWritten(staging, FileErrors.reason(e), e);
         }
     }
 
     /** Moves the masks into place only after all are computed, so that a failed prediction leaves no output. */
-    private void publish(List<Path> files, Path staging) {
+    private void publish(List<ScanFiles> files, Path staging) {
         try {
-            for (Path file : files) {
+            for (ScanFiles file : files) {
                 Files.move(
-                        staging.resolve(kind.mask(file)),
-                        out.resolve(kind.mask(file)),
+                        staging.resolve(mask(file)),
+                        out.resolve(mask(file)),
                         StandardCopyOption.ATOMIC_MOVE,
                         StandardCopyOption.REPLACE_EXISTING);
             }
@@ -123,9 +239,9 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
                 cause);
     }
 
-    private void requireNoOverwrite(List<Path> files) {
+    private void requireNoOverwrite(List<ScanFiles> files) {
         long existing = files.stream()
-                .filter(file -> Files.exists(out.resolve(kind.mask(file))))
+                .filter(file -> Files.exists(out.resolve(mask(file))))
                 .count();
         if (existing > 0 && !overwrite) {
             throw new CodedException(
@@ -136,11 +252,14 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
     }
 
     private List<Path> entries() {
-        if (!Files.isDirectory(images)) {
+        if (!Files.exists(images)) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
-                    "Folder " + images + " does not exist. Pass a folder of " + kind.description()
-                            + " files to --predict.");
+                    images + " does not exist. Pass an image or a folder of images to --predict.");
+        }
+        if (!Files.isDirectory(images)
+                || ScanFiles.baseName(images.toAbsolutePath().normalize()).isPresent()) {
+            return List.of(images.toAbsolutePath().normalize());
         }
         try (Stream<Path> entries = Files.list(images)) {
             return entries.filter(entry -> !entry.getFileName().toString().startsWith("."))
@@ -151,31 +270,13 @@ public record Prediction(ImageKind kind, Path images, Path weights, Path out, bo
         }
     }
 
-    private void requireImages(List<Path> files) {
-        if (files.isEmpty()) {
+    /** Checks that no mask would overwrite an image. */
+    private void requireDistinctPaths(List<ScanFiles> cases) {
+        Path folder = cases.get(0).first().toAbsolutePath().getParent();
+        if (isSame(out, folder)) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
-                    "Folder " + images + " contains no " + kind.description()
-                            + " files. Pass a folder of images to --predict.");
-        }
-    }
-
-    /** Checks that no mask would overwrite an image or another mask. */
-    private void requireDistinctPaths(List<Path> files) {
-        if (isSame(out, images)) {
-            throw new CodedException(
-                    ErrorCode.PREDICTION_INPUT_INVALID,
-                    "The masks would overwrite the images in " + images + ". Pass a different folder to --out.");
-        }
-        Map<String, Path> byMask = new HashMap<>();
-        for (Path file : files) {
-            Path other = byMask.put(kind.mask(file), file);
-            if (other != null) {
-                throw new CodedException(
-                        ErrorCode.PREDICTION_INPUT_INVALID,
-                        "Images " + other + " and " + file.getFileName() + " would have the same mask, "
-                                + kind.mask(file) + ". Rename one of them.");
-            }
+                    "The masks would overwrite the images in " + folder + ". Pass a different folder to --out.");
         }
     }
 

@@ -20,7 +20,7 @@ public record SegmenterProperties(
                                 + " All are test cases unless a manifest says otherwise.")
                 @Nullable
                 List<String> testFolders,
-        @Flag("In folders without a manifest, test on every fifth case and train two more U-Nets on the rest,"
+        @Flag("In folders without a manifest, test on a fifth of the patients and train two more U-Nets on the rest,"
                         + " without and with the synthetic data. These two networks may reveal real images.")
                 @Bindable(defaultValue = "false")
                 boolean ownCases,

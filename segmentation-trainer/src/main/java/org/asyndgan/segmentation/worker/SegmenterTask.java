@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -19,13 +21,16 @@ import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.segmentation.SampleCollector;
+import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.SampleInbox;
 import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.core.segmentation.TestSet;
 import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.worker.InitialWeights;
 import org.asyndgan.worker.RunTask;
 
@@ -37,6 +42,9 @@ import org.asyndgan.worker.RunTask;
  */
 final class SegmenterTask implements RunTask, AutoCloseable {
 
+    /** Masks with fewer foreground pixels may be equal by chance. */
+    private static final int MIN_TELLING_PIXELS = 50;
+
     private final RunSettings run;
     private final SegmenterProperties properties;
     private final Path state;
@@ -46,7 +54,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private final SegmentationData real;
     private final TestSet test;
     private final Instant start = Instant.now();
-    private final SampleCollector collector = new SampleCollector();
+    private final SampleFile received;
     private final List<UNetScore> scores = new ArrayList<>();
     private List<TrainingSample> synthetic = List.of();
     private SampleSource source = SampleSource.SYNTHETIC;
@@ -68,10 +76,14 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         this.inbox = inbox;
         this.telemetry = telemetry;
         this.report = report;
-        this.real = TestFolders.read(run, properties, state, report.isPresent());
-        this.test = new TestSet(real.test(), real.classes(), 0);
+        List<SiteFolder> sites = TestFolders.find(properties);
+        this.real = TestFolders.read(run, sites, properties, report.isPresent());
+        this.test = new TestSet(run, sites, 0);
+        this.received = new SampleFile(state, run);
         this.training = new SegmentationTraining(run, real.validation());
-        telemetry.started(real);
+        telemetry.started(
+                real,
+                sites.stream().mapToInt(site -> site.cases(Split.TEST).size()).sum());
     }
 
     /** Loads the current U-Net's initial weights, then restores its latest snapshot. */
@@ -107,17 +119,32 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     private int collect() {
         List<SyntheticSample> arrived = inbox.poll();
         for (SyntheticSample sample : arrived) {
-            Optional<List<SyntheticSample>> complete = collector.add(sample);
-            telemetry.gathered(collector.gathered(), collector.expected());
-            if (complete.isPresent()) {
-                synthetic = complete.get().stream()
-                        .map(SyntheticSample::toTrainingSample)
-                        .toList();
-                training.learnFrom(synthetic);
-                telemetry.training(synthetic.size(), training.steps());
-            }
+            received.add(sample);
+            telemetry.gathered(received.gathered(), received.expected());
+        }
+        if (received.isWhole()) {
+            synthetic = received.samples();
+            checkForLeakage();
+            training.learnFrom(synthetic);
+            telemetry.training(synthetic.size(), training.steps());
         }
         return arrived.size();
+    }
+
+    /** Warns if masks of the test cases are in the synthetic data set, which means that the GAN was trained on them. */
+    private void checkForLeakage() {
+        Set<LabelMap> tested = real.examples().values().stream()
+                .flatMap(List::stream)
+                .map(TrainingSample::labels)
+                .filter(mask -> mask.size() - mask.histogram()[0] >= MIN_TELLING_PIXELS && mask.histogram()[0] > 0)
+                .flatMap(mask -> run.image().symmetry().symmetries().stream().map(flip -> flip.of(mask)))
+                .collect(Collectors.toSet());
+        long seen = synthetic.stream()
+                .filter(sample -> tested.contains(sample.labels()))
+                .count();
+        if (seen > 0) {
+            telemetry.leaked(seen);
+        }
     }
 
     private void step() {
@@ -174,7 +201,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     @Override
     public void finish() {
-        Map<String, List<TrainingSample>> bySite = new TreeMap<>(real.test());
+        Map<String, List<TrainingSample>> bySite = new TreeMap<>(real.examples());
         bySite.replaceAll((site, samples) ->
                 Stream.concat(real.training(site).stream(), samples.stream()).toList());
         report.ifPresent(page ->
@@ -191,6 +218,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     @Override
     public void close() {
+        received.close();
         training.close();
     }
 

@@ -1,6 +1,5 @@
 package org.asyndgan.segmentation.worker;
 
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
@@ -47,6 +46,10 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
     private static final EventType SNAPSHOT_FAILED =
             EventType.warn("snapshotFailed").published().problem("snapshots", "{reason}");
     private static final EventType SNAPSHOT_WARNING = EventType.warn("snapshots");
+    private static final EventType LEAKED = EventType.warn("testMasksInSyntheticData")
+            .problem(
+                    "test cases",
+                    "{samples} synthetic samples have the mask of a test case, so the scores are too high");
     private static final EventType STOPPED = EventType.info("stopped").published();
 
     private final Telemetry telemetry;
@@ -58,12 +61,10 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         this.run = run;
     }
 
-    void started(SegmentationData real) {
+    void started(SegmentationData real, int testCases) {
         telemetry
                 .event(STARTED)
-                .with(
-                        "testPairs",
-                        real.test().values().stream().mapToInt(List::size).sum())
+                .with("testPairs", testCases)
                 .with("validationPairs", real.validation().size())
                 .local("ownCases", real.training().size())
                 .emit();
@@ -111,13 +112,13 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
 
     private void log(String network, String className, SegmentationScore score) {
         Telemetry.Event line = telemetry.event(SCORE_LINE).local("network", network);
-        line.local("class", className).local("images", score.images());
+        line.local("class", className).local("patients", score.patients());
         measures(score).forEach(line::local);
         line.emit();
     }
 
     private void publish(Telemetry.Event event, String suffix, String site, String className, SegmentationScore score) {
-        event.with("images" + suffix, score.images());
+        event.with("images" + suffix, score.patients());
         measures(score).forEach((measure, value) -> {
             event.with(measure + suffix, value);
             Telemetry.Event gauge = telemetry.event(MEASURED).with("value", value);
@@ -144,6 +145,10 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
     @Override
     public void snapshotFailed(long step, String why) {
         telemetry.event(SNAPSHOT_FAILED).local(STEP, step).local("reason", why).emit();
+    }
+
+    void leaked(long samples) {
+        telemetry.event(LEAKED).local("samples", samples).emit();
     }
 
     void warn(String message) {

@@ -11,29 +11,23 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.volume.SliceCache;
 import org.asyndgan.worker.MemoryCheck;
 import org.asyndgan.worker.setting.SettingsException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds and reads the real cases in the trainer's test folders. */
 final class TestFolders {
-
-    private static final Logger LOG = LoggerFactory.getLogger(TestFolders.class);
 
     private TestFolders() {}
 
     /**
      * Reads all images, after checking that they fit in memory together with a U-Net.
      *
-     * @param state folder in which slices of volumes are cached
      * @param withTraining whether to load training cases too
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid, or a site has no test case
      * @throws SettingsException if two sites have the same name, or --own-cases is set without training cases
      */
-    static SegmentationData read(RunSettings run, SegmenterProperties properties, Path state, boolean withTraining) {
-        List<SiteFolder> sites = find(properties, state);
+    static SegmentationData read(
+            RunSettings run, List<SiteFolder> sites, SegmenterProperties properties, boolean withTraining) {
         List<String> toTrainOn =
                 withTraining ? sites.stream().map(SiteFolder::name).toList() : List.of();
         MemoryCheck.require(
@@ -46,15 +40,14 @@ final class TestFolders {
         return data;
     }
 
-    private static List<SiteFolder> find(SegmenterProperties properties, Path state) {
+    /** Lists the sites of all test folders. */
+    static List<SiteFolder> find(SegmenterProperties properties) {
         Map<String, SiteFolder> sites = new TreeMap<>();
         List<String> folders = properties.testFolders();
         HeldOut heldOut = properties.ownCases() ? HeldOut.FIFTH : HeldOut.ALL;
         for (int i = 0; i < folders.size(); i++) {
-            Path slices = state.resolve("slices").resolve(Integer.toString(i));
-            Path images = SliceCache.of(
-                    Path.of(folders.get(i)), slices, report -> LOG.info("Cut volumes into slices folder={}", slices));
-            for (SiteFolder site : DatasetFolder.open(images, heldOut).sites()) {
+            for (SiteFolder site :
+                    DatasetFolder.open(Path.of(folders.get(i)), heldOut).sites()) {
                 site.require(Split.TEST, 1);
                 if (sites.put(site.name(), site.with(properties.mapping())) != null) {
                     throw SettingsException.refused(

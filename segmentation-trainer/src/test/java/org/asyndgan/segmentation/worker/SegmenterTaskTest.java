@@ -26,6 +26,7 @@ import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.worker.telemetry.Meters;
 import org.asyndgan.worker.telemetry.Telemetry;
@@ -33,6 +34,7 @@ import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Mono;
 
 /** Small U-Nets, with a queue of samples for the topic. */
 class SegmenterTaskTest {
@@ -53,6 +55,7 @@ class SegmenterTaskTest {
     private final ArrayDeque<SyntheticSample> topic = new ArrayDeque<>();
     private final List<RunEvent> events = new ArrayList<>();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final WorkerHealth health = new WorkerHealth();
     private TrainerResult result;
 
     @BeforeEach
@@ -72,8 +75,8 @@ class SegmenterTaskTest {
 
         UNetScore score = UNetScore.read(folder.resolve("state/score.json"));
         assertThat(result.scores()).containsExactly(score);
-        assertThat(score.pairs()).isEqualTo(SAMPLES);
-        assertThat(score.score().images()).isEqualTo(5);
+        assertThat(score.samples()).isEqualTo(SAMPLES);
+        assertThat(score.score().patients()).isEqualTo(5);
         assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
         assertThat(meters.get("asyndgan.segmenter.score")
                         .tags("measure", "dice", "site", "mercy")
@@ -89,7 +92,7 @@ class SegmenterTaskTest {
         runToEnd("state", true);
 
         assertThat(result.scores())
-                .extracting(score -> score.name() + " " + score.pairs())
+                .extracting(score -> score.name() + " " + score.samples())
                 .containsExactly("asyndgan 3", "real-mercy 4", "asyndgan+real-mercy 7");
         assertThat(events).extracting(RunEvent::type).containsExactly("started", "training", "trained", "scored");
     }
@@ -134,17 +137,37 @@ class SegmenterTaskTest {
     }
 
     @Test
+    void warnsIfTheMaskOfATestCaseIsInTheSyntheticData() throws IOException {
+        runToEnd("clean", false);
+        assertThat(healthReport()).doesNotContain("mask of a test case");
+
+        // The mask of the last sample.
+        BufferedImage picture = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
+        IntStream.range(0, 4 * SIDE).forEach(p -> picture.getRaster().setSample(p % SIDE, p / SIDE, 0, 255));
+        for (String kind : List.of("images", "labels")) {
+            ImageIO.write(
+                    picture,
+                    "png",
+                    folder.resolve("data/mercy/" + kind + "/seen.png").toFile());
+        }
+        runToEnd("leaked", false);
+
+        assertThat(healthReport()).contains("1 synthetic samples have the mask of a test case");
+        assertThat(events).extracting(RunEvent::type).doesNotContain("testMasksInSyntheticData");
+    }
+
+    @Test
     void keepsTrainingPairsOnlyIfAsked() {
         var properties = new SegmenterProperties(List.of("../samples/nuclei/tissue"), false, null, null);
-        RunSettings run = RUN.with("image.channels", 3);
+        RunSettings run = RUN.with("image.channels", Modality.RGB);
 
-        SegmentationData asked = TestFolders.read(run, properties, folder, true);
-        SegmentationData scoredOn = TestFolders.read(run, properties, folder, false);
+        SegmentationData asked = TestFolders.read(run, TestFolders.find(properties), properties, true);
+        SegmentationData scoredOn = TestFolders.read(run, TestFolders.find(properties), properties, false);
 
         assertThat(asked.training()).hasSize(40);
         assertThat(scoredOn.training()).isEmpty();
-        assertThat(scoredOn.test().get("tissue"))
-                .isEqualTo(asked.test().get("tissue"))
+        assertThat(scoredOn.examples().get("tissue"))
+                .isEqualTo(asked.examples().get("tissue"))
                 .hasSize(10);
     }
 
@@ -153,7 +176,7 @@ class SegmenterTaskTest {
         String data = folder.resolve("data").toString();
         var properties = new SegmenterProperties(List.of(data + "/mercy", data), false, null, null);
 
-        assertThatThrownBy(() -> TestFolders.read(RUN, properties, folder, true))
+        assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(properties), properties, true))
                 .hasMessageContainingAll("duplicate site mercy", data, "ADG-503");
     }
 
@@ -163,7 +186,7 @@ class SegmenterTaskTest {
         Files.writeString(site.resolve("manifest.csv"), "file,split\n0.png,test\n");
         var properties = new SegmenterProperties(List.of(site.toString()), true, null, null);
 
-        assertThatThrownBy(() -> TestFolders.read(RUN, properties, folder, true))
+        assertThatThrownBy(() -> TestFolders.read(RUN, TestFolders.find(properties), properties, true))
                 .hasMessageContainingAll("--own-cases", "manifest", "ADG-503");
     }
 
@@ -173,6 +196,10 @@ class SegmenterTaskTest {
 
         assertThatThrownBy(() -> new SegmentationTrainer(properties, Optional.empty()))
                 .hasMessageContainingAll("--test", "nowhere", "ADG-503");
+    }
+
+    private String healthReport() {
+        return Mono.from(health.getResult()).block().getDetails().toString();
     }
 
     private int runToEnd(String state, boolean ownCases) {
@@ -199,8 +226,7 @@ class SegmenterTaskTest {
                 new SegmenterProperties(List.of(folder.resolve("data").toString()), ownCases, null, null),
                 folder.resolve(state),
                 () -> Stream.ofNullable(topic.poll()).toList(),
-                new SegmenterTelemetry(
-                        new Telemetry("segmenter", events::add, new Meters(meters), new WorkerHealth()), RUN),
+                new SegmenterTelemetry(new Telemetry("segmenter", events::add, new Meters(meters), health), RUN),
                 Optional.of(found -> result = found));
         task.recover();
         return task;

@@ -16,7 +16,7 @@ import org.asyndgan.schemas.TensorField;
 record PixelCodec(int batchSize, int channels, int size, int classes) {
 
     PixelCodec(RunSettings run) {
-        this(run.batchSize(), run.image().channels(), run.image().size(), run.classes());
+        this(run.batchSize(), run.channels(), run.image().size(), run.classes());
     }
 
     long maskBytes() {

@@ -72,7 +72,7 @@ public record Topics(String federation, RunSettings run) {
     }
 
     public Topic<SyntheticSample> samples() {
-        return of(TopicKind.SAMPLES, new SampleCodec(new PixelCodec(run)));
+        return of(TopicKind.SAMPLES, new SampleCodec(new PixelCodec(run.with("image.body", false))));
     }
 
     public Topic<Preview> previews() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.asyndgan.core.protocol.Preview;
@@ -97,12 +98,10 @@ public final class RunTail<T> implements AutoCloseable {
         return entries;
     }
 
-    List<T> readToEnd(Topic<T> only) {
-        List<T> values = new ArrayList<>();
+    void readToEnd(Topic<T> only, Consumer<? super T> consumer) {
         reader.readUpTo(only, reader.end(only), record -> decode(record)
                 .map(Entry::value)
-                .ifPresent(values::add));
-        return values;
+                .ifPresent(consumer));
     }
 
     private Optional<Entry<T>> decode(ConsumerRecord<String, byte[]> record) {

@@ -1,6 +1,7 @@
 package org.asyndgan.transport.link;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.SampleInbox;
@@ -23,9 +24,9 @@ public final class SampleLink implements SampleInbox, AutoCloseable {
         return tail.poll();
     }
 
-    /** Returns all existing samples that have not been delivered yet. */
-    public List<SyntheticSample> readToEnd() {
-        return tail.readToEnd(topic);
+    /** Passes all existing samples that have not been delivered yet to the consumer, one at a time. */
+    public void readToEnd(Consumer<SyntheticSample> consumer) {
+        tail.readToEnd(topic, consumer);
     }
 
     @Override

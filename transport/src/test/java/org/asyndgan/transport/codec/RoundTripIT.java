@@ -40,6 +40,7 @@ import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.transport.Decoded;
@@ -52,8 +53,15 @@ class RoundTripIT {
 
     private final Topics topics = new Topics(
             "f",
-            RunSettings.DEFAULT.with(
-                    Map.of("batchSize", 8, "image.size", 16, "image.channels", 3, "image.labels", List.of(0, 1, 2))));
+            RunSettings.DEFAULT.with(Map.of(
+                    "batchSize",
+                    8,
+                    "image.size",
+                    16,
+                    "image.channels",
+                    Modality.RGB,
+                    "image.labels",
+                    List.of(0, 1, 2))));
     private SchemaRegistry registry;
 
     @BeforeProperty
@@ -82,6 +90,11 @@ class RoundTripIT {
         SharedMask mask = new SharedMask(MERCY, id, labels);
 
         assertSound(topics.masks(MERCY), mask);
+    }
+
+    @Property(tries = 10)
+    void samplesOfARunWithBodyMasksHaveNoBodyClass(@ForAll("samples") SyntheticSample sample) {
+        assertSound(new Topics("f", topics.run().with("image.body", true)).samples(), sample);
     }
 
     @Property(tries = 100)

@@ -26,6 +26,7 @@ import org.asyndgan.core.generator.Arrival;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.site.SiteInbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,9 @@ class ConversationIT {
 
         generator.publishSamples(List.of(sample(0, 2)));
         SampleLink trainer = run.open(new SampleLink(run.link, SETTINGS));
-        assertThat(trainer.readToEnd()).containsExactly(sample(0, 2));
+        List<SyntheticSample> published = new ArrayList<>();
+        trainer.readToEnd(published::add);
+        assertThat(published).containsExactly(sample(0, 2));
         generator.publishSamples(List.of(sample(0, 2), sample(1, 2)));
         assertThat(atLeast(2, trainer::poll)).containsExactly(sample(0, 2), sample(1, 2));
         assertThat(run.groupsAndTransactionalIds()).containsExactly(run.topics.transactionalId());

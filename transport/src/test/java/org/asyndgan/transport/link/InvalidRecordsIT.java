@@ -28,6 +28,7 @@ import org.asyndgan.core.generator.Arrival.Source;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SiteRefusal;
+import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.site.SiteInbox;
 import org.asyndgan.transport.codec.DeadLetter;
 import org.asyndgan.transport.codec.PositionedAnswer;
@@ -75,7 +76,9 @@ class InvalidRecordsIT {
                         new Arrival.Unreadable(MERCY, Source.ANSWERS, 0, NO_AVRO),
                         new Arrival.Answered(MERCY, gradient(MERCY, 0), 1));
         assertThat(atLeast(1, site::poll)).containsExactly(new SiteInbox.Invalid(0, NO_AVRO));
-        assertThat(run.open(new SampleLink(run.link, SETTINGS)).readToEnd()).containsExactly(sample(0, 1));
+        List<SyntheticSample> published = new ArrayList<>();
+        run.open(new SampleLink(run.link, SETTINGS)).readToEnd(published::add);
+        assertThat(published).containsExactly(sample(0, 1));
         assertThatThrownBy(() -> generator.read(MERCY, 0)).hasMessageEndingWith("(ADG-123)");
     }
 

@@ -32,7 +32,6 @@ import org.asyndgan.core.site.AnswerCounter;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.core.site.SiteObserver;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.transport.codec.Topic;
@@ -154,9 +153,7 @@ class LoopsIT {
                 .mapToObj(i -> new TrainingSample(
                         stripes(1, 1, SIZE, SIZE), mask(site, "m", i).labels()))
                 .toList();
-        LocalSite local = run.open(LocalSite.of(
-                SETTINGS,
-                SiteDataset.of(site.slug(), new ClassTable(List.of(0, 255), Map.of()), SETTINGS.dataset(), pairs)));
+        LocalSite local = run.open(LocalSite.of(SETTINGS, SiteDataset.of(site.slug(), SETTINGS.dataset(), pairs)));
         String session = UUID.randomUUID().toString();
         sites.put(
                 site,

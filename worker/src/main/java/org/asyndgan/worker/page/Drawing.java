@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntBinaryOperator;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.EightBit;
@@ -15,11 +15,11 @@ import org.asyndgan.imaging.image.LabelMap;
 
 /** Renders images and masks as PNG files, with one palette for all pages and reports. */
 public enum Drawing {
-    /** The image alone. */
+    /** The image alone. Channels that are not RGB are grey tiles side by side. */
     IMAGE,
     /** The mask on a black background. */
     MASK,
-    /** The mask on a transparent background, for display on top of the image. */
+    /** The mask on a transparent background, repeated per tile, for display on top of the image. */
     OVERLAY;
 
     private static final int OPAQUE = 0xFF000000;
@@ -50,41 +50,53 @@ public enum Drawing {
         return Optional.empty();
     }
 
+    /** Returns the number of tiles in the picture of an image: one per channel, unless the channels are RGB. */
+    public static int tiles(int channels, boolean isRgb) {
+        return isRgb && channels == 3 ? 1 : channels;
+    }
+
     /**
      * Renders this view of a mask and its image.
      *
-     * @param channels 1 for greyscale, 3 for RGB
      * @param pixels [C, H, W] row-major, 8 bits
      */
-    public byte[] png(LabelMap labels, int channels, byte[] pixels) {
+    public byte[] png(LabelMap labels, int channels, byte[] pixels, boolean isRgb) {
+        int tiles = tiles(channels, isRgb);
         return switch (this) {
-            case IMAGE -> render(labels.width(), labels.height(), p -> argb(pixels, channels, p));
-            case MASK -> mask(labels, OPAQUE);
-            case OVERLAY -> mask(labels, 0);
+            case IMAGE -> render(labels.width(), labels.height(), tiles, shown(pixels, channels, isRgb));
+            case MASK -> mask(labels);
+            case OVERLAY -> mask(labels, tiles, 0);
         };
     }
 
-    /** Renders an image with values in [-1, 1] and shape [1, H, W] or [3, H, W]. */
-    public static byte[] image(FloatTensor image) {
-        byte[] pixels = EightBit.encode(image);
-        return render(image.dim(2), image.dim(1), p -> argb(pixels, image.dim(0), p));
+    /** Renders an image with values in [-1, 1] and shape [C, H, W]. */
+    public static byte[] image(FloatTensor image, boolean isRgb) {
+        return render(
+                image.dim(2),
+                image.dim(1),
+                tiles(image.dim(0), isRgb),
+                shown(EightBit.encode(image), image.dim(0), isRgb));
     }
 
     /** Renders a mask on a black background. */
     public static byte[] mask(LabelMap labels) {
-        return mask(labels, OPAQUE);
+        return mask(labels, 1, OPAQUE);
     }
 
-    private static byte[] mask(LabelMap labels, int background) {
+    private static byte[] mask(LabelMap labels, int tiles, int background) {
         return render(
-                labels.width(), labels.height(), p -> labels.at(p) == 0 ? background : OPAQUE | colour(labels.at(p)));
+                labels.width(),
+                labels.height(),
+                tiles,
+                (tile, p) -> labels.at(p) == 0 ? background : OPAQUE | colour(labels.at(p)));
     }
 
-    /** Tints the target classes on the image: true positives green, false negatives orange, false positives blue. */
-    public static byte[] segmentation(FloatTensor image, LabelMap truth, LabelMap prediction, Set<Integer> target) {
-        byte[] pixels = EightBit.encode(image);
-        return render(truth.width(), truth.height(), p -> {
-            int pixel = argb(pixels, image.dim(0), p);
+    /** Tints the target classes on every tile: true positives green, false negatives orange, false positives blue. */
+    public static byte[] segmentation(
+            FloatTensor image, boolean isRgb, LabelMap truth, LabelMap prediction, Set<Integer> target) {
+        IntBinaryOperator shown = shown(EightBit.encode(image), image.dim(0), isRgb);
+        return render(truth.width(), truth.height(), tiles(image.dim(0), isRgb), (tile, p) -> {
+            int pixel = shown.applyAsInt(tile, p);
             boolean isTarget = target.contains(truth.at(p));
             if (target.contains(prediction.at(p))) {
                 return tint(pixel, isTarget ? GREEN : SKY_BLUE);
@@ -97,12 +109,14 @@ public enum Drawing {
         return COLOURS[(label - 1) % COLOURS.length];
     }
 
-    private static int argb(byte[] pixels, int channels, int p) {
-        int stride = channels == 3 ? pixels.length / 3 : 0;
-        return OPAQUE
-                | ((pixels[p] & 0xFF) << 16)
-                | ((pixels[stride + p] & 0xFF) << 8)
-                | (pixels[2 * stride + p] & 0xFF);
+    /** Returns the ARGB colour by tile and position. */
+    private static IntBinaryOperator shown(byte[] pixels, int channels, boolean isRgb) {
+        int plane = pixels.length / channels;
+        int stride = tiles(channels, isRgb) == channels ? 0 : plane;
+        return (tile, p) -> OPAQUE
+                | ((pixels[tile * plane + p] & 0xFF) << 16)
+                | ((pixels[tile * plane + stride + p] & 0xFF) << 8)
+                | (pixels[tile * plane + 2 * stride + p] & 0xFF);
     }
 
     /** Blends a colour over a pixel at 60 % opacity. */
@@ -114,10 +128,12 @@ public enum Drawing {
         return blend;
     }
 
-    private static byte[] render(int width, int height, IntUnaryOperator argbAt) {
-        BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);
+    private static byte[] render(int width, int height, int tiles, IntBinaryOperator argbAt) {
+        BufferedImage image = new BufferedImage(tiles * width, height, BufferedImage.TYPE_INT_ARGB);
         for (int p = 0; p < width * height; p++) {
-            image.setRGB(p % width, p / width, argbAt.applyAsInt(p));
+            for (int tile = 0; tile < tiles; tile++) {
+                image.setRGB(tile * width + p % width, p / width, argbAt.applyAsInt(tile, p));
+            }
         }
         try (ByteArrayOutputStream png = new ByteArrayOutputStream()) {
             ImageIO.setUseCache(false);

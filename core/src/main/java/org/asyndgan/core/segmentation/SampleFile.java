@@ -1,0 +1,162 @@
+package org.asyndgan.core.segmentation;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.RandomAccess;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+
+/**
+ * Stores a synthetic data set in a temporary file, at one byte per element, until it is closed.
+ *
+ * <p>Samples may arrive in any order and more than once, because they are republished after a crash. Once the data set
+ * is complete, any thread may read it. I/O errors are thrown as ADG-712.
+ */
+public final class SampleFile implements AutoCloseable {
+
+    private final Path folder;
+    private final FileChannel file;
+    private final int channels;
+    private final int side;
+    private final int classes;
+    private final BitSet stored = new BitSet();
+    private int gathered;
+    private SyntheticSample first;
+
+    /** Creates an empty file in this folder, and the folder if necessary. */
+    public SampleFile(Path folder, RunSettings run) {
+        this.folder = folder;
+        this.channels = run.channels();
+        this.side = run.image().size();
+        this.classes = run.image().labels().size();
+        try {
+            this.file = FileChannel.open(
+                    Files.createTempFile(Files.createDirectories(folder), "samples", ".tmp"),
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /**
+     * Stores a sample, unless one with its index is already stored.
+     *
+     * @throws IllegalArgumentException if its shape is not the run's, or its count differs from that of earlier samples
+     */
+    public void add(SyntheticSample sample) {
+        if (stored.get(sample.index())) {
+            return;
+        }
+        if (sample.image().size() != channels * side * side
+                || sample.labels().size() != side * side
+                || (first != null && sample.count() != first.count())) {
+            throw new IllegalArgumentException("Sample " + sample.index() + " of " + sample.count() + ", "
+                    + sample.image() + ", does not belong to this run's data set");
+        }
+        ByteBuffer bytes = ByteBuffer.allocate((channels + 1) * side * side);
+        bytes.put(EightBit.encode(sample.image()))
+                .put(sample.labels().toArray())
+                .flip();
+        try {
+            while (bytes.hasRemaining()) {
+                file.write(bytes, (long) sample.index() * bytes.capacity() + bytes.position());
+            }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+        stored.set(sample.index());
+        gathered++;
+        if (first == null || sample.index() < first.index()) {
+            first = sample;
+        }
+    }
+
+    public boolean isWhole() {
+        return gathered > 0 && gathered == expected();
+    }
+
+    /** Number of samples received so far. */
+    public int gathered() {
+        return gathered;
+    }
+
+    /** Size of the data set; 0 before the first sample arrives. */
+    public int expected() {
+        return first == null ? 0 : first.count();
+    }
+
+    /** The stored sample with the lowest index, whose origin is that of all. Requires at least one sample. */
+    public SyntheticSample first() {
+        return Objects.requireNonNull(first, "No sample has arrived yet");
+    }
+
+    /** A read-only view of the complete data set, in index order. Each access reads from the file. */
+    public List<TrainingSample> samples() {
+        if (!isWhole()) {
+            throw new IllegalStateException("Only " + gathered + " of " + expected() + " samples have arrived");
+        }
+        return new View();
+    }
+
+    @Override
+    public void close() {
+        try {
+            file.close();
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private CodedException failure(IOException e) {
+        return new CodedException(
+                ErrorCode.DATASET_NOT_WRITTEN,
+                "The synthetic samples cannot be stored in a temporary file in " + folder + ": " + FileErrors.reason(e)
+                        + ". Check that the folder is writable and that its disk has free space.",
+                e);
+    }
+
+    private final class View extends AbstractList<TrainingSample> implements RandomAccess {
+
+        @Override
+        public TrainingSample get(int index) {
+            ByteBuffer bytes = ByteBuffer.allocate((channels + 1) * side * side);
+            long start = (long) Objects.checkIndex(index, size()) * bytes.capacity();
+            try {
+                while (bytes.hasRemaining()) {
+                    if (file.read(bytes, start + bytes.position()) < 0) {
+                        throw new EOFException("the file is truncated");
+                    }
+                }
+            } catch (IOException e) {
+                throw failure(e);
+            }
+            int image = channels * side * side;
+            return new TrainingSample(
+                    EightBit.decode(Arrays.copyOf(bytes.array(), image), channels, side, side),
+                    LabelMap.adopt(side, side, classes, Arrays.copyOfRange(bytes.array(), image, bytes.capacity())));
+        }
+
+        @Override
+        public int size() {
+            return gathered;
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package org.asyndgan.discriminator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.imageio.ImageIO;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.CopyCheck;
+import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.worker.setting.WorkerArguments;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A site with two MR volumes of 32 x 32 x 4 voxels of 1 mm. */
+class SiteImagesTest {
+
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "image.size",
+            32,
+            "image.channels",
+            List.of("T1"),
+            "image.labels",
+            List.of(0, 1),
+            "image.plane",
+            "AXIAL",
+            "image.spacing",
+            1.0,
+            "image.body",
+            true,
+            "discriminator.width",
+            2,
+            "generator.siteCode",
+            0));
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void writeSite() throws IOException {
+        for (int i = 0; i < 2; i++) {
+            int radius = 10 + 2 * i;
+            write("images/doe-" + i + "_0000.nii", p -> distance(p) < radius ? 100 + p * radius % 97 : 0);
+            write("labels/doe-" + i + ".nii", p -> distance(p) < radius - 7 ? 1 : 0);
+        }
+        Files.writeString(folder.resolve("data/manifest.csv"), "file,split\ndoe-0,train\ndoe-1,train\n");
+        new DatasetJson(Map.of(0, "T1"), Map.of("background", List.of(0), "lesion", List.of(1)))
+                .writeTo(folder.resolve("data"), 2, ".nii", List.of());
+    }
+
+    @Test
+    void declinesARunWithASiteCodeIfItLacksAChannel() {
+        RunSettings run = RUN.with("image.channels", List.of("T1", "T2"));
+
+        assertThat(read(run, 0).dataset().missingChannels()).containsExactly("T2");
+        assertThat(logged(run.with("generator.siteCode", 2), 0)).hasMessageContainingAll("T2", "ADG-223");
+        assertThat(read(RUN.with("generator.siteCode", 2), 0).dataset().trainSize())
+                .isEqualTo(8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.0001, 0.01, 0.12})
+    void refusesASpacingThatMagnifiesItsVolumes(double spacing) {
+        assertThat(logged(RUN.with("image.spacing", spacing), 0)).hasMessageContainingAll("--image-spacing", "ADG-503");
+    }
+
+    @Test
+    void countsAVolumeBeforeItIsResampled() throws IOException {
+        long network =
+                RUN.discriminatorNetwork().memory(RUN.batchSize(), 32, 32).heapBytes();
+        long held = Runtime.getRuntime().maxMemory() - network - 500_000;
+        RunSettings fine = RUN.with("image.spacing", 0.125);
+
+        assertThat(read(fine, 0).heapBytes()).isGreaterThan(1_500_000);
+        // The second volume is never reached.
+        Files.writeString(folder.resolve("data/images/doe-1_0000.nii"), "damaged");
+        assertThat(logged(fine, held).code()).isEqualTo(ErrorCode.OUT_OF_MEMORY);
+    }
+
+    @Test
+    void keepsFileNamesOutOfLoggedErrors() throws IOException {
+        for (RunSettings run : List.of(
+                RUN.with("image.channels", List.of("T2")),
+                RUN.with("image.channels", List.of("T1:-160..240")),
+                RUN.with("image.labels", List.of(0, 7)))) {
+            assertThatThrownBy(() -> read(run, 0)).hasMessageContaining("doe-0");
+            assertThat(logged(run, 0)).hasMessageContaining("ADG-2");
+        }
+        Files.writeString(folder.resolve("data/images/doe-1_0000.nii"), "damaged");
+        assertThatThrownBy(() -> read(RUN, 0)).hasMessageContaining("doe-1");
+        assertThat(logged(RUN, 0)).hasMessageContaining("ADG-63");
+    }
+
+    @Test
+    void theDryRunSaysThatBodyMasksLeaveTheSite() throws IOException {
+        assertThat(dryRun(Map.of())).contains("BODY MASK", "--withhold-body").doesNotContain("doe-");
+        assertThat(sharedClasses()).containsExactly(0, 1, 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sharesNoBodyPixelIfItWithholdsThemOrHasDifferentialPrivacy(boolean isPrivate) throws IOException {
+        String summary = dryRun(
+                isPrivate
+                        ? Map.of(
+                                "asyndgan.site.privacy-epsilon",
+                                8,
+                                "asyndgan.site.privacy-batch",
+                                1,
+                                "asyndgan.site.privacy-ledger",
+                                folder.resolve("ledger").toString())
+                        : Map.of("asyndgan.site.withhold-body", true));
+
+        assertThat(summary).contains("withholds").doesNotContain("BODY MASK");
+        assertThat(sharedClasses()).containsExactly(0, 2);
+    }
+
+    private SiteImages read(RunSettings run, long heldBytes) {
+        return SiteImages.read(properties(), folder.resolve("state"), run, heldBytes);
+    }
+
+    /** Returns the error of a refused run as the log and /health show it, after checking that it names no file. */
+    private CodedException logged(RunSettings run, long heldBytes) {
+        CodedException error = SiteImages.withoutFileNames(
+                properties(), catchThrowableOfType(RuntimeException.class, () -> read(run, heldBytes)));
+        assertThat(error).hasMessageNotContaining("doe-").hasNoCause();
+        return error;
+    }
+
+    private SiteProperties properties() {
+        return new SiteProperties(
+                "mercy",
+                folder.resolve("data").toString(),
+                null,
+                true,
+                MaskSource.OWN,
+                false,
+                false,
+                CopyCheck.Mode.PAUSE,
+                null,
+                1e-5,
+                null,
+                8,
+                null);
+    }
+
+    private String dryRun(Map<String, Object> more) {
+        Map<String, Object> settings = new HashMap<>(more);
+        settings.put("asyndgan.site.name", "mercy");
+        settings.put("asyndgan.site.data", folder.resolve("data").toString());
+        settings.put("asyndgan.site.ignore-warnings", true);
+        settings.put("asyndgan.state", folder.resolve("state").toString());
+        return DiscriminatorWorker.dryRun(
+                new WorkerArguments(settings, Map.of(), defaults -> RUN.with("steps", 10)), folder.resolve("leaves"));
+    }
+
+    private Set<Integer> sharedClasses() throws IOException {
+        Set<Integer> classes = new TreeSet<>();
+        try (Stream<Path> masks = Files.list(folder.resolve("leaves/masks"))) {
+            for (Path mask : masks.toList()) {
+                Arrays.stream(ImageIO.read(mask.toFile()).getRaster().getPixels(0, 0, 32, 32, (int[]) null))
+                        .forEach(classes::add);
+            }
+        }
+        return classes;
+    }
+
+    private static double distance(int voxel) {
+        return Math.hypot(voxel % 32 - 15.5, voxel / 32 % 32 - 15.5);
+    }
+
+    /** Writes a NIfTI-1 file with 8-bit voxels and an identity orientation. */
+    private void write(String name, IntUnaryOperator voxel) throws IOException {
+        ByteBuffer file = ByteBuffer.allocate(352 + 32 * 32 * 4)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(0, 348);
+        file.position(40).asShortBuffer().put(new short[] {3, 32, 32, 4, 1, 1, 1, 1});
+        file.putShort(70, (short) 2).putShort(72, (short) 8).putFloat(108, 352).putShort(252, (short) 1);
+        file.position(76).asFloatBuffer().put(new float[] {1, 1, 1, 1});
+        file.position(344).put(new byte[] {'n', '+', '1', 0}).position(352);
+        IntStream.range(0, 32 * 32 * 4).forEach(p -> file.put((byte) voxel.applyAsInt(p)));
+        Path path = folder.resolve("data").resolve(name);
+        Files.createDirectories(path.getParent());
+        Files.write(path, file.array());
+    }
+}

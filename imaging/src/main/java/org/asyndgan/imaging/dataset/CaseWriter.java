@@ -1,0 +1,118 @@
+package org.asyndgan.imaging.dataset;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.volume.Slices;
+
+/**
+ * Writes cases under nnU-Net's names: {@code images/CASE_0000.png} per channel and {@code labels/CASE.png}.
+ *
+ * <p>The label is written last and atomically, so a case that has its label is complete. A slash in a name becomes an
+ * underscore. Writing a complete case again fails with ADG-213.
+ *
+ * @param suffix the suffix of both subfolders: Tr, Ts or the empty string
+ */
+public record CaseWriter(Path folder, String suffix) {
+
+    public static final String PNG = ".png";
+    public static final String NIFTI = ".nii.gz";
+
+    /** The distance between stacked samples in pixels. nnU-Net slices along the coarsest axis. */
+    private static final int SLICE_DISTANCE = 4;
+
+    /** Whether the case is complete. */
+    public boolean has(String name, String ending) {
+        return Files.exists(label(name, ending));
+    }
+
+    /** Writes an 8-bit picture from [C, H, W] in [-1, 1]: RGB in one file, and otherwise one file per channel. */
+    public void picture(String name, FloatTensor image, LabelMap labels, boolean isRgb) {
+        Path label = newLabel(name, PNG);
+        int bands = isRgb ? 3 : 1;
+        for (int c = 0; c < image.dim(0); c += bands) {
+            byte[] pixels = EightBit.encode(image.rows(c, c + bands));
+            int[] values = values(pixels.length, p -> Byte.toUnsignedInt(pixels[p]));
+            PngFile.write(image(name, c, PNG), values, bands, labels.height(), labels.width(), false);
+        }
+        PngFile.write(label, values(labels.size(), labels::at), 1, labels.height(), labels.width(), false);
+    }
+
+    /** Writes samples as the slices of one volume, in the run's plane and spacing and in exported units. */
+    public void stack(String name, List<TrainingSample> samples, DatasetSettings run) throws IOException {
+        Path label = newLabel(name, NIFTI);
+        int side = run.imageSize();
+        int area = side * side;
+        float[] voxels = new float[samples.size() * area];
+        AtomicFile.Writing volume = file ->
+                Slices.write(file, run.plane(), run.spacing(), SLICE_DISTANCE * run.spacing(), side, side, voxels);
+        for (int c = 0; c < run.channels().size(); c++) {
+            for (int z = 0; z < samples.size(); z++) {
+                FloatTensor image = samples.get(z).image();
+                for (int p = 0; p < area; p++) {
+                    voxels[z * area + p] = run.channels().get(c).exported(image.at(c * area + p));
+                }
+            }
+            volume.to(image(name, c, NIFTI));
+        }
+        for (int z = 0; z < samples.size(); z++) {
+            LabelMap labels = samples.get(z).labels();
+            for (int p = 0; p < area; p++) {
+                voxels[z * area + p] = labels.at(p);
+            }
+        }
+        AtomicFile.writeWithoutSync(label, volume);
+    }
+
+    /**
+     * Writes a real volume on its own grid.
+     *
+     * @param channels raw values by channel number, shaped like {@link Slices#channels}
+     * @param labels the value to write for each position of {@link Slices#labels}
+     */
+    public void volume(String name, Slices grid, Map<Integer, float[][]> channels, IntUnaryOperator labels)
+            throws IOException {
+        Path label = newLabel(name, NIFTI);
+        for (Map.Entry<Integer, float[][]> channel : channels.entrySet()) {
+            grid.writeChannel(image(name, channel.getKey(), NIFTI), channel.getValue());
+        }
+        int[] values = values(grid.count() * grid.height() * grid.width(), labels);
+        AtomicFile.writeWithoutSync(label, file -> grid.writeLabels(file, values));
+    }
+
+    /** The name under which a case is written. */
+    static String flat(String name) {
+        return name.replace('/', '_');
+    }
+
+    private static int[] values(int count, IntUnaryOperator value) {
+        return IntStream.range(0, count).map(value).toArray();
+    }
+
+    private Path newLabel(String name, String ending) {
+        if (has(name, ending)) {
+            throw new DatasetException(
+                    ErrorCode.DUPLICATE_CASE, "Two cases would be written as " + flat(name) + ". Rename one of them.");
+        }
+        return label(name, ending);
+    }
+
+    private Path label(String name, String ending) {
+        return folder.resolve("labels" + suffix).resolve(flat(name) + ending);
+    }
+
+    private Path image(String name, int channel, String ending) {
+        return folder.resolve("images" + suffix)
+                .resolve(String.format(Locale.ROOT, "%s_%04d%s", flat(name), channel, ending));
+    }
+}

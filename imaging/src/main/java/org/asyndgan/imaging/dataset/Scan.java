@@ -1,0 +1,321 @@
+package org.asyndgan.imaging.dataset;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.file.Orientation;
+import org.asyndgan.imaging.file.StoredImage;
+import org.asyndgan.imaging.image.IntensityWindow;
+import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.volume.PercentileWindow;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.imaging.volume.Slices;
+
+/** The decoded image of one case, on its own grid and in its own units: a picture, or the slices of a volume. */
+public final class Scan {
+
+    /** A volume counts as CT if at least {@link #MIN_AIR} of its voxels are below this many Hounsfield units. */
+    private static final int AIR_BELOW = -900;
+
+    private static final double MIN_AIR = 0.01;
+
+    /** Every CT has fat or air, below this many HU. MR and z-scored volumes have no such values. */
+    private static final int FAT_BELOW = -30;
+
+    private final ScanFiles files;
+    private final Optional<Slices> volume;
+    private final SortedMap<Integer, Channel> channels = new TreeMap<>();
+    private final List<RawImage> pictures = new ArrayList<>();
+    private boolean isTurned;
+    private boolean isFloat;
+
+    private Scan(ScanFiles files, Optional<Slices> volume) {
+        this.files = files;
+        this.volume = volume;
+    }
+
+    /**
+     * Decodes all channels.
+     *
+     * @param plane the plane in which a volume is sliced; {@link Plane#NONE} for its acquisition plane
+     * @throws CodedException ADG-205, 206, 210, 630, 631 or 635 if a file is invalid or the channels do not match
+     */
+    public static Scan read(ScanFiles files, Plane plane) {
+        if (!files.isVolume()) {
+            Scan scan = new Scan(files, Optional.empty());
+            files.files().forEach(scan::addPicture);
+            return scan;
+        }
+        Slices slices = Slices.read(
+                List.copyOf(files.files().values()), Optional.of(plane).filter(known -> known != Plane.NONE));
+        Scan scan = new Scan(files, Optional.of(slices));
+        List<Integer> numbers = List.copyOf(files.files().keySet());
+        if (numbers.size() > 1 && numbers.size() != slices.channels().size()) {
+            throw scan.mismatch("has several files, one of which has several channels. Use one file per channel");
+        }
+        for (int i = 0; i < slices.channels().size(); i++) {
+            scan.addVolume(
+                    numbers.size() > 1 ? numbers.get(i) : numbers.get(0) + i,
+                    slices.channels().get(i));
+        }
+        return scan;
+    }
+
+    private void addPicture(int number, Path file) {
+        StoredImage stored = ImageFile.read(file);
+        RawImage image = stored.shown();
+        isTurned |= stored.orientation() != Orientation.UPRIGHT;
+        isFloat |= stored.isFloat();
+        pictures.add(image);
+        if (files.files().size() > 1
+                && (image.channels() > 1 || image.height() != height() || image.width() != width())) {
+            throw mismatch(
+                    "has one file per channel, so all must be grey and of one size, but " + file + " is " + image);
+        }
+        IntensityWindow window = IntensityWindow.of(image);
+        for (int c = 0; c < image.channels(); c++) {
+            int first = c * height() * width();
+            channels.put(number + c, new Channel(z -> p -> image.at(first + p), window, image.ceiling(), 0, false));
+        }
+    }
+
+    private void addVolume(int number, float[][] slices) {
+        PercentileWindow percentiles = PercentileWindow.of(height(), width(), slices);
+        // The background, if there is one, stays distinct from the darkest tissue.
+        float low = Float.isNaN(percentiles.background()) ? percentiles.low() : percentiles.background();
+        long air = 0;
+        for (float[] slice : slices) {
+            for (float value : slice) {
+                air += value < AIR_BELOW ? 1 : 0;
+            }
+        }
+        boolean hasAir = air >= MIN_AIR * slices.length * height() * width();
+        var window = new IntensityWindow(low, percentiles.high());
+        channels.put(number, new Channel(z -> p -> slices[z][p], window, 0, percentiles.floor(), hasAir));
+    }
+
+    public ScanFiles files() {
+        return files;
+    }
+
+    /** The geometry and voxels; empty for a picture. */
+    public Optional<Slices> volume() {
+        return volume;
+    }
+
+    public int slices() {
+        return volume.map(Slices::count).orElse(1);
+    }
+
+    public int height() {
+        return volume.map(Slices::height).orElseGet(() -> pictures.get(0).height());
+    }
+
+    public int width() {
+        return volume.map(Slices::width).orElseGet(() -> pictures.get(0).width());
+    }
+
+    /** The distances between slices, rows and columns: in mm for a volume, and 1 for a picture. */
+    public double[] spacing() {
+        return volume.map(grid -> new double[] {grid.sliceSpacing(), grid.rowSpacing(), grid.columnSpacing()})
+                .orElse(new double[] {1, 1, 1});
+    }
+
+    /** The names of the channels: those of {@code dataset.json}, or else grey, R, G, B, CT or a numbered name. */
+    public List<String> channelNames() {
+        if (isSinglePicture()) {
+            return channels.size() == 1 ? Modality.GREY : Modality.RGB;
+        }
+        return channels.keySet().stream().map(this::nameOf).toList();
+    }
+
+    /** The channels with the normalisation that suits them: a CT window only for values that can be Hounsfield units. */
+    public List<Modality> suggestedChannels() {
+        List<Modality> suggested = new ArrayList<>();
+        for (Channel channel : channels.values()) {
+            String name = channelNames().get(suggested.size());
+            boolean isCt = channel.lowest() < FAT_BELOW
+                    && (name.matches("(?i)CT(_\\d)?") || (channel.hasAir() && name.matches("(?i).*ct.*|channel\\d")));
+            suggested.add(Modality.parse(name + (isCt ? ":" + Modality.SOFT_TISSUE : ":percentile")));
+        }
+        return suggested;
+    }
+
+    /** The number of each channel, in the order of {@link #channelNames}. */
+    public List<Integer> channelNumbers() {
+        return List.copyOf(channels.keySet());
+    }
+
+    /** Whether this is one grey or RGB picture whose channels have no other names. */
+    private boolean isSinglePicture() {
+        return pictures.size() == 1
+                && (channels.size() > 1 || files.channelNames().isEmpty() || namesRgb());
+    }
+
+    private boolean namesRgb() {
+        return files.channelNames().size() == 3
+                && files.channelNames().getOrDefault(0, "").matches("(?i)r(ed)?|rgb.*");
+    }
+
+    private String nameOf(int number) {
+        boolean isCt = channels.size() == 1 && channels.get(number).hasAir();
+        String name = files.channelNames().getOrDefault(number, isCt ? "CT" : Integer.toString(number));
+        // nnU-Net allows a name twice, such as CT for two phases.
+        boolean isRepeated = files.channelNames().entrySet().stream()
+                .anyMatch(other -> other.getKey() < number && other.getValue().equalsIgnoreCase(name));
+        return Modality.nameOf(isRepeated ? name + "_" + number : name);
+    }
+
+    /**
+     * Finds the run's channels in this scan: by name if it has names, otherwise by number.
+     *
+     * @return for each of the run's channels its position among {@link #channelNames}, or -1 if the scan lacks it
+     * @throws DatasetException ADG-210 if the scan has none of them, or its kind or units do not fit the run
+     */
+    public int[] positionsOf(DatasetSettings run) {
+        List<String> wanted = Modality.names(run.channels());
+        List<Integer> numbers = List.copyOf(channels.keySet());
+        boolean isPictureRun = run.isRgb() || wanted.equals(Modality.GREY);
+        boolean isNamed =
+                !files.channelNames().isEmpty() && !isSinglePicture() && !(isPictureRun && numbers.size() == 1);
+        List<String> own = channelNames().stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .toList();
+        int[] positions = new int[wanted.size()];
+        for (int c = 0; c < positions.length; c++) {
+            positions[c] = isNamed ? own.indexOf(wanted.get(c).toLowerCase(Locale.ROOT)) : numbers.indexOf(c);
+            if (isPictureRun && numbers.size() == 1) {
+                positions[c] = 0;
+            }
+        }
+        boolean isAmbiguous = !isNamed && !isPictureRun && numbers.equals(List.of(0)) && wanted.size() > 1;
+        if (Arrays.stream(positions).allMatch(position -> position < 0)
+                || isAmbiguous
+                || (!isNamed && !isPictureRun && channels.lastKey() >= wanted.size())
+                || (!isNamed && numbers.size() > wanted.size())) {
+            throw mismatch("has the channels " + channelNames() + ", but the run has " + wanted
+                    + ". Name the channels in a dataset.json, or use a run with --image-channels "
+                    + String.join(",", channelNames()));
+        }
+        if (run.hasVolumes() && volume.isEmpty()) {
+            throw mismatch("is a picture, which has no pixel spacing, but the run is on volumes. Use volumes");
+        }
+        for (int c = 0; c < positions.length; c++) {
+            if (positions[c] >= 0) {
+                requireUnit(
+                        channels.get(numbers.get(positions[c])), run.channels().get(c), run.hasVolumes());
+            }
+        }
+        return positions;
+    }
+
+    private void requireUnit(Channel channel, Modality wanted, boolean isVolumeRun) {
+        if (wanted.isCt() && !(channel.lowest() < FAT_BELOW)) {
+            throw mismatch("has neither fat nor air, so it is not in Hounsfield units, as the run's channel " + wanted
+                    + " requires. Use CT volumes in HU, or a run with --image-channels " + wanted.name()
+                    + ":percentile");
+        }
+        boolean isUnnamedCt = files.channelNames().isEmpty() && channels.size() == 1 && channel.hasAir();
+        if (isVolumeRun && isUnnamedCt && !wanted.isCt() && !wanted.name().equalsIgnoreCase("CT")) {
+            throw mismatch("looks like CT, but the run's channel is " + wanted
+                    + ". Use a run with --image-channels CT, or name the channel in a dataset.json");
+        }
+        if (wanted.normalization() == Modality.Normalization.NONE && volume.isPresent()) {
+            throw mismatch("is a volume, which has no fixed range of values. Use a run with --image-channels "
+                    + wanted.name() + ":percentile");
+        }
+    }
+
+    private DatasetException mismatch(String what) {
+        return new DatasetException(ErrorCode.CHANNEL_MISMATCH, "Image " + files.first() + " " + what + ".");
+    }
+
+    /** The size of a slice at the run's scale, before padding. */
+    public Resize scaled(DatasetSettings run) {
+        return run.scaled(height(), width(), spacing()[1], spacing()[2]);
+    }
+
+    /**
+     * Normalises and resamples one slice. This is the only place where real intensities are normalised.
+     *
+     * @return [C, H, W] in [-1, 1], with the run's channels and the given size; a missing channel is -1
+     * @throws DatasetException see {@link #positionsOf}
+     */
+    public FloatTensor slice(int z, DatasetSettings run, Resize size) {
+        int[] positions = positionsOf(run);
+        List<Channel> own = List.copyOf(channels.values());
+        List<FloatTensor> planes = new ArrayList<>();
+        for (int c = 0; c < positions.length; c++) {
+            planes.add(size.of(
+                    height(),
+                    width(),
+                    positions[c] < 0
+                            ? p -> -1
+                            : own.get(positions[c]).normalized(z, run.channels().get(c))));
+        }
+        return FloatTensor.concatRows(planes);
+    }
+
+    /** An image for statistics: the first picture, or the first channel of a volume with its slices stacked. */
+    public RawImage preview() {
+        if (volume.isEmpty()) {
+            return pictures.get(0);
+        }
+        Channel first = channels.get(channels.firstKey());
+        int height = height();
+        int width = width();
+        RawImage.Builder tall = RawImage.builder(1, slices() * height, width, 8);
+        for (int z = 0; z < slices(); z++) {
+            IntToDoubleFunction slice = first.slices().apply(z);
+            for (int p = 0; p < height * width; p++) {
+                float value = first.window().of(slice.applyAsDouble(p));
+                tall.set(0, z * height + p / width, p % width, Math.round((value + 1) * 127.5f));
+            }
+        }
+        return tall.build();
+    }
+
+    /** Whether an EXIF orientation was applied. */
+    public boolean isTurned() {
+        return isTurned;
+    }
+
+    /** Whether a picture had floating-point samples. */
+    public boolean isFloat() {
+        return isFloat;
+    }
+
+    /**
+     * One channel.
+     *
+     * @param slices the raw values by slice and row-major position
+     * @param ceiling the maximum of a picture's bit depth
+     * @param lowest the minimum of a volume
+     */
+    private record Channel(
+            IntFunction<IntToDoubleFunction> slices,
+            IntensityWindow window,
+            int ceiling,
+            float lowest,
+            boolean hasAir) {
+
+        IntToDoubleFunction normalized(int z, Modality modality) {
+            IntToDoubleFunction raw = slices.apply(z);
+            IntensityWindow linear =
+                    modality.normalization() == Modality.Normalization.NONE ? new IntensityWindow(0, ceiling) : window;
+            return modality.isCt()
+                    ? p -> modality.fromHounsfield(raw.applyAsDouble(p))
+                    : p -> linear.of(raw.applyAsDouble(p));
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package org.asyndgan.imaging.dataset;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.volume.VolumeFiles;
+
+/**
+ * The image files of one case.
+ *
+ * @param name the base name, without nnU-Net's channel suffix
+ * @param files one or more files or DICOM folders by channel number; a file with several channels has the first number
+ * @param channelNames names by channel number, from {@code dataset.json}; empty if there are none
+ */
+public record ScanFiles(String name, SortedMap<Integer, Path> files, Map<Integer, String> channelNames) {
+
+    public static final String FORMATS = "PNG, TIFF, JPEG, BMP, GIF, " + VolumeFiles.FORMATS;
+
+    private static final Pattern CHANNEL = Pattern.compile("(.+)_(000[0-9])");
+
+    /** The name of a picture or volume without its extension; empty for anything else. */
+    public static Optional<String> baseName(Path entry) {
+        String name = Manifest.composed(entry.getFileName().toString());
+        if (SiteFolder.isImage(entry)) {
+            return Optional.of(name.substring(0, name.lastIndexOf('.')));
+        }
+        return name.startsWith(".") || !Files.exists(entry) ? Optional.empty() : VolumeFiles.baseName(entry);
+    }
+
+    /**
+     * Groups files into cases, sorted by name.
+     *
+     * @param entries files for which {@link #baseName} is present
+     * @param isCase whether {@code NAME_0000} and so on are the channels of a case with this name
+     * @throws DatasetException ADG-213 if two files are the same channel of one case
+     */
+    public static SortedMap<String, ScanFiles> group(
+            List<Path> entries, Predicate<String> isCase, Map<Integer, String> channelNames) {
+        SortedMap<String, ScanFiles> cases = new TreeMap<>();
+        for (Path entry : entries) {
+            String base = baseName(entry).orElseThrow();
+            Matcher channel = CHANNEL.matcher(base);
+            boolean isChannel = channel.matches() && isCase.test(channel.group(1));
+            Path duplicate = cases.computeIfAbsent(
+                            isChannel ? channel.group(1) : base,
+                            name -> new ScanFiles(name, new TreeMap<>(), channelNames))
+                    .files
+                    .put(isChannel ? Integer.parseInt(channel.group(2)) : 0, entry);
+            if (duplicate != null) {
+                throw duplicate(duplicate, entry);
+            }
+        }
+        return cases;
+    }
+
+    static DatasetException duplicate(Path one, Path other) {
+        return new DatasetException(
+                ErrorCode.DUPLICATE_CASE,
+                "Files " + one + " and " + other.getFileName()
+                        + " have the same base name, by which images and labels are paired. Rename one of them.");
+    }
+
+    /** The file of the first channel. */
+    public Path first() {
+        return files.get(files.firstKey());
+    }
+
+    public boolean isVolume() {
+        return !SiteFolder.hasImageExtension(first());
+    }
+}

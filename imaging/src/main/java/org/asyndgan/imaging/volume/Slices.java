@@ -1,0 +1,344 @@
+package org.asyndgan.imaging.volume;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.volume.VolumeFiles.Segment;
+import org.asyndgan.imaging.volume.VolumeFormat.Use;
+
+/**
+ * The channels of one case, cut into slices that are oriented as {@link Plane} describes.
+ *
+ * <p>Further channels and labels are aligned to the first file in patient coordinates, by permuting and flipping axes.
+ * Nothing is resampled. Not thread-safe.
+ */
+public final class Slices {
+
+    private static final int MAX_CHANNELS = 8;
+
+    private final Path first;
+    private final Geometry grid;
+    private final boolean isPlaced;
+    private final int acquisitionAxis;
+    private final int sliceAxis;
+
+    /** Maps columns, rows and slices to the voxel axes of the first file. */
+    private final AxisOrder order;
+
+    private final List<float[][]> channels = new ArrayList<>();
+    private final Set<String> remarks = new LinkedHashSet<>();
+
+    private Slices(Path first, Optional<Plane> plane) {
+        List<Volume> volumes = VolumeFiles.read(first, Use.IMAGE);
+        this.first = first;
+        this.grid = volumes.get(0).geometry();
+        this.isPlaced = volumes.get(0).isPlaced();
+        this.acquisitionAxis = volumes.get(0).sliceAxis();
+        this.sliceAxis = isPlaced && plane.isPresent() ? grid.sliceAxis(plane.get()) : acquisitionAxis;
+        this.order = grid.pictures(sliceAxis);
+        add(first, volumes, AxisOrder.IDENTITY);
+    }
+
+    /**
+     * Reads the image files of one case. CT padding becomes NaN, and MONOCHROME1 values are negated.
+     *
+     * @param files at least one; a 4-D file gives up to 8 channels
+     * @param plane empty for the acquisition plane; a volume without a position is always cut as stored
+     * @throws CodedException ADG-630 or ADG-635 if a file is unsupported or damaged, ADG-631 if the files are not on
+     *     one grid, ADG-636 if memory runs out
+     */
+    public static Slices read(List<Path> files, Optional<Plane> plane) {
+        try {
+            Slices slices = new Slices(files.get(0), plane);
+            for (Path file : files.subList(1, files.size())) {
+                List<Volume> volumes = VolumeFiles.read(file, Use.IMAGE);
+                slices.add(file, volumes, slices.align(file, volumes.get(0), Use.IMAGE));
+            }
+            return slices;
+        } catch (OutOfMemoryError e) {
+            throw VolumeFiles.tooLarge(files.get(0), e);
+        }
+    }
+
+    private void add(Path file, List<Volume> volumes, AxisOrder along) {
+        if (volumes.size() > MAX_CHANNELS) {
+            throw VolumeFormat.invalid(
+                    file,
+                    "it holds " + volumes.size() + " volumes, but at most " + MAX_CHANNELS
+                            + " channels are supported; split a series into one volume per file");
+        }
+        for (Volume volume : volumes) {
+            float[] voxels = volume.voxels();
+            CtPadding.clear(voxels);
+            for (int i = 0; volume.isInverted() && i < voxels.length; i++) {
+                voxels[i] = -voxels[i];
+            }
+            float[][] slices = new float[count()][];
+            Arrays.setAll(slices, z -> volume.slice(order.then(along), z));
+            channels.add(slices);
+            remarks.addAll(volume.remarks());
+        }
+    }
+
+    /** Maps the first file's axes to another file's. Labels may cover a smaller or larger box of the same grid. */
+    private AxisOrder align(Path file, Volume volume, Use use) {
+        String both = "Volume " + first + " and its " + (use == Use.LABEL ? "labels " : "channel ") + file;
+        Geometry other = volume.geometry();
+        if (isPlaced != volume.isPlaced()) {
+            throw mismatch(both + " cannot be aligned: only " + (isPlaced ? first : file)
+                    + " has a position. Save both with orientation and position");
+        }
+        AxisOrder along = isPlaced ? grid.along(other) : AxisOrder.IDENTITY;
+        if (!isPlaced && grid.hasSizeOf(other, along)) {
+            remarks.add(both + " have no position and are matched by voxel index");
+            return along;
+        }
+        Optional<String> difference = isPlaced && use == Use.LABEL
+                ? grid.differenceToBox(other, along, grid.startOf(other, along))
+                : grid.differenceTo(other, along);
+        if (difference.isPresent()) {
+            throw mismatch(both + " are not on the same voxel grid: they differ in " + difference.get()
+                    + ". Resample the "
+                    + (use == Use.LABEL ? "labels to the image, by nearest neighbour" : "channel to the first one")
+                    + ", or export both again");
+        }
+        return along;
+    }
+
+    /** Returns the raw values of each channel in file order, [slice][row · width + column], with NaN if missing. */
+    public List<float[][]> channels() {
+        return List.copyOf(channels);
+    }
+
+    /** Returns the number of slices. */
+    public int count() {
+        return grid.size(order.axis(2));
+    }
+
+    /** Returns the number of rows per slice. */
+    public int height() {
+        return grid.size(order.axis(1));
+    }
+
+    /** Returns the number of columns per slice. */
+    public int width() {
+        return grid.size(order.axis(0));
+    }
+
+    /** Returns the plane of the slices; axial if the volume has no position. */
+    public Plane plane() {
+        return isPlaced ? grid.plane(sliceAxis) : Plane.AXIAL;
+    }
+
+    /** Returns the mean distance between slices in mm. */
+    public double sliceSpacing() {
+        return grid.spacing(order.axis(2));
+    }
+
+    /** Returns the distance between rows in mm. */
+    public double rowSpacing() {
+        return grid.spacing(order.axis(1));
+    }
+
+    /** Returns the distance between columns in mm. */
+    public double columnSpacing() {
+        return grid.spacing(order.axis(0));
+    }
+
+    /** Returns warnings without a full stop, including those about the labels read so far. They name files. */
+    public List<String> remarks() {
+        return List.copyOf(remarks);
+    }
+
+    /**
+     * Reads labels as one tall image [count · height, width], of 8 bits if all values fit and otherwise of 16.
+     *
+     * <p>Labels that are cropped to a box are padded with background. Named segments are merged; where they overlap,
+     * the smaller one wins.
+     *
+     * @param segmentValues the value, 0 … 65535, for each of the {@link VolumeFiles#segmentNames}
+     * @throws CodedException ADG-631 if the labels do not fit the image, are not integers in 0 … 65535 or have a segment
+     *     without a value; otherwise as {@link #read}
+     */
+    public RawImage labels(Path label, Map<String, Integer> segmentValues) {
+        try {
+            List<Segment> segments = VolumeFiles.segments(label);
+            char[] values = segments.isEmpty() ? layers(label, false).get(0) : merge(label, segments, segmentValues);
+            boolean isWide = IntStream.range(0, values.length).anyMatch(p -> values[p] > 255);
+            return RawImage.adopt(1, count() * height(), width(), isWide ? 16 : 8, values);
+        } catch (OutOfMemoryError e) {
+            throw VolumeFiles.tooLarge(label, e);
+        }
+    }
+
+    /** Reads each layer of a label file in tall order. */
+    private List<char[]> layers(Path file, boolean isLayered) {
+        List<Volume> layers = VolumeFiles.read(file, Use.LABEL);
+        if (layers.size() > 1 && !isLayered) {
+            throw mismatch("The labels in " + file + " are " + layers.size()
+                    + " volumes without segment names. Merge them into one volume with a value per class");
+        }
+        AxisOrder along = align(file, layers.get(0), Use.LABEL);
+        remarks.addAll(layers.get(0).remarks());
+        if (Files.isDirectory(file) && !grid.hasSizeOf(layers.get(0).geometry(), along)) {
+            remarks.add("The DICOM labels " + file + " differ in size from their image: a slice may be missing");
+        }
+        return layers.stream().map(layer -> pad(file, layer, along)).toList();
+    }
+
+    private char[] pad(Path file, Volume layer, AxisOrder along) {
+        int[] start = grid.startOf(layer.geometry(), along);
+        int[] size = new int[3];
+        int[] offset = new int[3];
+        for (int n = 0; n < 3; n++) {
+            int axis = order.axis(n);
+            size[n] = layer.geometry().size(along.axis(axis));
+            offset[n] = order.isReversed(n) ? grid.size(axis) - start[axis] - size[n] : start[axis];
+        }
+        char[] values = new char[count() * height() * width()];
+        for (int k = 0; k < size[2]; k++) {
+            float[] slice = LabelRounding.round(layer.slice(order.then(along), k), layer.rounding(), file);
+            for (int p = 0; p < slice.length; p++) {
+                if (slice[p] == 0) {
+                    continue;
+                }
+                int x = offset[0] + p % size[0];
+                int y = offset[1] + p / size[0];
+                int z = offset[2] + k;
+                if (x < 0 || y < 0 || z < 0 || x >= width() || y >= height() || z >= count()) {
+                    throw mismatch("The labels in " + file + " mark voxels outside their volume " + first
+                            + ". Check that both belong to the same scan, or crop the labels");
+                }
+                values[(z * height() + y) * width() + x] = (char) slice[p];
+            }
+        }
+        return values;
+    }
+
+    private char[] merge(Path label, List<Segment> segments, Map<String, Integer> segmentValues) {
+        char[] merged = new char[count() * height() * width()];
+        int[] ownerSize = new int[merged.length];
+        List<char[]> shared = Files.isDirectory(label) ? List.of() : layers(label, true);
+        for (Segment segment : segments) {
+            Integer value = segmentValues.get(segment.name());
+            if (value == null) {
+                throw mismatch("The segment \"" + segment.name() + "\" of " + label
+                        + " is not one of the classes " + UnusedFiles.some(new TreeSet<>(segmentValues.keySet()))
+                        + ". Rename it, or add it to the labels in dataset.json");
+            }
+            int[] voxels = voxels(segment, shared.isEmpty() ? layers(segment.file(), false) : shared);
+            boolean overlaps = false;
+            for (int i = 0; value != 0 && i < voxels.length; i++) {
+                int p = voxels[i];
+                overlaps |= merged[p] != 0 && merged[p] != value;
+                if (merged[p] == 0 || voxels.length < ownerSize[p]) {
+                    merged[p] = (char) value.intValue();
+                    ownerSize[p] = voxels.length;
+                }
+            }
+            if (overlaps) {
+                remarks.add("Segments of " + label + " overlap; the smaller one is kept there");
+            }
+        }
+        return merged;
+    }
+
+    /** Returns the positions of a segment's voxels in tall order. */
+    private static int[] voxels(Segment segment, List<char[]> layers) {
+        if (segment.layer() < 0 || segment.layer() >= layers.size()) {
+            throw VolumeFormat.invalid(
+                    segment.file(), "the layer of its segment \"" + segment.name() + "\" is missing");
+        }
+        char[] layer = layers.get(segment.layer());
+        int[] voxels = IntStream.range(0, layer.length)
+                .filter(p -> segment.value() == Segment.ANY ? layer[p] != 0 : layer[p] == segment.value())
+                .toArray();
+        if (Arrays.stream(voxels).anyMatch(p -> layer[p] != layer[voxels[0]])) {
+            throw mismatch("The segment \"" + segment.name() + "\" in " + segment.file() + " has several values. Save"
+                    + " one binary volume per organ, or use a volume with a value per class instead of the folder");
+        }
+        return voxels;
+    }
+
+    /**
+     * Writes labels as .nii.gz on the first file's voxel grid, as uint8 or uint16. Creates parent folders.
+     *
+     * @param values 0 … 65535, in the order of {@link #labels}
+     */
+    public void writeLabels(Path to, int[] values) throws IOException {
+        NiftiOutput.write(to, header(), true, stored(p -> values[p]), VoxelType.UINT8, VoxelType.UINT16);
+    }
+
+    /**
+     * Writes a channel as .nii.gz on the first file's voxel grid, as int16 if that is lossless, otherwise as float32.
+     *
+     * @param slices shaped like one of the {@link #channels}; NaN is written as the minimum
+     */
+    public void writeChannel(Path to, float[][] slices) throws IOException {
+        int area = height() * width();
+        IntToDoubleFunction value = p -> slices[p / area][p % area];
+        double min = IntStream.range(0, count() * area)
+                .mapToDouble(value)
+                .filter(Double::isFinite)
+                .min()
+                .orElse(0);
+        float[] voxels = stored(p -> Double.isNaN(value.applyAsDouble(p)) ? min : value.applyAsDouble(p));
+        NiftiOutput.write(to, header(), false, voxels, VoxelType.INT16);
+    }
+
+    private ByteBuffer header() throws IOException {
+        return new NiftiFile().baseName(first).isPresent()
+                ? NiftiOutput.headerOf(first)
+                : NiftiOutput.header(grid, isPlaced, acquisitionAxis);
+    }
+
+    /** Rearranges values from tall order to the first file's voxel order. */
+    private float[] stored(IntToDoubleFunction tall) {
+        float[] voxels = new float[count() * height() * width()];
+        for (int z = 0; z < count(); z++) {
+            int[] at = Volume.positions(grid, order, z);
+            for (int p = 0; p < at.length; p++) {
+                voxels[at[p]] = (float) tall.applyAsDouble(z * at.length + p);
+            }
+        }
+        return voxels;
+    }
+
+    /**
+     * Writes slices as a new .nii.gz volume, in the first of uint8, int16 and float32 that is lossless.
+     *
+     * @param pixelSpacing the distance between rows and between columns, in mm
+     * @param sliceSpacing the distance between slices, in mm
+     * @param values [slices · height · width], oriented as {@code plane} describes
+     */
+    public static void write(
+            Path to, Plane plane, double pixelSpacing, double sliceSpacing, int height, int width, float[] values)
+            throws IOException {
+        AxisOrder body = plane.body();
+        double[][] axes = new double[3][3];
+        for (int n = 0; n < 3; n++) {
+            axes[n][body.axis(n)] = (body.isReversed(n) ? -1 : 1) * (n < 2 ? pixelSpacing : sliceSpacing);
+        }
+        int[] size = {width, height, values.length / (height * width)};
+        ByteBuffer header = NiftiOutput.header(Geometry.ofAxes(size, axes, new double[3]), true, 2);
+        NiftiOutput.write(to, header, false, values, VoxelType.UINT8, VoxelType.INT16);
+    }
+
+    private static CodedException mismatch(String what) {
+        return new CodedException(ErrorCode.GRID_MISMATCH, what + ".");
+    }
+}

@@ -1,0 +1,186 @@
+package org.asyndgan.imaging.volume;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Scanner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
+import org.asyndgan.base.CodedException;
+
+/** The key-value header of an NRRD or MetaImage file, and the voxel data that it describes. */
+final class TextHeader {
+
+    private static final int MAX_BYTES = 1 << 24;
+    private static final Pattern FIELD = Pattern.compile("([^#].*?)(?::=|: |=)(.*)", Pattern.DOTALL);
+
+    private final Path file;
+    private final Map<String, String> fields = new HashMap<>();
+    private int length;
+
+    /** Reads up to and including the first line that matches {@code lastLine}, or to the end of the file. */
+    TextHeader(Path file, String lastLine) throws IOException {
+        this.file = file;
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            for (boolean isLast = false; !isLast && length < MAX_BYTES; length++) {
+                int next = in.read();
+                if (next >= 0 && next != '\n') {
+                    bytes.write(next);
+                    continue;
+                }
+                String line = bytes.toString(StandardCharsets.UTF_8).strip();
+                Matcher field = FIELD.matcher(line);
+                if (field.matches()) {
+                    fields.put(key(field.group(1)), field.group(2).strip());
+                }
+                bytes.reset();
+                isLast = next < 0 || line.matches(lastLine);
+            }
+        }
+    }
+
+    private static String key(String name) {
+        return name.replace(" ", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the value of the first field that is present. Case and spaces in names are ignored. */
+    Optional<String> text(String... synonyms) {
+        return Arrays.stream(synonyms)
+                .flatMap(name -> Stream.ofNullable(fields.get(key(name))))
+                .findFirst();
+    }
+
+    String required(String name) {
+        return text(name).orElseThrow(() -> invalid("its header has no field \"" + name + "\""));
+    }
+
+    /** Returns the numbers of a field, padded with zeros to at least {@code count}. */
+    Optional<double[]> numbers(int count, String... synonyms) {
+        return text(synonyms).map(text -> parse(text, count));
+    }
+
+    int integer(String name, int otherwise) {
+        return numbers(1, name).map(numbers -> (int) numbers[0]).orElse(otherwise);
+    }
+
+    double[] parse(String text, int count) {
+        double[] numbers = Arrays.stream(text.split("[\\s,()]+"))
+                .filter(word -> !word.isEmpty())
+                .mapToDouble(this::number)
+                .toArray();
+        return Arrays.copyOf(numbers, Math.max(count, numbers.length));
+    }
+
+    private double number(String word) {
+        try {
+            return word.matches("(?i)[+-]?(nan|inf)") ? Double.NaN : Double.parseDouble(word);
+        } catch (NumberFormatException e) {
+            throw invalid("it contains text where a number is expected");
+        }
+    }
+
+    /**
+     * Reads the voxels in file order.
+     *
+     * @param dataFile the name of the detached data file; empty if the data follows the header
+     * @param skip the number of bytes before raw data, or -1 if the data ends the file
+     */
+    float[] voxels(
+            Optional<String> dataFile, Encoding encoding, int skip, VoxelType type, boolean isBigEndian, int count)
+            throws IOException {
+        if (dataFile.filter(name -> name.matches("LIST( .*)?|.*%\\d*d.* .*|.*\0.*"))
+                .isPresent()) {
+            throw invalid("its data is spread over several files; save it as one file");
+        }
+        if (skip != 0 && encoding != Encoding.RAW) {
+            throw invalid("it skips bytes of data that is not raw; save it as one file");
+        }
+        Path data = dataFile.isPresent() ? beside(file, dataFile.get()) : file;
+        if (!Files.isRegularFile(data)) {
+            throw invalid("its data file " + data + " is missing");
+        }
+        long start = dataFile.isPresent() ? 0 : length;
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(data))) {
+            in.skipNBytes(skip < 0 ? Math.max(start, Files.size(data) - (long) count * type.bytes()) : start + skip);
+            if (encoding == Encoding.TEXT) {
+                return words(in, count);
+            }
+            try (InputStream plain = encoding == Encoding.RAW
+                    ? in
+                    : NiftiFile.isGzip(in) ? new GZIPInputStream(in) : new InflaterInputStream(in)) {
+                return type.read(plain, isBigEndian ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN, count, 1, 0);
+            }
+        }
+    }
+
+    /** Finds a detached data file beside its header or, if the header is a link, beside the link's target. */
+    static Path beside(Path header, String name) throws IOException {
+        Path data = header.resolveSibling(name);
+        return Files.exists(data) || !Files.isSymbolicLink(header)
+                ? data
+                : beside(header.resolveSibling(Files.readSymbolicLink(header)), name);
+    }
+
+    private float[] words(InputStream in, int count) throws EOFException {
+        double[] numbers = new Scanner(in, StandardCharsets.US_ASCII)
+                .useDelimiter("[\\s,]+")
+                .tokens()
+                .limit(count)
+                .mapToDouble(this::number)
+                .toArray();
+        if (numbers.length < count) {
+            throw new EOFException();
+        }
+        float[] voxels = new float[count];
+        for (int i = 0; i < count; i++) {
+            voxels[i] = (float) numbers[i];
+        }
+        return voxels;
+    }
+
+    /**
+     * Creates a volume whose channels are not yet separated.
+     *
+     * @param lengths the lengths of the two or three spatial axes
+     * @param axes for each spatial axis, the step from one voxel to the next, in LPS and mm
+     */
+    Volume volume(double[] lengths, double[][] axes, double[] origin, boolean isPlaced, float[] voxels) {
+        if (lengths.length < 2 || lengths.length > 3) {
+            throw invalid("it has " + lengths.length + " spatial axes, but 2 or 3 are supported");
+        }
+        int[] size = {(int) lengths[0], (int) lengths[1], lengths.length > 2 ? (int) lengths[2] : 1};
+        double[] through = lengths.length > 2 ? axes[2] : Vector.normal(axes[0], axes[1]);
+        Geometry geometry = Geometry.ofAxes(size, new double[][] {axes[0], axes[1], through}, origin);
+        if (!geometry.isProper()) {
+            throw invalid("its spacing, directions or origin are invalid");
+        }
+        return new Volume(geometry, isPlaced, isPlaced ? geometry.sliceAxis() : 2, false, 0, voxels, List.of());
+    }
+
+    CodedException invalid(String why) {
+        return VolumeFormat.invalid(file, why);
+    }
+
+    /** How voxels are stored; compressed data is gzip or zlib. */
+    enum Encoding {
+        RAW,
+        COMPRESSED,
+        TEXT
+    }
+}

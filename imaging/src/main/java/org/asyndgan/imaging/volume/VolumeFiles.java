@@ -1,0 +1,125 @@
+package org.asyndgan.imaging.volume;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.zip.ZipException;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.volume.VolumeFormat.Use;
+
+/** Recognises the files and folders that hold volumes. */
+public final class VolumeFiles {
+
+    /** The supported formats, for messages. */
+    public static final String FORMATS = "NIfTI, NRRD, MetaImage or a folder with a DICOM series";
+
+    private static final List<VolumeFormat> READERS =
+            List.of(new NiftiFile(), new NrrdFile(), new MetaImageFile(), DicomSeries.FORMAT);
+
+    private VolumeFiles() {}
+
+    /**
+     * Returns the NFC name of a volume without its extension; empty if the entry is not a volume.
+     *
+     * <p>Volumes are .nii, .nii.gz, .nrrd, .nhdr, .seg.nrrd, .mha, .mhd and .dcm files, and folders with DICOM files.
+     */
+    public static Optional<String> baseName(Path entry) {
+        return READERS.stream()
+                .flatMap(format -> format.baseName(entry).stream())
+                .findFirst();
+    }
+
+    /** Returns whether the entry is a folder with one volume file per organ, as TotalSegmentator writes. */
+    public static boolean isSegmentFolder(Path entry) {
+        return !segmentFiles(entry).isEmpty();
+    }
+
+    /** Returns whether the entry is named like the data file of a detached header: .raw, .zraw or .raw.gz. */
+    public static boolean isCompanion(Path entry) {
+        return VolumeFormat.without("\\.(raw|zraw|raw\\.gz)", entry).isPresent();
+    }
+
+    /** Returns the file with the voxels if the entry is a detached header, such as an .mhd or .nhdr file. */
+    public static Optional<Path> dataFile(Path entry) throws IOException {
+        for (VolumeFormat format : READERS) {
+            Optional<String> name = format.baseName(entry).isPresent() ? format.dataFile(entry) : Optional.empty();
+            if (name.isPresent()) {
+                return Optional.of(TextHeader.beside(entry, name.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the segment names of a segment folder or a .seg.nrrd file, and none for other labels. Reads no voxels.
+     *
+     * @throws CodedException ADG-630 if the header is damaged
+     */
+    public static SortedSet<String> segmentNames(Path label) {
+        SortedSet<String> names = new TreeSet<>();
+        segments(label).forEach(segment -> names.add(segment.name()));
+        return names;
+    }
+
+    static List<Segment> segments(Path label) {
+        try {
+            return Files.isDirectory(label) ? segmentFiles(label) : NrrdFile.segments(label);
+        } catch (IOException e) {
+            throw unreadable(label, e);
+        }
+    }
+
+    private static List<Segment> segmentFiles(Path folder) {
+        if (!Files.isDirectory(folder) || baseName(folder).isPresent()) {
+            return List.of();
+        }
+        return Listing.of(folder).stream()
+                .filter(Files::isRegularFile)
+                .flatMap(file -> baseName(file).map(name -> new Segment(name, file, 0, Segment.ANY)).stream())
+                .toList();
+    }
+
+    /** Reads one volume per channel; fails with ADG-630, ADG-635 or ADG-636. */
+    static List<Volume> read(Path entry, Use use) {
+        VolumeFormat reader = READERS.stream()
+                .filter(format -> format.baseName(entry).isPresent())
+                .findFirst()
+                .orElseThrow(() -> VolumeFormat.invalid(entry, "it is not " + FORMATS));
+        try {
+            return reader.read(entry, use);
+        } catch (IOException e) {
+            throw unreadable(entry, e);
+        }
+    }
+
+    private static CodedException unreadable(Path entry, IOException cause) {
+        boolean isDamaged = cause instanceof EOFException || cause instanceof ZipException;
+        return VolumeFormat.invalid(
+                entry,
+                isDamaged ? "it is truncated or damaged" : "it cannot be read (" + FileErrors.reason(cause) + ")");
+    }
+
+    /** Creates the error for a file that does not fit into the heap. */
+    public static CodedException tooLarge(Path entry, OutOfMemoryError cause) {
+        return new CodedException(
+                ErrorCode.VOLUME_TOO_LARGE,
+                "Volume " + entry + " does not fit into the "
+                        + (Runtime.getRuntime().maxMemory() >> 20)
+                        + " MiB of Java heap. Raise the limit, for example with JDK_JAVA_OPTIONS=-Xmx4g.",
+                cause);
+    }
+
+    /** A named structure: the voxels of one layer (channel) of a file that have a given value. */
+    record Segment(String name, Path file, int layer, int value) {
+
+        /** The value of a segment that has a binary layer to itself. */
+        static final int ANY = -1;
+    }
+}

@@ -1,0 +1,109 @@
+package org.asyndgan.imaging.volume;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** The numeric types of voxels, their names in each format, and their decoding. */
+enum VoxelType {
+    UINT8(2, 1, "uchar|unsigned char|uint8(_t)?|met_uchar"),
+    INT16(4, 2, "(signed )?short( int)?|int16(_t)?|met_short"),
+    INT32(8, 4, "(signed )?int|int32(_t)?|met_int|met_long"),
+    FLOAT32(16, 4, "float|met_float"),
+    FLOAT64(64, 8, "double|met_double"),
+    INT8(256, 1, "signed char|int8(_t)?|met_char"),
+    UINT16(512, 2, "ushort|unsigned short( int)?|uint16(_t)?|met_ushort"),
+    UINT32(768, 4, "uint|unsigned int|uint32(_t)?|met_uint|met_ulong"),
+    INT64(1024, 8, "(signed )?long ?long( int)?|int64(_t)?|met_long_long"),
+    UINT64(1280, 8, "ulonglong|unsigned long long( int)?|uint64(_t)?|met_ulong_long");
+
+    private static final int CHUNK_VOXELS = 1 << 14;
+
+    private final int code;
+    private final int bytes;
+    private final String names;
+
+    VoxelType(int code, int bytes, String names) {
+        this.code = code;
+        this.bytes = bytes;
+        this.names = names;
+    }
+
+    /** Returns the type for a NIfTI code, or an NRRD or MetaImage name; fails with ADG-630 if there is none. */
+    static VoxelType of(String name, Path file) {
+        return Arrays.stream(values())
+                .filter(type -> name.matches("(?i)" + type.code + "|" + type.names))
+                .findFirst()
+                .orElseThrow(() -> VolumeFormat.invalid(
+                        file,
+                        name.matches("128|2304")
+                                ? "its voxels are colours (type " + name + "); save one value per voxel"
+                                : "its voxels are of type " + name
+                                        + "; only integers of 8 to 64 bits and floats of 32 or 64 bits are supported"));
+    }
+
+    /** The NIfTI datatype code. */
+    int code() {
+        return code;
+    }
+
+    int bytes() {
+        return bytes;
+    }
+
+    boolean isFloat() {
+        return this == FLOAT32 || this == FLOAT64;
+    }
+
+    /** Decodes and rescales voxels; infinite values become NaN. */
+    float[] read(InputStream in, ByteOrder order, int count, double slope, double intercept) throws IOException {
+        // The array grows with the data, so a header with a wrong size cannot exhaust the heap.
+        float[] voxels = new float[0];
+        for (int from = 0; from < count; from += CHUNK_VOXELS) {
+            int length = Math.min(CHUNK_VOXELS, count - from);
+            ByteBuffer data = ByteBuffer.wrap(exactly(in, length * bytes)).order(order);
+            if (from + length > voxels.length) {
+                voxels = Arrays.copyOf(voxels, from + length > count / 16 ? count : 2 * (from + length));
+            }
+            for (int i = 0; i < length; i++) {
+                float value = (float) (at(data, i) * slope + intercept);
+                voxels[from + i] = Float.isInfinite(value) ? Float.NaN : value;
+            }
+        }
+        // Read to the end, so that a decompressor verifies its checksum.
+        in.transferTo(OutputStream.nullOutputStream());
+        return voxels;
+    }
+
+    static byte[] exactly(InputStream in, int bytes) throws IOException {
+        byte[] read = in.readNBytes(bytes);
+        if (read.length < bytes) {
+            throw new EOFException("only " + read.length + " of " + bytes + " bytes");
+        }
+        return read;
+    }
+
+    private double at(ByteBuffer data, int i) {
+        return switch (this) {
+            case UINT8 -> data.get(i) & 0xff;
+            case INT16 -> data.getShort(2 * i);
+            case INT32 -> data.getInt(4 * i);
+            case FLOAT32 -> data.getFloat(4 * i);
+            case FLOAT64 -> data.getDouble(8 * i);
+            case INT8 -> data.get(i);
+            case UINT16 -> data.getShort(2 * i) & 0xffff;
+            case UINT32 -> data.getInt(4 * i) & 0xffffffffL;
+            case INT64 -> data.getLong(8 * i);
+            case UINT64 -> {
+                // Convert as unsigned. The dropped lowest bit is beyond the precision of a double.
+                long raw = data.getLong(8 * i);
+                yield raw >= 0 ? raw : (raw >>> 1) * 2.0;
+            }
+        };
+    }
+}

@@ -1,0 +1,68 @@
+package org.asyndgan.imaging.dataset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ModalityTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "grey, grey:percentile",
+        "grey:none, grey:none",
+        "CT, CT:-160..240",
+        "ct, ct:-160..240",
+        "CT:percentile, CT:percentile",
+        "lung:-1350..150, lung:-1350..150",
+        "T2*, T2*:percentile"
+    })
+    void parsesANameWithAnOptionalRule(String text, String full) {
+        assertThat(Modality.parse(text)).hasToString(full).isEqualTo(Modality.parse(full));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "3", "a b", "CT:", "CT:240..-160", "CT:5..5", "T1:zscore"})
+    void refusesAnyOtherText(String text) {
+        assertThatThrownBy(() -> Modality.parse(text))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("image.channels");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-3024, -1",
+        "-1000, -1",
+        "-580, -0.875",
+        "-160, -0.75",
+        "40, 0",
+        "240, 0.75",
+        "3000, 1",
+        "9000, 1",
+        "NaN, -1"
+    })
+    void mapsTheWindowLinearlyAndCompressesTheRest(double units, float expected) {
+        assertThat(Modality.parse("CT").fromHounsfield(units)).isCloseTo(expected, within(1e-6f));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CT", "CT:-1000..400", "CT:-1350..150", "CT:0..80", "CT:-200..3000"})
+    void exportsTheHounsfieldUnitsThatItRead(String text) {
+        Modality ct = Modality.parse(text);
+        for (int units = -1000; units <= 3000; units++) {
+            assertThat(ct.exported(ct.fromHounsfield(units))).isEqualTo(units);
+        }
+    }
+
+    @Test
+    void exportsOtherChannelsFrom0To1000() {
+        Modality t1 = Modality.parse("T1");
+
+        assertThat(List.of(t1.exported(-1), t1.exported(0), t1.exported(1))).containsExactly(0, 500, 1000);
+    }
+}

@@ -1,0 +1,242 @@
+package org.asyndgan.imaging.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPOutputStream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.imaging.image.RawImage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** File names, NRRD and MetaImage. Volumes have 3 x 2 x 2 voxels that hold i + 3 j + 6 k. */
+class VolumeFilesTest {
+
+    private static final String NRRD = "NRRD0004\n# a comment: here\ntype: short\ndimension: 3\nsizes: 3 2 2\n";
+    private static final String LPS = "space: left-posterior-superior\nspace directions: (1,0,0) (0,1,0) (0,0,3)\n";
+    private static final String META = "ObjectType = Image\nNDims = 3\nDimSize = 3 2 2\nElementType = MET_SHORT\n";
+    private static final float[][] STORED = {{0, 1, 2, 3, 4, 5}, {6, 7, 8, 9, 10, 11}};
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "P2.NII, P2",
+        "a.b.nii.gz, a.b",
+        "a.seg.nrrd, a",
+        "a.nhdr, a",
+        "a.mha, a",
+        "a.mhd, a",
+        "o\u0308.nrrd, \u00f6",
+        "a.raw,",
+        "a.png,",
+        "a.dcm,"
+    })
+    void namesVolumes(String file, String name) throws IOException {
+        Path path = Files.createFile(folder.resolve(file));
+
+        assertThat(VolumeFiles.baseName(path)).isEqualTo(Optional.ofNullable(name));
+        assertThat(VolumeFiles.isCompanion(path)).isEqualTo(file.equals("a.raw"));
+    }
+
+    @Test
+    void tellsSeriesFromSegmentFolders() throws IOException {
+        Path series = new DicomWriter(1, 1, 1).write(folder.resolve("p1/a.dcm")).getParent();
+        Path organs = new NiftiWriter(1, 1, 1, 1)
+                .write(folder.resolve("p2/liver.nii"))
+                .getParent();
+
+        assertThat(Stream.of(series, organs, folder).map(VolumeFiles::isSegmentFolder))
+                .containsExactly(false, true, false);
+        assertThat(VolumeFiles.baseName(series)).contains("p1");
+        assertThat(VolumeFiles.baseName(organs)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raw, little, false", "raw, big, true", "gzip, big, false", "gzip, little, true", "ascii, big, false"})
+    void readsNrrd(String encoding, String endian, boolean isDetached) throws IOException {
+        String header = NRRD + LPS + "encoding: " + encoding + "\r\nendian: " + endian + "\n";
+        byte[] data = data(12, encoding, endian.equals("big"));
+        write("a.raw", "", data);
+
+        Slices slices = read(
+                isDetached
+                        ? write("a.nhdr", header + "data file: a.raw", new byte[0])
+                        : write("a.nrrd", header + "\n", data));
+
+        assertThat(slices.channels().get(0)).isDeepEqualTo(STORED);
+        assertThat(slices.sliceSpacing()).isEqualTo(3);
+    }
+
+    /** All files describe the same oblique grid with permuted axes. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a.nrrd | space: LPS;space directions: (0,0,2) (.8,.6,0) (-1.8,2.4,0);space origin: (5,6,7)",
+                "a.nrrd | space: RAS;space directions: (0,0,2) (-.8,-.6,0) (1.8,-2.4,0);space origin: (-5, -6, 7)",
+                "a.nrrd | space: LAS;space directions: (0,0,2) (.8,-.6,0) (-1.8,-2.4,0);space origin: (5,-6,7)",
+                "a.mha | TransformMatrix = 0 0 1 .8 .6 0 -.6 .8 0;Offset = 5 6 7;ElementSpacing = 2 1 3",
+                "a.mha | Orientation = 0 0 1 .8 .6 0 -.6 .8 0;Position = 5 6 7;ElementSize = 2 1 3"
+            })
+    void placesVolumesAsNiftiDoes(String name, String fields) throws IOException {
+        String header =
+                name.endsWith("mha") ? META + fields + ";ElementDataFile = LOCAL;" : NRRD + fields + ";encoding: raw;;";
+        Path file = write(name, header.replace(';', '\n'), data(12, "raw", false));
+        Path nifti = new NiftiWriter(
+                        3, 2, 2, IntStream.range(0, 12).asDoubleStream().toArray())
+                .affine(0, -.8, 1.8, -5, 0, -.6, -2.4, -6, 2, 0, 0, 7)
+                .write(folder.resolve("b.nii"));
+        Path copy = folder.resolve("copy.nii.gz");
+        read(file).writeChannel(copy, read(file).channels().get(0));
+
+        List<float[][]> channels =
+                Slices.read(List.of(nifti, file, copy), Optional.empty()).channels();
+
+        assertThat(channels).hasSize(3).allSatisfy(channel -> assertThat(channel)
+                .isDeepEqualTo(channels.get(0)));
+    }
+
+    @Test
+    void readsATwoDimensionalNrrdWithoutDirections() throws IOException {
+        String header = "NRRD0001\ntype: int16\nsizes: 3 2\nspacings: 0.5 nan\nencoding: raw\n\n";
+
+        Slices slices = read(write("a.nrrd", header, data(6, "raw", false)));
+
+        assertThat(slices.channels().get(0)).isDeepEqualTo(new float[][] {STORED[0]});
+        assertThat(List.of(slices.columnSpacing(), slices.rowSpacing())).containsExactly(.5, 1.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "a.nrrd | type: short;encoding: raw;sizes: 2 3 2 2;space directions: none (1,0,0) (0,1,0) (0,0,3);; | 1 | 3",
+                "a.nrrd | type: short;encoding: raw;sizes: 3 2 2 2;kinds: domain domain domain list;; | 12 | 13",
+                "a.mha | DimSize=3 2 2;ElementNumberOfChannels=2;ElementType=MET_SHORT;ElementDataFile=LOCAL; | 1 | 3",
+                "a.mha | DimSize=3 2 2 2;ElementType=MET_SHORT;ElementDataFile=LOCAL; | 12 | 13"
+            })
+    void separatesChannels(String name, String header, float first, float second) throws IOException {
+        List<float[][]> channels = read(write(name, header.replace(';', '\n'), data(24, "raw", false)))
+                .channels();
+
+        assertThat(channels).hasSize(2);
+        assertThat(channels.get(1)[0]).startsWith(first, second);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raw, false, LOCAL", "zlib, true, LOCAL", "raw, true, a.raw", "zlib, false, a.raw"})
+    void readsMetaImage(String encoding, boolean isBig, String dataFile) throws IOException {
+        String header = META + "CompressedData = " + encoding.equals("zlib") + "\nBinaryDataByteOrderMSB = " + isBig
+                + "\nElementDataFile = " + dataFile + "\n";
+        byte[] data = data(12, encoding, isBig);
+        write("a.raw", "", data);
+
+        Path file = dataFile.equals("LOCAL") ? write("a.mha", header, data) : write("a.mhd", header, new byte[0]);
+
+        assertThat(read(file).channels().get(0)).isDeepEqualTo(STORED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "encoding: bzip2, bzip2",
+        "encoding: gzip, damaged",
+        "type: block, block",
+        "sizes: 3 2 3, truncated",
+        "sizes: 3 -2 2, lengths",
+        "sizes: 3 x 2, number",
+        "data file: gone.raw, gone.raw",
+        "data file: LIST, several files",
+        "'space directions: (1,0,0) (1,0,0) (0,0,1)', directions"
+    })
+    void refusesUnsupportedAndDamagedFiles(String field, String fact) throws IOException {
+        Path file = write("a.nrrd", NRRD + LPS + "encoding: raw\n" + field + "\n\n", data(12, "raw", false));
+
+        assertThatThrownBy(() -> read(file))
+                .isInstanceOf(CodedException.class)
+                .hasMessageContainingAll(file.toString(), fact, "ADG-630");
+    }
+
+    @Test
+    void mergesTheLayersOfASlicerSegmentationByName() throws IOException {
+        Slices slices = read(write("a.nrrd", NRRD + LPS + "encoding: raw\n\n", data(12, "raw", false)));
+        String header =
+                """
+                NRRD0004
+                type: unsigned char
+                dimension: 4
+                space: left-posterior-superior
+                sizes: 2 3 1 1
+                space directions: none (1,0,0) (0,1,0) (0,0,3)
+                encoding: raw
+                space origin: (0,1,3)
+                Segment0_LabelValue:=1
+                Segment0_Layer:=1
+                Segment0_Name:=tumour: core
+                Segment1_LabelValue:=1
+                Segment1_Layer:=0
+                Segment1_Name:=liver
+                Segment2_LabelValue:=2
+                Segment2_Layer:=0
+                Segment2_Name:=spleen
+
+                """;
+        Path file = write("a.seg.nrrd", header, new byte[] {1, 0, 1, 1, 2, 0});
+
+        RawImage labels = slices.labels(file, Map.of("liver", 7, "spleen", 8, "tumour: core", 9));
+
+        assertThat(VolumeFiles.segmentNames(file)).containsExactly("liver", "spleen", "tumour: core");
+        assertThat(IntStream.range(0, 12).map(labels::at).toArray())
+                .containsExactly(0, 0, 0, 0, 0, 0, 0, 0, 0, 7, 9, 8);
+        assertThat(labels.bits()).isEqualTo(8);
+    }
+
+    @Test
+    void readsASegmentationWithoutMetadataAsOrdinaryLabels() throws IOException {
+        Path file = write("a.seg.nrrd", NRRD + LPS + "encoding: raw\n\n", data(12, "raw", false));
+
+        assertThat(VolumeFiles.segmentNames(file)).isEmpty();
+        assertThat(read(file).labels(file, Map.of()).at(11)).isEqualTo(11);
+    }
+
+    private static Slices read(Path file) {
+        return Slices.read(List.of(file), Optional.empty());
+    }
+
+    private Path write(String name, String header, byte[] data) throws IOException {
+        return Files.write(Files.writeString(folder.resolve(name), header), data, StandardOpenOption.APPEND);
+    }
+
+    /** Encodes the 16-bit numbers 0 … count - 1. */
+    private static byte[] data(int count, String encoding, boolean isBig) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out =
+                switch (encoding) {
+                    case "gzip" -> new GZIPOutputStream(bytes);
+                    case "zlib" -> new DeflaterOutputStream(bytes);
+                    default -> bytes;
+                }) {
+            for (byte i = 0; i < count; i++) {
+                byte[] binary = isBig ? new byte[] {0, i} : new byte[] {i, 0};
+                out.write(encoding.equals("ascii") ? (i + " ").getBytes(StandardCharsets.US_ASCII) : binary);
+            }
+        }
+        return bytes.toByteArray();
+    }
+}
