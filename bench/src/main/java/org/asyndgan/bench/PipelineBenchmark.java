@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.asyndgan.command.DemoCommand;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -42,23 +43,11 @@ public class PipelineBenchmark {
 
     /** Sizes of networks and batches. */
     public enum Networks {
-        /** Approximately the sizes of {@code asyndgan demo}. */
-        DEMO(4, 16, 4, 2),
+        /** The networks and batch size of {@code asyndgan demo}, on greyscale images. */
+        DEMO,
 
         /** The sizes of {@link Setting#A}. */
-        A(8, 32, 6, 3);
-
-        final int batch;
-        final int width;
-        final int blocks;
-        final int layers;
-
-        Networks(int batch, int width, int blocks, int layers) {
-            this.batch = batch;
-            this.width = width;
-            this.blocks = blocks;
-            this.layers = layers;
-        }
+        A
     }
 
     @Benchmark
@@ -73,14 +62,16 @@ public class PipelineBenchmark {
 
     /** Returns the settings of a run that lasts longer than any measurement. */
     RunSettings run(FoldMode mode) {
-        return RunSettings.DEFAULT
-                .with(Map.of("name", "pipeline", "mode", mode, "steps", 1_000_000, "batchSize", networks.batch))
-                .with(Map.of("learningRate", 0.0002, "discriminator.learningRate", 0.0002))
-                .with(Map.of("image.size", SIDE, "image.symmetry", "dihedral"))
-                .with(Map.of("generator.width", networks.width, "generator.blocks", networks.blocks))
+        RunSettings demo = DemoCommand.DEFAULTS
+                .with(Map.of("name", "pipeline", "mode", mode, "steps", 1_000_000))
+                .with(Map.of("image.size", SIDE, "image.symmetry", "dihedral"));
+        if (networks == Networks.DEMO) {
+            return demo;
+        }
+        return demo.with(Map.of("batchSize", 8, "learningRate", 0.0002, "discriminator.learningRate", 0.0002))
+                .with(Map.of("generator.width", 32, "generator.blocks", 6))
                 .with(Map.of("generator.dropout", 0.5, "generator.decoder", "transposed", "generator.siteCode", 0))
-                .with(Map.of("discriminator.kind", "patch", "discriminator.width", 32))
-                .with("discriminator.layers", networks.layers);
+                .with(Map.of("discriminator.kind", "patch", "discriminator.width", 32, "discriminator.layers", 3));
     }
 
     /** Creates a folder of images for each site. */

@@ -3,6 +3,7 @@ package org.asyndgan.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.FolderTree;
@@ -30,7 +31,12 @@ public class ThroughKafka {
     @Param
     public FoldMode mode;
 
+    /** The one-way delay between the broker and each of its clients, in milliseconds. */
+    @Param("0")
+    public int delay;
+
     private Path folder;
+    private DelayRelay relay;
     private LocalStack stack;
     private ManagedWorkers workers;
     private RunTail<Object> records;
@@ -43,7 +49,12 @@ public class ThroughKafka {
         RunSettings run = chosen.run(mode);
         Path images = folder.resolve("images");
         chosen.writeSites(images);
-        stack = LocalStack.open(folder.resolve("stack"));
+        stack = LocalStack.prepare(folder.resolve("stack"));
+        relay = new DelayRelay(stack.broker().port(), Duration.ofMillis(delay));
+        if (delay > 0) {
+            stack.broker().advertise(relay.port());
+        }
+        stack.start();
         workers = new ManagedWorkers(stack, run, images, RunFolder.create(folder, run.name()), Map.of(), List.of(HEAP));
         records = RunTail.all(workers.link(), run, List.of());
         workers.roles().stream()
@@ -71,6 +82,7 @@ public class ThroughKafka {
         records.close();
         workers.close();
         stack.close();
+        relay.close();
         FolderTree.remove(folder);
     }
 }

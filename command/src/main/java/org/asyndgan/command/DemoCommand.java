@@ -2,10 +2,15 @@ package org.asyndgan.command;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
+import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.plan.RunPlan;
+import org.asyndgan.core.protocol.RunSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -36,11 +41,14 @@ public final class DemoCommand implements Callable<Integer> {
             "segmentation.batchSize",
             4);
 
+    /** The demo's settings, except for those that follow from its data. */
+    public static final RunSettings DEFAULTS = LocalOptions.DEFAULTS.with(SHORT_RUN);
+
     @Mixin
     private final LocalOptions options = new LocalOptions();
 
     @Mixin
-    private final RunFlags flags = LocalOptions.runFlags(LocalOptions.DEFAULTS.with(SHORT_RUN));
+    private final RunFlags flags = LocalOptions.runFlags(DEFAULTS);
 
     @Override
     public Integer call() {
@@ -48,7 +56,20 @@ public final class DemoCommand implements Callable<Integer> {
         Path runs = options.runs;
         given.put("name", options.resume ? RunFolder.latestName(runs, "demo") : RunFolder.freeName(runs, "demo"));
         given.putAll(flags.given());
-        Path samples = Path.of(System.getProperty("org.asyndgan.home", "."), "samples", "nuclei");
-        return options.execute(given, samples, OptionalDouble.empty());
+        return options.execute(given, data(), OptionalDouble.empty());
+    }
+
+    /** Returns the folder of the sample images. */
+    public static Path data() {
+        return Path.of(System.getProperty("org.asyndgan.home", "."), "samples", "nuclei");
+    }
+
+    /** Prepares the sample images in a new run folder, and returns the demo's settings with the given overrides. */
+    public static RunSettings settings(Map<String, Object> overrides, RunFolder folder) {
+        Map<String, Object> given = new HashMap<>(SHORT_RUN);
+        given.putAll(overrides);
+        LocalSettings local = new LocalSettings(data().toString(), List.of(), false, Map.of());
+        RunPlan plan = new RunPlan(given.keySet(), OptionalDouble.empty(), local);
+        return RunFlags.checked(plan.settle(DEFAULTS.with(given), LocalData.of(local, folder), note -> {}));
     }
 }

@@ -38,6 +38,7 @@ public final class LocalBroker implements AutoCloseable {
     private final int port;
     private final int adminPort;
     private final int controllerPort;
+    private int advertisedPort;
     private DataFolder.Lock lock;
     private KafkaRaftServer server;
 
@@ -45,6 +46,7 @@ public final class LocalBroker implements AutoCloseable {
         this.folder = new DataFolder(folder, "broker");
         this.security = security;
         this.port = port;
+        this.advertisedPort = port;
         this.adminPort = LoopbackPort.free();
         this.controllerPort = LoopbackPort.free();
     }
@@ -96,7 +98,17 @@ public final class LocalBroker implements AutoCloseable {
 
     /** Returns the {@code bootstrap.servers} value for clients, which does not change across restarts. */
     public String bootstrapServers() {
-        return "127.0.0.1:" + port;
+        return "127.0.0.1:" + advertisedPort;
+    }
+
+    /** Returns the port that the broker listens on for clients. */
+    public int port() {
+        return port;
+    }
+
+    /** Directs clients to a relay on 127.0.0.1 that forwards to {@link #port}. Call it before an unsecured start. */
+    public void advertise(int relayPort) {
+        advertisedPort = relayPort;
     }
 
     /**
@@ -204,10 +216,13 @@ public final class LocalBroker implements AutoCloseable {
         if (security.isPresent()) {
             secure(settings, security.get());
         } else {
-            settings.put("listeners", "CLIENT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
-            settings.put("advertised.listeners", "CLIENT://127.0.0.1:" + port);
-            settings.put("listener.security.protocol.map", "CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT");
-            settings.put("inter.broker.listener.name", "CLIENT");
+            // The broker's requests to itself, such as transaction markers, must not pass through a relay.
+            String internal = advertisedPort == port ? "" : ",INTERNAL://127.0.0.1:" + adminPort;
+            String controller = ",CONTROLLER://127.0.0.1:" + controllerPort;
+            settings.put("listeners", "CLIENT://127.0.0.1:" + port + internal + controller);
+            settings.put("advertised.listeners", "CLIENT://" + bootstrapServers() + internal);
+            settings.put("listener.security.protocol.map", "CLIENT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT");
+            settings.put("inter.broker.listener.name", internal.isEmpty() ? "CLIENT" : "INTERNAL");
             settings.put("controller.listener.names", "CONTROLLER");
         }
 
