@@ -73,7 +73,7 @@ public final class AuditCommand implements Runnable {
         }
         LogFile.anywhere();
         RunFolder folder = RunFolder.existing(runs, name);
-        LocalData data = LocalData.of(folder.local(), folder);
+        LocalData data = LocalData.of(folder);
         PrintWriter out = spec.commandLine().getOut();
         List<PrivacyAudit> audits = new ArrayList<>();
         for (SiteFolder site : data.sites()) {

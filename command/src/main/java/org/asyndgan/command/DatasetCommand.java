@@ -78,6 +78,9 @@ public final class DatasetCommand implements Callable<Integer> {
     @Mixin
     private final LabelOptions labels = new LabelOptions();
 
+    @Option(names = "--ignore-warnings", description = "With --own, accepts class names that differ from the run's.")
+    private boolean ignoresWarnings;
+
     @Override
     public Integer call() {
         LogFile.anywhere();
@@ -93,7 +96,7 @@ public final class DatasetCommand implements Callable<Integer> {
         SyntheticFolder synthetic = from != null
                 ? new SyntheticFolder(from)
                 : download(target.resolveSibling(target.getFileName() + "-synthetic"));
-        new CombinedFolder(synthetic).write(sites, target).forEach(this::print);
+        new CombinedFolder(synthetic).write(sites, target, ignoresWarnings).forEach(this::print);
         return 0;
     }
 

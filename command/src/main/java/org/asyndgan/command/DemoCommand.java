@@ -70,6 +70,8 @@ public final class DemoCommand implements Callable<Integer> {
         given.putAll(overrides);
         LocalSettings local = new LocalSettings(data().toString(), List.of(), false, Map.of());
         RunPlan plan = new RunPlan(given.keySet(), OptionalDouble.empty(), local);
-        return RunFlags.checked(plan.settle(DEFAULTS.with(given), LocalData.of(local, folder), note -> {}));
+        RunSettings requested = DEFAULTS.with(given);
+        LocalData data = LocalData.of(local, folder, requested.image().plane());
+        return RunFlags.checked(plan.settle(requested, data, note -> {}));
     }
 }

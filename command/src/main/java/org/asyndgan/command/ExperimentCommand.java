@@ -146,7 +146,7 @@ public final class ExperimentCommand implements Runnable {
     private ExperimentSettings settings(RunSettings given, Screen screen) {
         DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
         DatasetFolder files = tuning ? all.forTuning() : all;
-        DatasetSummary summary = DatasetSummary.of(files);
+        DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
         RunSettings run = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
         screen.note(DataSettings.describe(run));
         var settings = new ExperimentSettings(run, files, summary, sites, target, minObjectSize, maskSource, epsilon);

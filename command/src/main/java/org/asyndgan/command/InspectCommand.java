@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.command.plan.DataSettings;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Checks every image in a folder and prints a summary: sites, image counts, sizes, classes, intensities,"
                     + " the train/test split and any warnings. Also writes a contact sheet.",
-            "The exit code is 1 if the folder is unusable."
+            "The exit code is 1 if the folder is unusable or the sheet cannot be written."
         },
         footerHeading = "%nExample:%n",
         footer = "  ./asyndgan inspect --data /data/brain")
@@ -65,10 +67,11 @@ public final class InspectCommand implements Callable<Integer> {
         out.println("  " + flags(run));
         try {
             ContactSheet.write(sheet, folder, run);
-            out.println("Contact sheet, which shows real images: " + sheet);
         } catch (UncheckedIOException e) {
-            out.println("No contact sheet: " + e.getMessage() + ". Choose another file with --sheet.");
+            throw new CodedException(
+                    ErrorCode.RESULT_UNUSABLE, e.getMessage() + ". Choose another file with --sheet.", e);
         }
+        out.println("Contact sheet, which shows real images: " + sheet);
         out.flush();
         return 0;
     }

@@ -83,7 +83,7 @@ final class LocalOptions {
                 return 0;
             }
             screen.stage("Reading the images in " + (resume ? folder.data() : data));
-            LocalData images = resume ? LocalData.of(plan.local(), folder) : prepare(requested, plan, folder, screen);
+            LocalData images = resume ? LocalData.of(folder) : prepare(requested, plan, folder, screen);
             LogFile.at(folder.log("command"));
             return new LocalRun(folder, images, screen, page).execute();
         }
@@ -92,7 +92,8 @@ final class LocalOptions {
     /** Validates the run before it starts and saves its settings. A rejected run leaves no folder behind. */
     private LocalData prepare(RunSettings requested, RunPlan plan, RunFolder folder, Screen screen) {
         try {
-            LocalData data = LocalData.of(plan.local(), folder);
+            LocalData data =
+                    LocalData.of(plan.local(), folder, requested.image().plane());
             screen.note(data.describe());
             screen.show(data.inspection(), warnings.areIgnored());
             RunSettings run = RunFlags.checked(plan.settle(requested, data, screen::note));

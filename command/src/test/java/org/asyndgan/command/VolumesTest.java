@@ -17,10 +17,12 @@ import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +95,55 @@ class VolumesTest {
         assertThat(run.image().spacing()).isEqualTo(0.5);
     }
 
+    @Test
+    void inspectFailsIfItCannotWriteTheContactSheet() {
+        assertThat(refusal("inspect", "--data=" + data, "--sheet=" + data.resolve("dataset.json/sheet.png")))
+                .contains("mercy: 1 train", "--sheet", "ADG-624");
+    }
+
+    @Test
+    void aChannelThatOnlyTestCasesHaveIsASeriousWarning() throws IOException {
+        volume((x, y, z) -> x * y).write(data.resolve("imagesTs/pTs_0001.nii"));
+        Path json = data.resolve("dataset.json");
+        Files.writeString(json, Files.readString(json).replace("\"CT\"", "\"CT\", \"1\": \"PET\""));
+
+        assertThat(inspect()).contains("[CT] of [CT, PET]", "--ignore-warnings");
+    }
+
+    @Test
+    void theSpacingIsThatOfTheChosenPlane() throws IOException {
+        for (String name : List.of("images/a", "labels/a", "images/b", "labels/b")) {
+            TestVolume.of(
+                            List.of(SIDE, SIDE, 16),
+                            List.of(1, 1, 5),
+                            (x, y, z) -> name.startsWith("images") ? x + z : z / 8)
+                    .write(folder.resolve("long/" + name + ".nii"));
+        }
+        RunSettings requested = RunSettings.DEFAULT.with("image.plane", Plane.SAGITTAL);
+        var local = new LocalSettings(folder.resolve("long").toString(), List.of(), true, Map.of());
+        LocalData found = LocalData.of(local, RunFolder.create(folder.resolve("runs"), "first"), Plane.SAGITTAL);
+
+        RunSettings run = DataSettings.apply(requested, Set.of("image.plane"), found.folder(), found.summary(), false);
+
+        // A sagittal slice is 16 x 5 = 80 mm high and must fit into 64 pixels; an axial one has only 32 mm.
+        assertThat(run.image().spacing()).isEqualTo(1.25);
+        assertThat(run.image().symmetry()).isEqualTo(Augmentation.NONE);
+        assertThat(found.summary().trainImages()).isEqualTo(SIDE);
+    }
+
+    @Test
+    void ownCasesWithOtherClassNamesAreNotAddedToASyntheticDataSet() throws IOException {
+        RunSettings run = RunSettings.DEFAULT.with(
+                Map.of("image.labels", List.of(0, 1), "image.classNames", List.of("background", "kidney")));
+        Path synthetic = Files.createDirectory(folder.resolve("synthetic"));
+        Files.writeString(synthetic.resolve("run.json"), run.toJson());
+        Path out = folder.resolve("combined");
+
+        assertThat(refusal("dataset", "--from=" + synthetic, "--own=" + data, "--out=" + out))
+                .contains("liver", "kidney", "ADG-220");
+        assertThat(out).doesNotExist();
+    }
+
     private String inspect() {
         return said("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"));
     }
@@ -119,9 +170,9 @@ class VolumesTest {
     void aRunKeepsTheirSplitAndClassNames() {
         LocalSettings settings = new LocalSettings(data.toString(), List.of(), true, Map.of());
         RunFolder run = RunFolder.create(folder.resolve("runs"), "first");
-        LocalData begun = LocalData.of(settings, run);
+        LocalData begun = LocalData.of(settings, run, Plane.NONE);
 
-        LocalData resumed = LocalData.of(settings, run);
+        LocalData resumed = LocalData.of(settings, run, Plane.NONE);
 
         assertThat(resumed.sites()).isEqualTo(begun.sites());
         assertThat(resumed.summary().classes().name(1)).isEqualTo("liver");
@@ -131,11 +182,19 @@ class VolumesTest {
     }
 
     private static String said(String... arguments) {
+        return output(0, arguments);
+    }
+
+    private static String refusal(String... arguments) {
+        return output(1, arguments);
+    }
+
+    private static String output(int exitCode, String... arguments) {
         StringWriter said = new StringWriter();
         PrintWriter printed = new PrintWriter(said, true);
         assertThat(Asyndgan.commandLine().setOut(printed).setErr(printed).execute(arguments))
                 .as(said::toString)
-                .isZero();
+                .isEqualTo(exitCode);
         return said.toString();
     }
 

@@ -3,11 +3,9 @@ package org.asyndgan.command.plan;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.imaging.volume.Plane;
 
 /** Fills in the run settings that follow from the data, for {@code train}, {@code experiment} and {@code inspect}. */
 public final class DataSettings {
@@ -17,6 +15,7 @@ public final class DataSettings {
     /**
      * Returns the run with the settings that suit the data at its image size.
      *
+     * @param summary of the data in the plane that the user specified, if any
      * @param given paths of the settings that the user specified, which are kept
      * @param isPrivate whether the sites use differential privacy, which does not cover body masks
      */
@@ -29,10 +28,7 @@ public final class DataSettings {
                 && !run.image().labels().equals(summary.classes().values())) {
             settings.keySet().removeAll(Set.of("image.classNames", "image.regions"));
         }
-        if (run.image().plane() == Plane.SAGITTAL) {
-            // Mirroring would swap front and back.
-            settings.put("image.symmetry", Augmentation.NONE);
-        }
+
         if (isPrivate) {
             settings.remove("image.body");
         }

@@ -16,6 +16,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.volume.Plane;
 
 /** The data set of a local run. Every file has been validated, so workers never encounter an invalid one. */
 public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection inspection) {
@@ -23,15 +24,16 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
     /**
      * Opens the run's data set, creating it from the user's data on the first start.
      *
+     * @param plane the plane in which volumes are sliced; {@link Plane#NONE} for that of their acquisition
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid
      * @throws CodedException ADG-703 if it cannot be saved, ADG-711 if a file has changed, ADG-706 if there are no
      *     training or test images, ADG-218 if a site is named "all"
      */
-    public static LocalData of(LocalSettings local, RunFolder run) {
+    public static LocalData of(LocalSettings local, RunFolder run, Plane plane) {
         if (Files.exists(run.data())) {
-            return inspect(local, RunData.open(run.data()));
+            return inspect(local, plane, RunData.open(run.data()));
         }
-        LocalData found = inspect(local, DatasetFolder.open(Path.of(local.data())));
+        LocalData found = inspect(local, plane, DatasetFolder.open(Path.of(local.data())));
         RunData.keep(found.folder, run);
         return new LocalData(
                 DatasetFolder.open(run.data()).with(LabelMapping.parse(local.labelMap())),
@@ -39,9 +41,14 @@ public record LocalData(DatasetFolder folder, DatasetSummary summary, Inspection
                 found.inspection);
     }
 
-    private static LocalData inspect(LocalSettings local, DatasetFolder found) {
+    /** Opens the data set of a run whose settings are saved. */
+    public static LocalData of(RunFolder run) {
+        return of(run.local(), run, run.run().image().plane());
+    }
+
+    private static LocalData inspect(LocalSettings local, Plane plane, DatasetFolder found) {
         DatasetFolder folder = found.with(LabelMapping.parse(local.labelMap()));
-        DatasetSummary summary = DatasetSummary.of(folder);
+        DatasetSummary summary = DatasetSummary.of(folder, plane);
         if (summary.cases(Split.TRAIN) == 0 || summary.cases(Split.TEST) == 0) {
             throw new CodedException(
                     ErrorCode.EMPTY_SPLIT,

@@ -11,7 +11,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.CaseFiles;
@@ -53,9 +56,19 @@ public final class CombinedFolder {
     /**
      * Writes a new folder and returns the lines of a report.
      *
-     * @throws CodedException ADG-712 if it cannot be written; ADG-207 or 210 if a case does not fit the run
+     * @throws CodedException ADG-712 if it cannot be written; ADG-207 or 210 if a case does not fit the run; ADG-220 if
+     *     a site's class names contradict the run's
      */
-    public List<String> write(DatasetFolder own, Path out) {
+    public List<String> write(DatasetFolder own, Path out, boolean ignoresWarnings) {
+        for (SiteFolder site : own.sites()) {
+            if (!ignoresWarnings && run.classTable().contradicts(site.classNames())) {
+                throw new CodedException(
+                        ErrorCode.DATA_WARNINGS,
+                        "The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
+                                + new TreeMap<>(run.classTable().names())
+                                + ". Remap them with --label-map, or add --ignore-warnings if only the spelling differs.");
+            }
+        }
         SyntheticFolder target = new SyntheticFolder(out);
         try {
             target.requireEmpty();
@@ -131,10 +144,11 @@ public final class CombinedFolder {
             return;
         }
         Resize size = pictureSize(scan);
+        IntFunction<FloatTensor> images = scan.normalized(run.dataset(), size);
         for (int z = 0; z < scan.slices(); z++) {
             writer.picture(
                     scan.slices() > 1 ? name + "_slice" + z : name,
-                    scan.slice(z, run.dataset(), size),
+                    images.apply(z),
                     size.of(classes.slice(z, scan.height())),
                     run.isRgb());
         }
@@ -166,10 +180,5 @@ public final class CombinedFolder {
         missingChannels.forEach((channel, cases) -> lines.add("Warning: " + cases + " cases of " + site.name()
                 + " lack the channel " + channel + ", which was written as background."));
         missingChannels.clear();
-        if (run.classTable().contradicts(site.classNames())) {
-            lines.add("Warning: the classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
-                    + new TreeMap<>(run.classTable().names())
-                    + ". If they differ in meaning, repeat with --label-map.");
-        }
     }
 }

@@ -72,7 +72,7 @@ public final class ManagedWorkers implements AutoCloseable {
 
     private static LocalData keep(RunFolder folder, RunSettings run, Path data, Map<String, String> properties) {
         folder.keep(run, new LocalSettings(data.toString(), List.of(), false, properties));
-        return LocalData.of(folder.local(), folder);
+        return LocalData.of(folder);
     }
 
     /** The roles: {@code generator}, {@code site-NAME} for each site, and {@code segmenter}. */

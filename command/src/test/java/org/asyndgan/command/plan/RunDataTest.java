@@ -20,6 +20,7 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,12 +48,12 @@ class RunDataTest {
 
     @Test
     void aRunThatGoesOnHasTheTestImagesItBeganWith() {
-        List<String> before = names(LocalData.of(settings, run), Split.TEST);
+        List<String> before = names(LocalData.of(settings, run, Plane.NONE), Split.TEST);
         // In a new run, the first would be a training case and the second a test case.
         write("00");
         write("-1");
 
-        LocalData after = LocalData.of(settings, run);
+        LocalData after = LocalData.of(settings, run, Plane.NONE);
 
         assertThat(before).containsExactly("03", "07", "08");
         assertThat(names(after, Split.TEST)).isEqualTo(before);
@@ -72,7 +73,7 @@ class RunDataTest {
                 03.png,Poe,test
                 """);
 
-        LocalData data = LocalData.of(settings, run);
+        LocalData data = LocalData.of(settings, run, Plane.NONE);
 
         SiteFolder mercy = data.sites().get(0);
         assertThat(mercy.cases()).extracting(CaseFiles::name).containsExactly("01", "02", "03");
@@ -89,26 +90,27 @@ class RunDataTest {
 
     @Test
     void aFileThatIsGoneOrChangedIsNamed() throws IOException {
-        LocalData.of(settings, run);
+        LocalData.of(settings, run, Plane.NONE);
         Path image = folder.resolve("data/mercy/images/03.png").toRealPath();
         byte[] content = Files.readAllBytes(image);
 
         Files.copy(folder.resolve("data/mercy/images/04.png"), image, StandardCopyOption.REPLACE_EXISTING);
-        assertThatThrownBy(() -> LocalData.of(settings, run))
+        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
                 .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll(image + " has changed", "ADG-711");
 
         Files.delete(image);
-        assertThatThrownBy(() -> LocalData.of(settings, run))
+        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
                 .hasMessageContainingAll(image + " has been removed", "ADG-711");
 
         Files.write(image, content);
-        assertThat(LocalData.of(settings, run).summary().cases(Split.TEST)).isEqualTo(3);
+        assertThat(LocalData.of(settings, run, Plane.NONE).summary().cases(Split.TEST))
+                .isEqualTo(3);
     }
 
     @Test
     void aRunThatGivesWayLeavesTheImages() throws IOException {
-        LocalData.of(settings, run);
+        LocalData.of(settings, run, Plane.NONE);
 
         RunFolder.create(folder.resolve("runs"), "first");
 
@@ -146,7 +148,8 @@ class RunDataTest {
 
         label(2).write(site.resolve("labels/p0/kidney.nii"));
         Files.copy(site.resolve("images/p1/0.dcm"), site.resolve("images/p0/9.dcm"));
-        assertThat(LocalData.of(settings, run).summary().classes().classes()).isEqualTo(3);
+        assertThat(LocalData.of(settings, run, Plane.NONE).summary().classes().classes())
+                .isEqualTo(3);
 
         assertChangeIsNamed(site.resolve("images/p0/1.dcm"));
         assertChangeIsNamed(site.resolve("labels/p1/liver.nii"));
@@ -174,14 +177,15 @@ class RunDataTest {
         byte[] content = Files.readAllBytes(file);
         Path real =
                 Files.write(file, Arrays.copyOf(content, content.length + 2)).toRealPath();
-        assertThatThrownBy(() -> LocalData.of(settings, run)).hasMessageContainingAll(real + " has changed", "ADG-711");
+        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+                .hasMessageContainingAll(real + " has changed", "ADG-711");
         Files.write(file, content);
     }
 
     /** Starts and resumes the run, checks that it trains on the user's voxels, and returns its settings. */
     private RunSettings keptLikeTheOriginal() {
-        LocalData.of(settings, run);
-        LocalData resumed = LocalData.of(settings, run);
+        LocalData.of(settings, run, Plane.NONE);
+        LocalData resumed = LocalData.of(settings, run, Plane.NONE);
         RunSettings derived =
                 DataSettings.apply(RunSettings.DEFAULT, Set.of(), resumed.folder(), resumed.summary(), false);
         SiteFolder original =

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,7 +91,7 @@ class RunPlanTest {
     @Test
     void takesFromTheImagesWhatWasNotGiven(@TempDir Path runs) {
         LocalSettings nuclei = new LocalSettings("../samples/nuclei", List.of(), true, Map.of());
-        LocalData data = LocalData.of(nuclei, RunFolder.create(runs, "run"));
+        LocalData data = LocalData.of(nuclei, RunFolder.create(runs, "run"), Plane.NONE);
         RunSettings small = SYNC.with(Map.of("generator.width", 2, "discriminator.width", 2, "segmentation.width", 2));
 
         RunSettings run = plan(1e-6).settle(small, data, note -> {});

@@ -24,7 +24,7 @@ class WorkerCommandsTest {
                 new LocalSettings("../samples/nuclei", List.of(), true, Map.of(LocalSettings.EPSILON, "8")));
         Map<String, List<String>> commands;
         try (LocalStack stack = LocalStack.prepare(folder.path())) {
-            commands = new WorkerCommands(stack, folder).byRole(LocalData.of(folder.local(), folder));
+            commands = new WorkerCommands(stack, folder).byRole(LocalData.of(folder));
         }
 
         String runFile = "--run-file=" + folder.settings();

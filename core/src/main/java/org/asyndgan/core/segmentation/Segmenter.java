@@ -1,5 +1,6 @@
 package org.asyndgan.core.segmentation;
 
+import java.util.function.IntFunction;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.DatasetSettings;
@@ -41,8 +42,9 @@ public final class Segmenter {
         Resize original = new Resize(scan.height(), scan.width());
         int plane = scan.height() * scan.width();
         byte[] stacked = new byte[scan.slices() * plane];
+        IntFunction<FloatTensor> images = scan.normalized(settings, size);
         for (int z = 0; z < scan.slices(); z++) {
-            FloatTensor probabilities = frame.inside(prediction.of(frame.around(scan.slice(z, settings, size))));
+            FloatTensor probabilities = frame.inside(prediction.of(frame.around(images.apply(z))));
             // One class at a time, so that a large picture needs no [K, H, W] array.
             float[] best = new float[plane];
             for (int k = 0; k < classes; k++) {

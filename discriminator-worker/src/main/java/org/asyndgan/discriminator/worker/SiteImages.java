@@ -133,7 +133,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes) {
             throw SettingsException.refused("The run would enlarge the site's images more than " + MAX_ZOOM
                     + " times; use a run with a larger --image-spacing or a smaller --image-load-size");
         }
-        return scan.slices() * pixels * (2L * run.channels() + 1);
+        return CaseMemory.keptBytes(scan.slices() * pixels, run.dataset());
     }
 
     /** Refuses a run in which the site's classes or missing channels would silently spoil the synthetic images. */

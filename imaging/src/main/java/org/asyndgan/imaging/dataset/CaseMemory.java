@@ -6,7 +6,7 @@ import org.asyndgan.imaging.image.Resize;
 /**
  * Estimates the heap bytes of a site's pictures from their headers. Volumes are not counted before they are loaded.
  *
- * @param kept bytes for all cases at working size: 2 bytes per image value and 1 per label pixel
+ * @param kept bytes for all cases at working size
  * @param reading bytes for the largest case while it is read: twice the decoded image, plus 8 bytes per pixel for its
  *     labels and their connected components
  */
@@ -20,13 +20,16 @@ public record CaseMemory(long kept, long reading) {
             if (!files.scan().isVolume()) {
                 ImageHeader header = ImageFile.header(files.image());
                 Resize working = settings.scaled(header.height(), header.width(), 1, 1);
-                kept += (long) working.height()
-                        * working.width()
-                        * (2L * settings.channels().size() + 1);
+                kept += keptBytes((long) working.height() * working.width(), settings);
                 reading = Math.max(reading, 2 * header.decodedBytes() + 8L * header.height() * header.width());
             }
         }
         return new CaseMemory(kept, reading);
+    }
+
+    /** The size of loaded pixels: 2 bytes per image value and 1 per label. */
+    public static long keptBytes(long pixels, DatasetSettings settings) {
+        return pixels * (2L * settings.channels().size() + 1);
     }
 
     /** The size of one sample as network input, in bytes. */

@@ -10,10 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.file.Orientation;
 import org.asyndgan.imaging.file.StoredImage;
+import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
@@ -141,12 +143,11 @@ public final class Scan {
 
     /** The channels with the normalisation that suits them: a CT window only for values that can be Hounsfield units. */
     public List<Modality> suggestedChannels() {
+        List<String> names = channelNames();
         List<Modality> suggested = new ArrayList<>();
         for (Channel channel : channels.values()) {
-            String name = channelNames().get(suggested.size());
-            boolean isCt = channel.lowest() < FAT_BELOW
-                    && (name.matches("(?i)CT(_\\d)?") || (channel.hasAir() && name.matches("(?i).*ct.*|channel\\d")));
-            suggested.add(Modality.parse(name + (isCt ? ":" + Modality.SOFT_TISSUE : ":percentile")));
+            String name = names.get(suggested.size());
+            suggested.add(Modality.parse(name + ":" + (channel.isCt(name) ? Modality.SOFT_TISSUE : "percentile")));
         }
         return suggested;
     }
@@ -167,9 +168,16 @@ public final class Scan {
                 && files.channelNames().getOrDefault(0, "").matches("(?i)r(ed)?|rgb.*");
     }
 
+    /** Whether the only channel has no name and is therefore called CT if it could be one. */
+    private boolean isUnnamedCt() {
+        int number = channels.firstKey();
+        return channels.size() == 1
+                && !files.channelNames().containsKey(number)
+                && channels.get(number).isCt("");
+    }
+
     private String nameOf(int number) {
-        boolean isCt = channels.size() == 1 && channels.get(number).hasAir();
-        String name = files.channelNames().getOrDefault(number, isCt ? "CT" : Integer.toString(number));
+        String name = files.channelNames().getOrDefault(number, isUnnamedCt() ? "CT" : Integer.toString(number));
         // nnU-Net allows a name twice, such as CT for two phases.
         boolean isRepeated = files.channelNames().entrySet().stream()
                 .anyMatch(other -> other.getKey() < number && other.getValue().equalsIgnoreCase(name));
@@ -220,13 +228,12 @@ public final class Scan {
     }
 
     private void requireUnit(Channel channel, Modality wanted, boolean isVolumeRun) {
-        if (wanted.isCt() && !(channel.lowest() < FAT_BELOW)) {
+        if (wanted.isCt() && !channel.isCt("CT")) {
             throw mismatch("has neither fat nor air, so it is not in Hounsfield units, as the run's channel " + wanted
                     + " requires. Use CT volumes in HU, or a run with --image-channels " + wanted.name()
                     + ":percentile");
         }
-        boolean isUnnamedCt = files.channelNames().isEmpty() && channels.size() == 1 && channel.hasAir();
-        if (isVolumeRun && isUnnamedCt && !wanted.isCt() && !wanted.name().equalsIgnoreCase("CT")) {
+        if (isVolumeRun && isUnnamedCt() && !wanted.isCt() && !wanted.name().equalsIgnoreCase("CT")) {
             throw mismatch("looks like CT, but the run's channel is " + wanted
                     + ". Use a run with --image-channels CT, or name the channel in a dataset.json");
         }
@@ -246,24 +253,23 @@ public final class Scan {
     }
 
     /**
-     * Normalises and resamples one slice. This is the only place where real intensities are normalised.
+     * Normalises and resamples the slices on demand. This is the only place where real intensities are normalised.
      *
-     * @return [C, H, W] in [-1, 1], with the run's channels and the given size; a missing channel is -1
+     * @return for each slice number [C, H, W] in [-1, 1], with the run's channels and the given size; a missing channel is -1
      * @throws DatasetException see {@link #positionsOf}
      */
-    public FloatTensor slice(int z, DatasetSettings run, Resize size) {
+    public IntFunction<FloatTensor> normalized(DatasetSettings run, Resize size) {
         int[] positions = positionsOf(run);
         List<Channel> own = List.copyOf(channels.values());
-        List<FloatTensor> planes = new ArrayList<>();
-        for (int c = 0; c < positions.length; c++) {
-            planes.add(size.of(
-                    height(),
-                    width(),
-                    positions[c] < 0
-                            ? p -> -1
-                            : own.get(positions[c]).normalized(z, run.channels().get(c))));
-        }
-        return FloatTensor.concatRows(planes);
+        return z -> FloatTensor.concatRows(IntStream.range(0, positions.length)
+                .mapToObj(c -> size.of(
+                        height(),
+                        width(),
+                        positions[c] < 0
+                                ? p -> -1
+                                : own.get(positions[c])
+                                        .normalized(z, run.channels().get(c))))
+                .toList());
     }
 
     /** An image for statistics: the first picture, or the first channel of a volume with its slices stacked. */
@@ -279,7 +285,7 @@ public final class Scan {
             IntToDoubleFunction slice = first.slices().apply(z);
             for (int p = 0; p < height * width; p++) {
                 float value = first.window().of(slice.applyAsDouble(p));
-                tall.set(0, z * height + p / width, p % width, Math.round((value + 1) * 127.5f));
+                tall.set(0, z * height + p / width, p % width, EightBit.level(value));
             }
         }
         return tall.build();
@@ -308,6 +314,12 @@ public final class Scan {
             int ceiling,
             float lowest,
             boolean hasAir) {
+
+        /** Whether the values are Hounsfield units: fat confirms the name CT, and a name that leaves it open needs air. */
+        boolean isCt(String name) {
+            return lowest < FAT_BELOW
+                    && (name.matches("(?i)CT(_\\d)?") || (hasAir && name.matches("(?i).*ct.*|channel\\d|")));
+        }
 
         IntToDoubleFunction normalized(int z, Modality modality) {
             IntToDoubleFunction raw = slices.apply(z);

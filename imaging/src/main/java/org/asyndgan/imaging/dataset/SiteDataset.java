@@ -200,7 +200,7 @@ public final class SiteDataset {
                 .flatMap(split -> cases(split).stream())
                 .mapToLong(working -> working.labels().size())
                 .sum();
-        return pixels * (2L * settings.channels().size() + 1);
+        return CaseMemory.keptBytes(pixels, settings);
     }
 
     /**

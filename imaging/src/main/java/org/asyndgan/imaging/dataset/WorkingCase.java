@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Crop;
@@ -44,8 +45,9 @@ final class WorkingCase {
         Resize size = scan.scaled(settings);
         Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
         List<WorkingCase> slices = new ArrayList<>();
+        IntFunction<FloatTensor> images = scan.normalized(settings, size);
         for (int z = 0; z < scan.slices(); z++) {
-            FloatTensor image = frame.around(scan.slice(z, settings, size));
+            FloatTensor image = frame.around(images.apply(z));
             LabelMap labels = frame.around(size.of(stacked.slice(z, scan.height())));
             slices.add(new WorkingCase(
                     image,

@@ -38,7 +38,8 @@ public final class EightBit {
         return FloatTensor.adopt(values, image.shape());
     }
 
-    private static int level(float value) {
+    /** The nearest of the levels 0 to 255. */
+    public static int level(float value) {
         return Math.max(0, Math.min(255, Math.round((value + 1) * 127.5f)));
     }
 

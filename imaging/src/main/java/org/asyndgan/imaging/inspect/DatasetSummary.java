@@ -50,13 +50,18 @@ public record DatasetSummary(
      *     foreground or too many distinct values
      */
     public static DatasetSummary of(DatasetFolder folder) {
+        return of(folder, Plane.NONE);
+    }
+
+    /** Like {@link #of(DatasetFolder)}, with volumes sliced in this plane; {@link Plane#NONE} is their own. */
+    public static DatasetSummary of(DatasetFolder folder, Plane plane) {
         List<Site> sites = new ArrayList<>();
         List<Warning> warnings = new ArrayList<>();
         DuplicateImages duplicates = new DuplicateImages();
         SortedSet<Integer> values = new TreeSet<>();
         ImageSurvey images = new ImageSurvey();
         for (SiteFolder site : folder.sites()) {
-            Site found = survey(site, duplicates);
+            Site found = survey(site, plane, duplicates);
             sites.add(found);
             images.addAll(site.name(), found.images());
             values.addAll(found.labelValues());
@@ -89,11 +94,11 @@ public record DatasetSummary(
                 sites, ClassTable.of(values).named(folder.classNames()), images, warnings, duplicates.notes());
     }
 
-    private static Site survey(SiteFolder site, DuplicateImages duplicates) {
+    private static Site survey(SiteFolder site, Plane plane, DuplicateImages duplicates) {
         LabelReader reading = LabelReader.of(site);
         SiteSurvey survey = new SiteSurvey(site, reading, duplicates);
         for (CaseFiles file : site.cases()) {
-            survey.add(LoadedCase.read(site, file, reading, Plane.NONE));
+            survey.add(LoadedCase.read(site, file, reading, plane));
         }
         return survey.site();
     }

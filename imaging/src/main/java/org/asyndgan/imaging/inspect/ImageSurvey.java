@@ -37,6 +37,7 @@ public final class ImageSurvey {
     /** The highest number of each channel. A site that lacks a channel may have lowered those of the later ones. */
     private final Map<String, Integer> numbers = new HashMap<>();
 
+    private final Map<String, String> trained = new LinkedHashMap<>();
     private final List<Extent> extents = new ArrayList<>();
     private final Laterality laterality = new Laterality();
 
@@ -55,6 +56,7 @@ public final class ImageSurvey {
         extents.add(
                 new Extent(plane, Math.min(high, wide), Math.max(high, wide), Math.min(scan.height(), scan.width())));
         if (loaded.file().split() == Split.TRAIN) {
+            scan.channelNames().forEach(name -> trained.putIfAbsent(key(name), name));
             laterality.add(loaded.file().group(), loaded.label(), scan.height());
         }
     }
@@ -63,6 +65,7 @@ public final class ImageSurvey {
         channelLists.addAll(other.channelLists);
         other.numbers.forEach((name, number) -> numbers.merge(name, number, Math::max));
         extents.addAll(other.extents);
+        other.trained.forEach(trained::putIfAbsent);
         laterality.addAll(site, other.laterality);
     }
 
@@ -84,6 +87,12 @@ public final class ImageSurvey {
                 .filter(channel -> !channel.name().matches("channel\\d"))
                 .toList();
         return named.isEmpty() ? all : named;
+    }
+
+    /** The channel names of the training cases, or of all cases if those have no more or none is for training. */
+    List<String> trainedChannels() {
+        List<String> all = Modality.names(channels());
+        return trained.isEmpty() || trained.size() >= all.size() ? all : List.copyOf(trained.values());
     }
 
     private static String key(String name) {

@@ -188,8 +188,13 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
     private static List<Warning> channels(DatasetSummary summary) {
         List<Warning> warnings = new ArrayList<>();
         List<String> all = Modality.names(summary.images().channels());
+        List<String> trained = summary.images().trainedChannels();
+        if (trained.size() < all.size() && !all.equals(Modality.RGB)) {
+            return List.of(Warning.serious("The training cases have only the channels " + trained + " of " + all
+                    + ", so nothing would train the others. Add their files, or remove them from the test cases."));
+        }
         for (DatasetSummary.Site site : summary.sites()) {
-            List<String> own = Modality.names(site.images().channels());
+            List<String> own = site.images().trainedChannels();
             if (own.size() < all.size()) {
                 boolean isAlone = !all.equals(Modality.RGB)
                         && summary.sites().stream()
