@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
@@ -39,7 +40,7 @@ public final class TrainingWatch {
         }
     }
 
-    /** Returns a message for events that need attention: a copy alarm, an absent site or a stalled run. */
+    /** Returns a message for events that need attention: a copy alarm, an absent or slow site, or a stalled run. */
     public static Optional<String> noteOf(RunEvent event) {
         if (event.type().equals("copied")) {
             return Optional.of(
@@ -55,7 +56,7 @@ public final class TrainingWatch {
             return Optional.of(
                     "Site " + event.texts().get("site") + ", " + state + (reason.isEmpty() ? "" : ": " + reason));
         }
-        return event.type().equals("stalled") ? Optional.of(reason) : Optional.empty();
+        return Set.of("stalled", "bottleneck").contains(event.type()) ? Optional.of(reason) : Optional.empty();
     }
 
     /** The generator's highest step so far. */

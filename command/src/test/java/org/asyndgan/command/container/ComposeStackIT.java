@@ -173,6 +173,8 @@ class ComposeStackIT {
         queries.forEach(query -> addNames(query, shown));
         addNames(Files.readString(INFRA.resolve("prometheus/rules.yml")), shown);
         shown.removeAll(ERROR_METRICS);
+        // This run may end before the first measuring window does.
+        shown.remove("asyndgan_generator_site_slowdown");
         // This stack has no certificates.
         shown.remove("asyndgan_certificate_left_days");
         assertThat(scraped).containsAll(shown);

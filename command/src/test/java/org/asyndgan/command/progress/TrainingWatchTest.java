@@ -51,6 +51,16 @@ class TrainingWatchTest {
                 .hasValueSatisfying(note -> assertThat(note).contains("mercy", "ADG-450"));
     }
 
+    @Test
+    void notesAChangeOfTheLimitingSiteButNotEachMeasurement() {
+        Map<String, String> texts = Map.of("reason", "mercy");
+
+        assertThat(TrainingWatch.noteOf(new RunEvent("generator", Instant.EPOCH, "bottleneck", 9, Map.of(), texts)))
+                .contains("mercy");
+        assertThat(TrainingWatch.noteOf(new RunEvent("generator", Instant.EPOCH, "paced", 9, Map.of(), texts)))
+                .isEmpty();
+    }
+
     private static RunEvent participation(String state, String reason) {
         return new RunEvent(
                 "generator",

@@ -5,9 +5,11 @@ import static org.asyndgan.worker.telemetry.EventType.info;
 import static org.asyndgan.worker.telemetry.EventType.warn;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,6 +20,7 @@ import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Participation;
@@ -76,6 +79,10 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .published()
             .gauge("asyndgan.generator.stalled", "stalled")
             .problem("sites", "");
+    private static final EventType SLOWDOWN =
+            debug("slowdown").gauge("asyndgan.generator.site.slowdown", "slowdown", "site");
+    private static final EventType PACED = debug("paced").published().problem("pace of the run", "{reason}");
+    private static final EventType BOTTLENECK = info("bottleneck").published();
     private static final EventType REFUSED = warn("refused")
             .published()
             .counter("asyndgan.generator.refused", "site")
@@ -105,8 +112,11 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final Pace pace = new Pace();
     private final Map<BatchId, Long> generatedAtNanos = new HashMap<>();
     private final Map<SiteId, Participation> participations = new HashMap<>();
+    private final Bottleneck bottleneck = new Bottleneck();
+    private Set<SiteId> awaited = Set.of();
     private boolean isStalled;
     private long pollStartNanos;
+    private long pollEndNanos;
 
     GeneratorTelemetry(RunContext context) {
         this.context = context;
@@ -149,8 +159,15 @@ final class GeneratorTelemetry implements GeneratorObserver {
             isStalled = !isStalled;
             reportStall();
         }
-        Set<SiteId> awaited = loop.awaited();
+        awaited = loop.awaited();
         context.health().waitFor(awaited.isEmpty() ? "a participating site" : "sites " + names(awaited));
+    }
+
+    /** Accounts for the time since the previous poll. A poll that did work may first have blocked for its record. */
+    void endPoll(int work, long blockedNanos) {
+        long elapsed = System.nanoTime() - pollEndNanos;
+        pollEndNanos += elapsed;
+        bottleneck.elapsed(elapsed, work == 0 ? elapsed : blockedNanos, awaited);
     }
 
     private void reportParticipation(SiteId site, Participation participation) {
@@ -187,6 +204,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
         if (!record.folds().isEmpty()) {
             stepped(record, reports, generator);
+            reportPace(record, generator);
         }
         record.members().forEach(this::changed);
         record.folds().forEach(fold -> folded(fold, reports.get(fold.batch().site())));
@@ -219,6 +237,39 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with("fakeScore." + site, report.fakeScore())
                 .with("pending." + site, generator.openOf(site).size()));
         event.emit();
+    }
+
+    /** Reports the current figures after each window, but logs only when the limiting site changes. */
+    private void reportPace(FoldRecord record, CentralGenerator generator) {
+        Optional<SiteId> before = bottleneck.limiting();
+        Set<SiteId> joined = new HashSet<>(generator.members().keySet());
+        joined.removeIf(site -> generator.members().get(site).status() != FoldRecord.Status.JOINED);
+        Map<SiteId, Double> slowdowns = bottleneck.stepped(record.folds().size(), joined);
+        if (slowdowns.isEmpty()) {
+            return;
+        }
+        generator.members().keySet().forEach(site -> telemetry
+                .event(SLOWDOWN)
+                .with("site", site)
+                .with("slowdown", slowdowns.getOrDefault(site, 1.0))
+                .emit());
+        Optional<String> advice = bottleneck.limiting().map(site -> adviceOn(site, slowdowns.get(site)));
+        telemetry.event(PACED).with("reason", advice.orElse("")).emit();
+        if (!bottleneck.limiting().equals(before)) {
+            String reason = advice.orElse("No single site limits the run any longer.");
+            telemetry.event(BOTTLENECK).with("reason", reason).emit();
+        }
+    }
+
+    private String adviceOn(SiteId site, double slowdown) {
+        return String.format(
+                Locale.ROOT,
+                "Site %1$s limits the run, which would be up to %2$.1f times as fast if the site kept up with the others."
+                        + " Give it more cores or a GPU, or restart the generator with --without %1$s, which keeps its"
+                        + " style by distillation. If its network is slow, use %3$s in the next run.",
+                site,
+                slowdown,
+                run.mode() == FoldMode.SYNC ? "--mode async" : "a higher --max-staleness");
     }
 
     private void changed(FoldRecord.MemberChange change) {

@@ -115,16 +115,17 @@ public final class GeneratorWorker implements WorkerRole {
         if (!snapshots.requireSameTraining()) {
             requireSameBeginning(generator);
         }
+        GeneratorLink topics = context.own(new GeneratorLink(link, run, List.copyOf(sites)));
         GeneratorLoop loop = new GeneratorLoop(
                 generator,
                 sites,
                 without,
-                context.own(new GeneratorLink(link, run, List.copyOf(sites))),
+                topics,
                 new SnapshotSchedule(snapshots, System::nanoTime, telemetry),
                 System::nanoTime,
                 telemetry);
         loop.recover();
-        return new OpenRun(loop, context, telemetry);
+        return new OpenRun(loop, topics, context, telemetry);
     }
 
     private static Set<SiteId> idsOf(List<String> names) {
@@ -169,12 +170,15 @@ public final class GeneratorWorker implements WorkerRole {
         }
     }
 
-    private record OpenRun(GeneratorLoop loop, RunContext context, GeneratorTelemetry telemetry) implements RunTask {
+    private record OpenRun(GeneratorLoop loop, GeneratorLink topics, RunContext context, GeneratorTelemetry telemetry)
+            implements RunTask {
 
         @Override
         public int pollOnce() {
             telemetry.beginPoll(loop);
-            return loop.pollOnce();
+            int work = loop.pollOnce();
+            telemetry.endPoll(work, topics.blockedNanos());
+            return work;
         }
 
         @Override

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micronaut.context.annotation.Context;
+import io.micronaut.health.HealthStatus;
+import io.micronaut.management.health.indicator.HealthResult;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -39,6 +42,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Mono;
 
 /** The life cycle of generator and sites on a real broker. Each test has a federation of its own; workers are threads. */
 class GeneratorWorkerIT {
@@ -147,6 +153,28 @@ class GeneratorWorkerIT {
         ends(first, Worker.REPLACED);
         mercy.holdAt = Long.MAX_VALUE;
         ends(second, Worker.DONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sync, --mode async"})
+    @Tag("long")
+    void healthNamesASlowSiteAndStaysUp(String mode, String advice) {
+        ScriptedSite slow = new ScriptedSite("slow");
+        slow.delayPolls = 30;
+        Map<String, Object> endless = new HashMap<>(TINY);
+        endless.putAll(Map.of("mode", mode, "steps", 1_000_000));
+        Running[] workers = {
+            generator("one", Map.of(SITES, "mercy,slow"), endless),
+            site(mercy, Map.of(), Map.of()),
+            site(slow, Map.of(), Map.of())
+        };
+        Supplier<HealthResult> health =
+                () -> Mono.from(workers[0].health().join().getResult()).block();
+
+        until(() -> health.get().getDetails().toString().contains("--without slow"), workers);
+
+        assertThat(health.get().getDetails().toString()).contains(advice);
+        assertThat(health.get().getStatus()).isEqualTo(HealthStatus.UP);
     }
 
     @Test

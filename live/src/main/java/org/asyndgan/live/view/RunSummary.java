@@ -36,7 +36,7 @@ public record RunSummary(
     /**
      * One row of the sites table.
      *
-     * @param state not joined, active, no answer, finished, suspended, or a reported state such as declined
+     * @param state not joined, active, no answer, finished, absent, suspended, revoked, or a state that the site reported
      * @param reason the site's explanation of its state; may be empty
      * @param idleMillis time since the site joined or last answered
      * @param staleness of the latest folded gradient, in steps

@@ -44,6 +44,7 @@ public final class RunView {
     private GeneratorVersion version = GeneratorVersion.INITIAL;
     private boolean isPublished;
     private Optional<String> stall = Optional.empty();
+    private String bottleneck = "";
     private Optional<Double> stepsPerSecond = Optional.empty();
     private Optional<Instant> lastStep = Optional.empty();
     private Optional<Instant> lastRecord = Optional.empty();
@@ -94,6 +95,7 @@ public final class RunView {
                                         event.texts().getOrDefault("reason", "")));
             case "stalled" -> stall = Optional.ofNullable(event.texts().get("reason"));
             case "unstalled", "started" -> stall = Optional.empty();
+            case "paced" -> bottleneck = event.texts().getOrDefault("reason", "");
             case "published" -> isPublished = true;
             default -> {}
         }
@@ -209,6 +211,9 @@ public final class RunView {
             if (row.state().equals("suspended")) {
                 alerts.add("Site " + row.site()
                         + " was suspended for invalid records. Run \"asyndgan dead-letters\" to list them.");
+            } else if (row.state().equals("absent") && !isFinished()) {
+                alerts.add("Site " + row.site() + " has stopped answering. The run continues without it until its next"
+                        + " answer. Check its /health and its log.");
             } else if (row.state().equals("awaiting approval") && lastStep.isEmpty()) {
                 alerts.add(
                         "Site " + row.site() + " has not approved the run yet. Ask it to approve or decline, or restart"
@@ -217,6 +222,9 @@ public final class RunView {
                 // The journal records answers only while training is advancing.
                 alerts.add("Site " + row.site() + " has not answered" + overdue);
             }
+        }
+        if (!bottleneck.isEmpty() && state(now).equals("training")) {
+            alerts.add(bottleneck);
         }
         if (isFinished() && convergence.isUnfinished()) {
             alerts.add(convergence.sentence() + " " + convergence.advice());

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -93,11 +94,11 @@ final class SiteStatistics {
     }
 
     private String state(Instant now, Optional<Instant> end) {
-        if (status == FoldRecord.Status.SUSPENDED) {
-            return "suspended";
-        }
         if (status == FoldRecord.Status.LEFT) {
             return absence.orElse("left");
+        }
+        if (status != FoldRecord.Status.JOINED) {
+            return status.name().toLowerCase(Locale.ROOT);
         }
         if (lastSeen.isEmpty()) {
             return absence.orElse("not joined");

@@ -24,7 +24,7 @@ final class WorkerMessages {
 
     /** Event types that are too frequent for the feed. */
     private static final Set<String> HIDDEN =
-            Set.of("stepped", "answered", "trained", "publishing", "snapshotted", "validated");
+            Set.of("stepped", "paced", "answered", "trained", "publishing", "snapshotted", "validated");
 
     private final Map<String, Deque<RunSummary.Activity>> activities = new TreeMap<>();
     private final Map<String, Map<String, String>> provenance = new TreeMap<>();

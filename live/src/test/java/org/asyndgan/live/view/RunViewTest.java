@@ -163,6 +163,33 @@ class RunViewTest {
             assertThat(view.summary(START).alerts()).isEmpty();
         }
 
+        @Test
+        void asLimitingWhileTheGeneratorSaysSoAndTheRunTrains() {
+            view.record(record(1, List.of(fold(0, 1)), List.of()), START);
+            ofGenerator("paced", Map.of("reason", "mercy 3.0"));
+            ofGenerator("paced", Map.of("reason", "mercy 2.0"));
+            assertThat(view.summary(START).alerts()).containsExactly("mercy 2.0");
+            assertThat(view.summary(START).activities()).isEmpty();
+
+            ofGenerator("paced", Map.of("reason", ""));
+            assertThat(view.summary(START).alerts()).isEmpty();
+
+            ofGenerator("paced", Map.of("reason", "mercy 2.0"));
+            view.record(finished(MERCY), START);
+            assertThat(view.summary(START).alerts()).doesNotContain("mercy 2.0");
+        }
+
+        @Test
+        void byItsStatusInTheJournalUntilItJoinsAgain() {
+            for (FoldRecord.Status status : FoldRecord.Status.values()) {
+                tell(1, status, START);
+                assertThat(state(START))
+                        .isEqualToIgnoringCase(status == FoldRecord.Status.JOINED ? "active" : status.name());
+                tell(2, FoldRecord.Status.JOINED, START);
+                assertThat(view.summary(START).alerts()).isEmpty();
+            }
+        }
+
         private void ofGenerator(String type, Map<String, String> texts) {
             view.event(new RunEvent("generator", START, type, 0, Map.of(), texts));
         }

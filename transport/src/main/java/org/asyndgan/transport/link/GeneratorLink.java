@@ -167,6 +167,11 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         return Optional.of(decode(inputs.get(record.topic()), record));
     }
 
+    /** How long the latest {@link #poll} waited for a record. */
+    public long blockedNanos() {
+        return inbox.blockedNanos();
+    }
+
     private Arrival decode(Input input, ConsumerRecord<String, byte[]> record) {
         SiteId site = input.site();
         long offset = record.offset();

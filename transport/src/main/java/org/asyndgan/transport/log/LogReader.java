@@ -51,6 +51,7 @@ public final class LogReader implements AutoCloseable {
     private final Set<TopicPartition> followed = new HashSet<>();
     private TopicPartition lastRead;
     private int streak;
+    private long blockedNanos;
 
     private LogReader(BrokerSettings broker, String name, int fetchWaitMillis) {
         Map<String, Object> properties = broker.properties(name);
@@ -150,7 +151,15 @@ public final class LogReader implements AutoCloseable {
             busy.retainAll(followed);
             consumer.resume(busy);
         }
-        return other.or(() -> fetch(wait, gaps));
+        long start = System.nanoTime();
+        Optional<ConsumerRecord<String, byte[]>> next = other.or(() -> fetch(wait, gaps));
+        blockedNanos = System.nanoTime() - start;
+        return next;
+    }
+
+    /** How long the latest {@link #poll} waited for a record. */
+    public long blockedNanos() {
+        return blockedNanos;
     }
 
     /** Delivers the records from offset {@code from} up to {@code end}, which the topic must have reached. */
