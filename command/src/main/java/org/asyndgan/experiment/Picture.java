@@ -2,32 +2,41 @@ package org.asyndgan.experiment;
 
 import java.util.Base64;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.worker.page.Drawing;
 
-/** Embeds the PNG files that {@link Drawing} renders in HTML {@code img} elements. */
+/** Embeds the PNG files that {@link Drawing} renders in HTML {@code img} elements, one per channel unless RGB. */
 public final class Picture {
 
     private Picture() {}
 
     public static String of(FloatTensor image, boolean isRgb, String altText) {
-        return element(Drawing.image(image, isRgb), Drawing.tiles(image.dim(0), isRgb), altText);
+        return elements(image, isRgb, tile -> Drawing.image(tile, isRgb), altText);
     }
 
     public static String of(LabelMap labels) {
-        return element(Drawing.mask(labels), 1, "mask");
+        return element(Drawing.mask(labels), "mask");
     }
 
     static String of(FloatTensor image, boolean isRgb, LabelMap truth, LabelMap prediction, Set<Integer> target) {
-        return element(
-                Drawing.segmentation(image, isRgb, truth, prediction, target),
-                Drawing.tiles(image.dim(0), isRgb),
-                "segmentation");
+        return elements(
+                image, isRgb, tile -> Drawing.segmentation(tile, isRgb, truth, prediction, target), "segmentation");
     }
 
-    private static String element(byte[] png, int tiles, String altText) {
-        return "<img alt=\"" + altText + (tiles == 1 ? "" : "\" style=\"--tiles: " + tiles)
-                + "\" src=\"data:image/png;base64," + Base64.getEncoder().encodeToString(png) + "\">";
+    private static String elements(
+            FloatTensor image, boolean isRgb, Function<FloatTensor, byte[]> png, String altText) {
+        int tiles = Drawing.tiles(image.dim(0), isRgb);
+        return IntStream.range(0, tiles)
+                .mapToObj(tile -> element(png.apply(tiles == 1 ? image : image.rows(tile, tile + 1)), altText))
+                .collect(Collectors.joining());
+    }
+
+    private static String element(byte[] png, String altText) {
+        String data = Base64.getEncoder().encodeToString(png);
+        return "<img alt=\"" + altText + "\" src=\"data:image/png;base64," + data + "\">";
     }
 }

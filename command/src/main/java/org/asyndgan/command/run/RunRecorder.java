@@ -28,6 +28,7 @@ import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.Picture;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -104,7 +105,9 @@ final class RunRecorder {
         RunReport report = RunReport.of(
                         run, folder.local().values(), start, scores, ImageArtifacts.of(synthetic, real.samples()))
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan);
-        report.writeTo(folder, real.picturesBeside(synthetic, run.isRgb()) + previewPictures());
+        String names = String.join(", ", Modality.names(run.image().modalities()));
+        String legend = run.isRgb() || run.channels() == 1 ? "" : Html.note("Channels, top to bottom: " + names + ".");
+        report.writeTo(folder, real.picturesBeside(synthetic, run.isRgb()) + legend + previewPictures());
         return report;
     }
 

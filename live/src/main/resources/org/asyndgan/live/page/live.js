@@ -91,14 +91,16 @@ function showRun() {
   find('big-step-label').textContent = run.stepsPerSecond ? `steps, ${number(run.stepsPerSecond, 2)} per second` : 'steps';
   const score = run.scores.at(-1);
   find('big-dice').textContent = number(score?.dice ?? null);
-  find('big-dice-label').textContent = (score ? `Dice on ${number(score.images ?? null)} test images` : 'Dice')
+  find('big-dice-label').textContent = (score ? `Dice on ${number(score.images ?? null)} test patients` : 'Dice')
     + (run.scores.length > 1 ? `, latest of ${run.scores.length} networks` : '');
   const isOver = run.step >= run.steps;
   const present = run.sites.filter((site) => site.state === (isOver ? 'finished' : 'active'));
   find('big-sites').textContent = `${present.length} of ${run.sites.length}`;
   find('big-sites-label').textContent = isOver ? 'sites completed the run' : 'sites answering';
   sites.show(run.sites);
-  strip.show(run.previewSteps, run.probes, `${run.run}.${run.epoch}`);
+  // The setting is a list such as "[T1:percentile, CT:-160..240]"; captions show only the names.
+  const channels = (run.provenance['run image.channels'] ?? '').replace(/[[\]]|:[^,]*/g, '');
+  strip.show(run.previewSteps, run.probes, `${run.run}.${run.epoch}`, channels);
   const alerts = find('alerts');
   alerts.hidden = run.alerts.length === 0;
   alerts.firstElementChild.replaceChildren(...run.alerts.slice(0, 20).map((text) => element('li', text)));

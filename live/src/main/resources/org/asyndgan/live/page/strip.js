@@ -72,12 +72,13 @@ export class Strip {
     this.render();
   }
 
-  show(steps, probes, cacheKey) {
+  show(steps, probes, cacheKey, channels) {
     const same = this.cacheKey === cacheKey && this.steps.length === steps.length && this.steps.at(-1) === steps.at(-1)
       && this.probes.length === probes.length;
     this.steps = steps;
     this.probes = probes;
     this.cacheKey = cacheKey;
+    this.channels = channels;
     if (!same) this.render();
   }
 
@@ -122,7 +123,7 @@ export class Strip {
     );
     const figure = element('figure', undefined, 'probe');
     figure.append(views, element('figcaption',
-      `Probe ${probe.probe + 1}, mask from ${probe.site}: mask, image, overlay. Step ${step}`
+      `Probe ${probe.probe + 1}, mask from ${probe.site}: mask, image${probe.tiles > 1 ? ` (${this.channels})` : ''}, overlay. Step ${step}`
       + (other === undefined || other === step ? '' : ` compared with step ${other}`)));
     return figure;
   }
