@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
             "Replays a run's generator from its log and compares the weights with the recorded ones at every step."
                     + " Nothing is written to Kafka.",
             "RUN is a demo or train run on this machine; for other runs, pass the generator's kit. Exit code 0 means"
-                    + " that all weights match."
+                    + " that the weights of all steps match."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  ./asyndgan replay demo", "  ./asyndgan replay --kit kits/generator --run nuclei --threads 1"})
@@ -40,7 +40,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Option(
             names = FROM_SNAPSHOT,
-            description = "Starts from the generator's oldest snapshot instead of step 0; requires its --state.")
+            description = "Checks only the steps after the generator's oldest usable snapshot; requires its --state.")
     private boolean fromSnapshot;
 
     @Option(

@@ -68,7 +68,7 @@ final class AccessRules {
         all(TopicKind.SYNTHETIC, WRITE);
         all(TopicKind.GRADIENTS, READ);
         all(TopicKind.JOURNAL, READ, WRITE);
-        all(TopicKind.SAMPLES, WRITE);
+        all(TopicKind.SAMPLES, READ, WRITE);
         all(TopicKind.PREVIEWS, WRITE);
         own(TopicKind.EVENTS, Topics.CENTRE, WRITE);
         own(TopicKind.DEAD, Topics.CENTRE, WRITE);

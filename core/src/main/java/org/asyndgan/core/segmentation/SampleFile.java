@@ -1,21 +1,15 @@
 package org.asyndgan.core.segmentation;
 
-import java.io.EOFException;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
-import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.FileErrors;
+import org.asyndgan.core.checkpoint.ScratchFile;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -30,8 +24,7 @@ import org.asyndgan.imaging.image.LabelMap;
  */
 public final class SampleFile implements AutoCloseable {
 
-    private final Path folder;
-    private final FileChannel file;
+    private final ScratchFile file;
     private final int channels;
     private final int side;
     private final int classes;
@@ -41,19 +34,10 @@ public final class SampleFile implements AutoCloseable {
 
     /** Creates an empty file in this folder, and the folder if necessary. */
     public SampleFile(Path folder, RunSettings run) {
-        this.folder = folder;
         this.channels = run.channels();
         this.side = run.image().size();
         this.classes = run.image().labels().size();
-        try {
-            this.file = FileChannel.open(
-                    Files.createTempFile(Files.createDirectories(folder), "samples", ".tmp"),
-                    StandardOpenOption.READ,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.DELETE_ON_CLOSE);
-        } catch (IOException e) {
-            throw failure(e);
-        }
+        this.file = new ScratchFile(folder, (channels + 1) * side * side, ErrorCode.DATASET_NOT_WRITTEN);
     }
 
     /**
@@ -72,16 +56,8 @@ public final class SampleFile implements AutoCloseable {
                     + sample.image() + ", does not belong to this run's data set");
         }
         ByteBuffer bytes = ByteBuffer.allocate((channels + 1) * side * side);
-        bytes.put(EightBit.encode(sample.image()))
-                .put(sample.labels().toArray())
-                .flip();
-        try {
-            while (bytes.hasRemaining()) {
-                file.write(bytes, (long) sample.index() * bytes.capacity() + bytes.position());
-            }
-        } catch (IOException e) {
-            throw failure(e);
-        }
+        bytes.put(EightBit.encode(sample.image())).put(sample.labels().toArray());
+        file.write(sample.index(), bytes.array());
         stored.set(sample.index());
         gathered++;
         if (first == null || sample.index() < first.index()) {
@@ -118,40 +94,18 @@ public final class SampleFile implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            file.close();
-        } catch (IOException e) {
-            throw failure(e);
-        }
-    }
-
-    private CodedException failure(IOException e) {
-        return new CodedException(
-                ErrorCode.DATASET_NOT_WRITTEN,
-                "The synthetic samples cannot be stored in a temporary file in " + folder + ": " + FileErrors.reason(e)
-                        + ". Check that the folder is writable and that its disk has free space.",
-                e);
+        file.close();
     }
 
     private final class View extends AbstractList<TrainingSample> implements RandomAccess {
 
         @Override
         public TrainingSample get(int index) {
-            ByteBuffer bytes = ByteBuffer.allocate((channels + 1) * side * side);
-            long start = (long) Objects.checkIndex(index, size()) * bytes.capacity();
-            try {
-                while (bytes.hasRemaining()) {
-                    if (file.read(bytes, start + bytes.position()) < 0) {
-                        throw new EOFException("the file is truncated");
-                    }
-                }
-            } catch (IOException e) {
-                throw failure(e);
-            }
+            byte[] bytes = file.read(Objects.checkIndex(index, size()), (channels + 1) * side * side);
             int image = channels * side * side;
             return new TrainingSample(
-                    EightBit.decode(Arrays.copyOf(bytes.array(), image), channels, side, side),
-                    LabelMap.adopt(side, side, classes, Arrays.copyOfRange(bytes.array(), image, bytes.capacity())));
+                    EightBit.decode(Arrays.copyOf(bytes, image), channels, side, side),
+                    LabelMap.adopt(side, side, classes, Arrays.copyOfRange(bytes, image, bytes.length)));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package org.asyndgan.generator.worker;
 
 import jakarta.inject.Singleton;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,7 +45,8 @@ public final class GeneratorReplay {
      * @param initialWeights the run's initial weights file; null if it had none or the state folder has a copy
      * @param fromSnapshot whether to start from the oldest snapshot in the state folder instead of step 0
      * @param lines receives the report
-     * @throws CodedException ADG-320 if the weights differ, ADG-324 if a snapshot is from a different engine
+     * @throws CodedException ADG-320 if the weights differ, ADG-324 if a snapshot is from a different engine, ADG-326
+     *     if the log no longer allows a replay from step 0 and {@code fromSnapshot} is false
      */
     public static void run(
             WorkerArguments arguments, String initialWeights, boolean fromSnapshot, Consumer<String> lines) {
@@ -67,9 +69,18 @@ public final class GeneratorReplay {
 
             JournalReader journal = resources.add(new JournalReader(link, run));
             SnapshotFolder snapshots = new SnapshotFolder(state, TrainingIdentity.of(run, GeneratorWorker.NAME), lines);
-            RunReplay.Result result = new RunReplay(CentralGenerator.of(run, network), journal, step -> {})
-                    .replay(snapshots, fromSnapshot);
+            CentralGenerator generator = CentralGenerator.of(run, network);
+            Path scratch = Files.isWritable(state) ? state : Path.of(System.getProperty("java.io.tmpdir"));
+            resources.add(generator.masks().storeIn(scratch));
+            RunReplay.Result result = new RunReplay(generator, journal, step -> {}).replay(snapshots, fromSnapshot);
             report(run.name(), result, RunAudit.of(run, journal), lines);
+            if (result.from() > 0 && !fromSnapshot) {
+                throw new CodedException(
+                        ErrorCode.REPLAY_PARTIAL,
+                        "Steps 0 to " + result.from() + " of run " + run.name()
+                                + " were not checked, because records that they need are gone, usually gradients older"
+                                + " than the brokers' retention. Pass --from-snapshot to accept a partial replay.");
+            }
         }
     }
 
@@ -97,7 +108,9 @@ public final class GeneratorReplay {
                 result.to(),
                 result.recorded(),
                 result.replayed(),
-                result.parted().map(step -> "diverged at step " + step).orElse("equal at every step")));
+                result.parted()
+                        .map(step -> "diverged at step " + step)
+                        .orElse(result.from() == 0 ? "equal at every step" : "equal since the snapshot")));
         result.parted().ifPresent(step -> {
             throw new CodedException(
                     ErrorCode.REPLAY_DIFFERS,

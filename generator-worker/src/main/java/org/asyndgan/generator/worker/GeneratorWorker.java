@@ -12,11 +12,14 @@ import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
+import org.asyndgan.core.generator.MaskLibrary;
+import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.segmentation.SampleAugmentation;
 import org.asyndgan.nn.architecture.ResnetGenerator;
+import org.asyndgan.nn.network.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.transport.link.GeneratorLink;
 import org.asyndgan.transport.link.JournalReader;
@@ -90,11 +93,19 @@ public final class GeneratorWorker implements WorkerRole {
             known.ifPresent(run -> sites.addAll(catalog.sitesOf(run)));
             RunSettings run = known.orElseGet(() -> Settings.mapped("the run's settings", this::newRun));
             requireSites(run);
-            int side = run.image().size();
-            MemoryCheck.require(ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side));
+            MemoryCheck.require(memory(run, sites.size()));
             RunAdmin.open(link, run, List.copyOf(sites));
             isAnnounced = true;
         }
+    }
+
+    /** The network, the index of the masks, and the weights: current, averaged, and those of up to three batches per site. */
+    static MemoryEstimate memory(RunSettings run, int sites) {
+        int side = run.image().size();
+        int earlier = run.mode() == FoldMode.SYNC ? 0 : Math.min(run.allowedStaleness(), 3 * sites);
+        return ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side)
+                .plus(ResnetGenerator.memoryOfVersions(run.generatorNetwork(), 2 + earlier))
+                .plusImages(MaskLibrary.maxIndexBytes(run, sites));
     }
 
     @Override
@@ -109,6 +120,7 @@ public final class GeneratorWorker implements WorkerRole {
         InitialWeights initial = InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights());
         initial.assignTo(network.parameters(), SHAPE_FLAGS);
         CentralGenerator generator = CentralGenerator.of(run, network, initial.origin());
+        context.own(generator.masks().storeIn(state));
         TrainingIdentity identity = TrainingIdentity.of(run, NAME)
                 .with("checksum of the initial weights", Long.toHexString(generator.checksum()));
         SnapshotFolder snapshots = new SnapshotFolder(state, identity, telemetry::damagedSnapshot);

@@ -1,6 +1,7 @@
 package org.asyndgan.generator.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micronaut.context.annotation.Context;
@@ -20,6 +21,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticSample;
@@ -117,6 +120,25 @@ class GeneratorWorkerIT {
         assertThat(String.join("\n", lines))
                 .contains("steps 0 to 4", "4 folded", "0 lost")
                 .endsWith("equal at every step.");
+
+        deleteFirstGradient();
+        assertThatThrownBy(() -> GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, lines::add))
+                .hasMessageContainingAll("ADG-326", "0 to 2", "--from-snapshot");
+        lines.clear();
+        GeneratorReplay.run(arguments(Map.of(), Map.of()), null, true, lines::add);
+        assertThat(String.join("\n", lines)).contains("steps 2 to 4").doesNotContain("every step");
+    }
+
+    /** Does what retention does to a long run. */
+    private void deleteFirstGradient() {
+        var topic = link().topics(RunSettings.DEFAULT.with("name", "one")).gradients(new SiteId("mercy"));
+        try (Admin admin = Admin.create(link().broker().properties("retention"))) {
+            admin.deleteRecords(Map.of(topic.partition(), RecordsToDelete.beforeOffset(1)))
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.asyndgan.nn.architecture;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Initializer.Normal;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
@@ -40,6 +41,14 @@ public final class ResnetGenerator extends LayeredNetwork {
     /** Estimates the training memory for one input shape. */
     public static MemoryEstimate memory(ResnetSettings settings, int batch, int height, int width) {
         return need(vector -> new Builder(settings, vector).build(), batch, settings.inputChannels(), height, width);
+    }
+
+    /** Estimates the memory of this many stored versions of the weights. */
+    public static MemoryEstimate memoryOfVersions(ResnetSettings settings, int versions) {
+        ParameterVector vector = new ParameterVector();
+        new Builder(settings, vector).build();
+        var memory = Engine.backend().memoryOfVectors((long) Float.BYTES * vector.count() * versions);
+        return new MemoryEstimate(memory.heapBytes(), memory.nativeBytes());
     }
 
     /** Builds layers named by their index in PyTorch's Sequential, which also counts paddings and activations. */

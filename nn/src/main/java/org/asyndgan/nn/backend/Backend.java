@@ -35,6 +35,11 @@ public interface Backend {
      */
     Memory memory(long parameters, long largest, long mapBytes, long operandBytes);
 
+    /** Returns where {@link StoredVector}s of this total size are kept; by default outside the heap. */
+    default Memory memoryOfVectors(long bytes) {
+        return new Memory(0, bytes);
+    }
+
     /**
      * A memory estimate.
      *

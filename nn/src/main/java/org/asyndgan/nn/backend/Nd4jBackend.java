@@ -31,6 +31,11 @@ final class Nd4jBackend implements Backend {
     }
 
     @Override
+    public Memory memoryOfVectors(long bytes) {
+        return new Memory(bytes, 0);
+    }
+
+    @Override
     public Memory memory(long parameters, long largest, long mapBytes, long operandBytes) {
         return new Memory(
                 Float.BYTES * (COPIES_ON_HEAP * parameters + largest) + mapBytes,

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
@@ -59,6 +60,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
     private final LogReader scanner;
     private final LogReader inbox;
     private final JournalReader journal;
+    private OptionalInt lastSampleFound = OptionalInt.empty();
 
     /** Connects to the topics of all current and former sites of the run, as passed to {@link RunAdmin#open}. */
     public GeneratorLink(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
@@ -216,9 +218,24 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
         writer.write(Stream.of(registry.record(topics.dead(), letter)));
     }
 
+    /** Skips the lists of samples that an earlier generator completed, so a restart repeats at most one list. */
     @Override
     public void publishSamples(List<SyntheticSample> samples) {
-        writer.write(samples.stream().map(sample -> registry.record(topics.samples(), sample)));
+        if (lastSampleFound.isEmpty()) {
+            lastSampleFound = OptionalInt.of(lastSampleIndex());
+        }
+        if (samples.stream().anyMatch(sample -> sample.index() >= lastSampleFound.getAsInt())) {
+            writer.write(samples.stream().map(sample -> registry.record(topics.samples(), sample)));
+        }
+    }
+
+    private int lastSampleIndex() {
+        long end = scanner.end(topics.samples());
+        return (end == 0 ? Optional.<ConsumerRecord<String, byte[]>>empty() : scanner.at(topics.samples(), end - 1))
+                .flatMap(record ->
+                        registry.read(topics.samples(), record.value()).valid())
+                .map(SyntheticSample::index)
+                .orElse(0);
     }
 
     /** Replays the journal; fails with ADG-127 if it references a site that this link was not given. */

@@ -94,6 +94,21 @@ class ConversationIT {
     }
 
     @Test
+    void aGeneratorThatRestartsWhilePublishingRepeatsOnlyItsLastListOfSamples() {
+        for (int published : new int[] {4, 2, 6}) {
+            try (GeneratorLink restarted = new GeneratorLink(run.link, SETTINGS, List.of(MERCY))) {
+                for (int i = 0; i < published; i += 2) {
+                    restarted.publishSamples(List.of(sample(i, 6), sample(i + 1, 6)));
+                }
+            }
+        }
+
+        List<Integer> indices = new ArrayList<>();
+        run.open(new SampleLink(run.link, SETTINGS)).readToEnd(sample -> indices.add(sample.index()));
+        assertThat(indices).containsExactly(0, 1, 2, 3, 2, 3, 4, 5);
+    }
+
+    @Test
     void aSiteSharesEachMaskOnceAndIsRefusedIfItHasLostOrChangedOne() {
         SharedMask first = mask(MERCY, "m1", 0);
         SharedMask second = mask(MERCY, "m2", 0);

@@ -1,0 +1,44 @@
+package org.asyndgan.generator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.nn.network.MemoryEstimate;
+import org.asyndgan.nn.network.Network;
+import org.junit.jupiter.api.Test;
+
+class GeneratorMemoryTest {
+
+    private static final RunSettings ASYNC = RunSettings.DEFAULT.with(Map.of("mode", "async", "image.size", 256));
+    private static final RunSettings SYNC = ASYNC.with("mode", "sync");
+
+    @Test
+    void countsTheIndexOfAsManyMasksAsEachSiteMayShare() {
+        // 1 GiB is 16,384 masks of 256 x 256, with three ints each.
+        assertThat(heap(SYNC, 100) - heap(SYNC, 1)).isEqualTo(99 * 16_384 * 12);
+    }
+
+    @Test
+    void countsNoMoreEarlierWeightsThanTheStalenessLimitKeeps() {
+        try (Network network = CentralGenerator.network(ASYNC)) {
+            assertThat(heap(ASYNC.with("maxStaleness", 7), 100) - heap(SYNC, 100))
+                    .isEqualTo(7L * Float.BYTES * network.parameters().count());
+        }
+    }
+
+    /** The figures of docs/deploy.md. The heap is 40 % of the container: 1,229 MiB. */
+    @Test
+    void aHundredSitesAt256PixelsFitAContainerOf3GiB() {
+        MemoryEstimate estimate = GeneratorWorker.memory(ASYNC.with("maxStaleness", 300), 100);
+        System.out.println("100 sites, 256 x 256: " + estimate);
+
+        assertThat(estimate.heapBytes()).isLessThan(1100L << 20);
+        assertThat(estimate.nativeBytes()).isLessThan(1L << 30);
+    }
+
+    private static long heap(RunSettings run, int sites) {
+        return GeneratorWorker.memory(run, sites).heapBytes();
+    }
+}
