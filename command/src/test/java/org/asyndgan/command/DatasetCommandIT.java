@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.image.LabelMap;
@@ -85,7 +87,14 @@ class DatasetCommandIT {
                         count,
                         LabelMap.of(8, 8, 2, Arrays.copyOf(new byte[] {0, 1, 0, 1}, 64)),
                         FloatTensor.of(Arrays.copyOf(new float[] {-1, 1, -1, 1}, 64), 1, 8, 8),
-                        new SampleOrigin(7, 2, false, 0, 0, Optional.empty(), Optional.empty())))
+                        new SampleOrigin(
+                                7,
+                                Collections.nCopies(2, new SiteShare(0.5, 0.25, 0.5)),
+                                false,
+                                0,
+                                0,
+                                Optional.empty(),
+                                Optional.empty())))
                 .toList();
     }
 

@@ -1,10 +1,13 @@
 package org.asyndgan.command.report;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.segmentation.UNetScore;
@@ -22,6 +25,11 @@ import org.asyndgan.imaging.dataset.Modality;
  */
 record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) {
 
+    static final String SHARES =
+            "The actual share is the site's part of the summed weight of all gradients. It is lower"
+                    + " than planned if the site was away, or if its gradients were clipped. The data set has no masks or style"
+                    + " of a site that was suspended or revoked, or had less than a tenth of its planned share.";
+
     private static final String UNBOUND = ", so there is no bound on what they may reveal about real images.";
     private static final String BODY = " The generator was also conditioned on body outlines derived from patients'"
             + " images. They are not labelled here, but the images show them.";
@@ -37,6 +45,11 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
 
                 ## Contents
 
+                %s
+
+                ## Sites
+
+                %s
                 %s
 
                 ## Utility
@@ -71,6 +84,13 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                         origin.sites() == 1 ? "site" : "sites",
                         origin.initialWeights().map(DataCard::initialWeights).orElse(""),
                         labels() + "\n" + channels() + "\n" + (run.dataset().hasVolumes() ? volumes() : pictures()),
+                        shares(
+                                        IntStream.rangeClosed(1, origin.sites())
+                                                .mapToObj(Integer::toString)
+                                                .toList(),
+                                        origin.shares())
+                                .markdown(),
+                        SHARES,
                         utility(),
                         masks(origin) + (run.image().body() ? BODY : ""),
                         images(origin),
@@ -78,6 +98,23 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                         Versions.all().get("asyndgan"),
                         run.name(),
                         origin.seed());
+    }
+
+    /** The table of the sites' shares, with one row per name. */
+    static TextTable shares(List<String> names, List<SiteShare> shares) {
+        List<List<String>> rows = new ArrayList<>();
+        for (SiteShare share : shares) {
+            rows.add(List.of(
+                    names.get(rows.size()),
+                    percent(share.planned()),
+                    percent(share.actual()),
+                    percent(share.dataset())));
+        }
+        return new TextTable(List.of("site", "planned share", "actual share", "share of the data set"), rows);
+    }
+
+    private static String percent(double share) {
+        return TextTable.decimal(100 * share, 1) + " %";
     }
 
     private String labels() {

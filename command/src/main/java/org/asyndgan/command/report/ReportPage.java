@@ -32,6 +32,12 @@ final class ReportPage {
         report.training().ifPresent(gan -> {
             page.add(Html.heading("Previews and losses"));
             page.add(charts(gan));
+            page.add(Html.heading("Shares of the sites"));
+            page.add(DataCard.shares(
+                            report.sites().stream().map(SiteTraffic::name).toList(),
+                            report.sites().stream().map(SiteTraffic::share).toList())
+                    .html());
+            page.add(Html.note(DataCard.SHARES));
             page.add(Html.heading("Kafka traffic"));
             page.add(new TextTable(
                             TRAFFIC,

@@ -17,6 +17,7 @@ import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.core.convergence.Convergence;
 import org.asyndgan.core.convergence.PreviewScore;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.ScoreTable;
 
@@ -95,7 +96,7 @@ public record RunReport(
     }
 
     /**
-     * The Kafka traffic of one site. Bytes are counted as stored by the broker.
+     * The Kafka traffic and the share of one site. Bytes are counted as stored by the broker.
      *
      * @param images number of real training images, which stayed at the site
      * @param batches number of batches that the site answered
@@ -104,7 +105,14 @@ public record RunReport(
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record SiteTraffic(
-            String name, long images, long batches, long gradients, long bytesIn, long bytesOut, String privacy) {}
+            String name,
+            long images,
+            long batches,
+            long gradients,
+            long bytesIn,
+            long bytesOut,
+            String privacy,
+            SiteShare share) {}
 
     /**
      * A summary of the GAN's training.

@@ -24,6 +24,7 @@ import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Html;
@@ -132,7 +133,12 @@ final class RunRecorder {
                 broker.bytesOf(topics.synthetic(id).name()),
                 broker.bytesOf(topics.gradients(id).name())
                         + broker.bytesOf(topics.masks(id).name()),
-                watch.text(RunEvent.sourceOf(id), "privacy").orElse(""));
+                watch.text(RunEvent.sourceOf(id), "privacy").orElse(""),
+                new SiteShare(share("planned", id), share("actual", id), share("dataset", id)));
+    }
+
+    private double share(String kind, SiteId site) {
+        return watch.value(GENERATOR, kind + "." + site).orElse(0.0);
     }
 
     private String previewPictures() {

@@ -1,5 +1,6 @@
 package org.asyndgan.command.report;
 
+import org.asyndgan.core.protocol.SiteShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ final class Reports {
         return new RunReport(
                 "demo",
                 7,
-                List.of(new RunReport.SiteTraffic("mercy", 40, 401, 400, 3_355_443, 25_690_112, "")),
+                List.of(new RunReport.SiteTraffic("mercy", 40, 401, 400, 3_355_443, 25_690_112, "", new SiteShare(0.5, 0.25, 0.5))),
                 List.of(scores),
                 321.4,
                 Map.of("mode", "async <default>"),

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
@@ -163,7 +165,14 @@ class SyntheticFolderTest {
     })
     void reportsTheCopyCheckAndThatItDidNotSeeTheRelease(int clear, int alarmed, String told, String notTold)
             throws IOException {
-        var origin = new SampleOrigin(7, 3, false, clear, alarmed, Optional.empty(), Optional.empty());
+        var origin = new SampleOrigin(
+                7,
+                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)),
+                false,
+                clear,
+                alarmed,
+                Optional.empty(),
+                Optional.empty());
 
         assertThat(card(origin))
                 .contains(told, "No site has checked the images")
@@ -174,7 +183,14 @@ class SyntheticFolderTest {
     void tellsWhatBoundsTheLossOfPrivacy() throws IOException {
         PrivacyStatement weakest = new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5);
 
-        String card = card(new SampleOrigin(7, 3, true, 0, 0, Optional.of(weakest), Optional.empty()));
+        String card = card(new SampleOrigin(
+                7,
+                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)),
+                true,
+                0,
+                0,
+                Optional.of(weakest),
+                Optional.empty()));
 
         assertThat(card).contains("several masks and warped", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
     }
@@ -185,7 +201,8 @@ class SyntheticFolderTest {
         var initial = WeightsOrigin.ofRun(
                 2, 900, true, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
 
-        String card = card(new SampleOrigin(7, 3, true, 0, 0, sum, Optional.of(initial)));
+        String card = card(new SampleOrigin(
+                7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)), true, 0, 0, sum, Optional.of(initial)));
 
         assertThat(card)
                 .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
@@ -208,7 +225,14 @@ class SyntheticFolderTest {
     }
 
     private static String cardAfter(WeightsOrigin initial) {
-        var origin = new SampleOrigin(7, 3, true, 0, 0, Optional.empty(), Optional.of(initial));
+        var origin = new SampleOrigin(
+                7,
+                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)),
+                true,
+                0,
+                0,
+                Optional.empty(),
+                Optional.of(initial));
         return card(origin);
     }
 

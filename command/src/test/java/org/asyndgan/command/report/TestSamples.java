@@ -1,6 +1,7 @@
 package org.asyndgan.command.report;
 
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.imaging.image.LabelMap;
@@ -19,7 +21,8 @@ public final class TestSamples {
             RunSettings.DEFAULT.with(Map.of("name", "nuclei", "image.size", 8, "image.labels", List.of(0, 2, 4)));
     public static final RunSettings VOLUMES = PICTURES.with(
             Map.of("image.channels", List.of("ct", "PET"), "image.plane", "CORONAL", "image.spacing", 2.5));
-    static final SampleOrigin ORIGIN = new SampleOrigin(7, 3, false, 0, 0, Optional.empty(), Optional.empty());
+    static final SampleOrigin ORIGIN = new SampleOrigin(
+            7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)), false, 0, 0, Optional.empty(), Optional.empty());
 
     private TestSamples() {}
 

@@ -24,9 +24,11 @@ import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.Fold;
 import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.image.LabelMap;
@@ -46,10 +48,12 @@ import org.asyndgan.nn.network.Parameters;
  * by backpropagating these gradients to its weights and taking an optimiser step.
  *
  * <p>A gradient is valid only for the forward pass that generated its image. G therefore keeps the weights of all open
- * batches, backpropagates through those, and applies the sum to the current weights (delayed gradient descent). Not
- * thread-safe.
+ * batches, backpropagates through those, and applies the sum to the current weights (delayed gradient descent).
+ * {@link Distillation} stands in for sites that are away. Not thread-safe.
  */
 public final class CentralGenerator {
+
+    private static final String TEACHER = "teacher.";
 
     private final RunSettings run;
     private final Network network;
@@ -58,6 +62,7 @@ public final class CentralGenerator {
     private final MaskLibrary masks;
     private final ActivationCache passes;
     private final WeightVersions versions = new WeightVersions();
+    private final Distillation distillation;
     private StoredVector average;
     private RunState state = RunState.INITIAL;
 
@@ -72,7 +77,8 @@ public final class CentralGenerator {
         this.network = network;
         this.optimizer = optimizer;
         this.masks = new MaskLibrary(run);
-        // In sync mode each step folds the most recently generated batches, so no earlier pass is needed.
+        this.distillation = new Distillation(run);
+        // A sync step normally folds the most recently generated batches, so no earlier pass is needed.
         this.passes = new ActivationCache(network, run.mode() == FoldMode.ASYNC);
         versions.add(0, network.parameters().stored());
         this.average = versions.current().copy();
@@ -112,9 +118,10 @@ public final class CentralGenerator {
         }
         state = state.after(record);
         record.members().forEach(change -> masks.freeze(change.site(), change.masksEnd()));
-        Set<BatchId> foldable = state.foldable(run.allowedStaleness());
+        Set<BatchId> foldable = state.foldable(run.allowedStaleness(members().size()));
         versions.keep(foldable.stream().map(state::generatedAt).collect(Collectors.toSet()));
         passes.keep(foldable);
+        distillation.update(state, average);
         return record.withChecksum(checksum());
     }
 
@@ -130,6 +137,7 @@ public final class CentralGenerator {
         }
         network.parameters().zeroGradients();
         byVersion.values().forEach(folds -> inPasses(folds).forEach(pass -> backpropagate(pass, step)));
+        distillation.lesson(state, step.record().folds().size()).ifPresent(this::distil);
         network.parameters().assign(versions.current());
         optimizer.step(run.rate().at(version().step(), run.steps()));
         versions.add(step.record().made().step(), network.parameters().stored());
@@ -147,6 +155,23 @@ public final class CentralGenerator {
         }
         network.accumulateGradients(step.weighted(pass));
         passes.endLast();
+    }
+
+    private void distil(Distillation.Lesson lesson) {
+        SiteId site = lesson.site();
+        List<MaskUse> uses = masks.choose(new BatchId(site, version().step()), run.batchSize());
+        FloatTensor inputs = masks.inputs(masks.labels(site, uses), site);
+        long[] dropout = new Seed(run.seed())
+                .at("teacher")
+                .at(version().step())
+                .random()
+                .longs(uses.size())
+                .toArray();
+        passes.begin(List.of());
+        network.parameters().assign(lesson.teacher());
+        FloatTensor target = network.forward(inputs, dropout);
+        network.parameters().assign(versions.current());
+        network.accumulateGradients(lesson.gradient(network.forward(inputs, dropout), target));
     }
 
     private void requireFinite(FoldRecord record) {
@@ -190,8 +215,9 @@ public final class CentralGenerator {
         return network.forward(FloatTensor.concatRows(inputs), dropout.build().toArray());
     }
 
+    /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */
     private <T> List<List<T>> inPasses(List<T> batches) {
-        return partition(batches, run.rowsPerPass() / run.batchSize());
+        return partition(batches, run.mode() == FoldMode.ASYNC ? 1 : run.rowsPerPass() / run.batchSize());
     }
 
     static <T> List<List<T>> partition(List<T> list, int size) {
@@ -235,6 +261,16 @@ public final class CentralGenerator {
         return state.shares(run.weighting());
     }
 
+    /** Returns the planned and actual share of every site that has ever joined, sorted by name. */
+    public Map<SiteId, SiteShare> siteShares() {
+        return state.siteShares(run.weighting());
+    }
+
+    /** Whether the weights that generated an open batch are still kept, which they are up to the staleness limit. */
+    boolean canFold(BatchId batch) {
+        return versions.at(state.generatedAt(batch)) != null;
+    }
+
     /** A site's unanswered batches, oldest first. */
     public List<BatchId> openOf(SiteId site) {
         return state.openOf(site);
@@ -272,6 +308,7 @@ public final class CentralGenerator {
         tensors.put(WEIGHTS, versions.current()::asArray);
         tensors.put(AVERAGE, average::asArray);
         versions.earlierSteps().forEach(step -> tensors.put(WEIGHTS + "." + step, versions.at(step)::asArray));
+        distillation.teachers().forEach((site, teacher) -> tensors.put(TEACHER + site, teacher::asArray));
         return new Snapshot<>(
                         new Saved(journalPosition, state, versions.earlierSteps(), origin().orElse(null)), tensors)
                 .with(optimizer.state());
@@ -290,6 +327,8 @@ public final class CentralGenerator {
         versions.add(version().step(), parameters.store(snapshot.tensor(WEIGHTS)));
         average.close();
         average = parameters.store(snapshot.tensor(AVERAGE));
+        distillation.restore(state.away(run.weighting()).stream()
+                .collect(Collectors.toMap(site -> site, site -> parameters.store(snapshot.tensor(TEACHER + site)))));
         optimizer.restore(snapshot.adam(version().step()));
         return snapshot.state().journalPosition();
     }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import org.asyndgan.core.generator.Arrival.Source;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
@@ -42,13 +42,15 @@ import org.asyndgan.core.protocol.SiteRefusal;
  * <ul>
  *   <li>A <b>site</b> joins when its manifest and all its masks have arrived. The first step waits for sites that are
  *       silent or awaiting approval, but not for sites in any other {@link ParticipationState}.
- *   <li>A <b>batch</b> gets one answer, which closes it and the site's earlier batches. A site has at most two open
- *       batches (one in sync mode), so an absent site is not flooded and no heartbeat is needed.
+ *   <li>A <b>batch</b> gets one answer, which closes it and the site's earlier batches. A site has few open batches,
+ *       so an absent site is not flooded and no heartbeat is needed.
  *   <li>A <b>step</b> folds all pending gradients. Async mode steps as soon as there is one. Sync mode waits for the
  *       quorum (by default all joined sites) or the optional deadline. The first step always waits for the quorum.
- *   <li>A gradient's <b>weight</b> is π_j / √(1 + staleness): the site's share of the data, discounted by the age of
- *       the batch in steps (Xie et al. 2019, arXiv:1903.03934). Gradients older than {@code maxStaleness} are dropped.
- *       Weights are not renormalised when a site is absent.
+ *   <li>Each joined site has the <b>share</b> π_j of the summed weight, whatever its speed. In async mode, the
+ *       {@link FairScheduler} deals it π_j of the batches, and each gradient has weight 1. In sync mode it has one open
+ *       batch, whose gradient has weight π_j for each step since the batch was generated.
+ *   <li>A site is <b>absent</b> until its next answer if an async run has waited for it too long
+ *       ({@link AnswerTimeouts}), or if a sync run has left its batch behind by more than the staleness limit.
  * </ul>
  *
  * <p>The planner has no durable state: after a crash, input that is not in the journal is reread. Not thread-safe.
@@ -67,7 +69,7 @@ final class FoldPlanner {
     private final CentralGenerator generator;
     private final Set<SiteId> invited;
     private final TopicBudgets budgets;
-    private final MedianNormClipper norms = new MedianNormClipper();
+    private final FairScheduler scheduler;
     private final Set<SiteId> revoked = new HashSet<>();
     private final Map<SiteId, SiteManifest> manifests = new TreeMap<>();
     private final Map<SiteId, Participation> participations = new TreeMap<>();
@@ -76,18 +78,23 @@ final class FoldPlanner {
     private final Map<BatchId, Drop> drops = new TreeMap<>();
     private final Map<SiteId, Long> readUpTo = new TreeMap<>();
 
+    /** Whether a site is absent, for the sites that have answered or timed out since the last record. */
+    private final Map<SiteId, Boolean> absences = new TreeMap<>();
+
     /** Only {@code invited} sites may take part; any other member is marked as having left. */
     FoldPlanner(CentralGenerator generator, Collection<SiteId> invited, TopicBudgets budgets) {
         this.run = generator.run();
         this.generator = generator;
         this.invited = new TreeSet<>(invited);
         this.budgets = budgets;
+        this.scheduler = new FairScheduler(run);
     }
 
     void take(Arrival arrival) {
         SiteId site = arrival.site();
         if (arrival instanceof Arrival.Answered answered) {
             readUpTo.put(site, answered.offset() + 1);
+            absences.put(site, false);
             takeAnswer(answered.answer(), answered.offset());
         } else if (arrival instanceof Arrival.Presented presented) {
             budgets.count(site, Source.MANIFESTS, presented.offset());
@@ -140,13 +147,11 @@ final class FoldPlanner {
             return;
         }
         budgets.clearFaults(gradient.site(), Source.ANSWERS);
-        long staleness = generator.version().stepsSince(gradient.generatedBy());
-        if (staleness > run.allowedStaleness()) {
-            String reason =
-                    "is " + staleness + " generator steps old; at most " + run.allowedStaleness() + " are accepted";
-            drop(gradient.batch(), offset, new Rejection(Kind.STALE, reason));
-        } else {
+        if (generator.canFold(gradient.batch())) {
             waiting.put(gradient.batch(), new Waiting(gradient, offset, norm));
+        } else {
+            long staleness = generator.version().stepsSince(gradient.generatedBy());
+            drop(gradient.batch(), offset, new Rejection(Kind.STALE, "is " + staleness + " generator steps old"));
         }
     }
 
@@ -192,6 +197,14 @@ final class FoldPlanner {
         drops.put(batch, new Drop(batch, offset, why));
     }
 
+    /** Continues an async run without the awaited sites that have timed out, provided that another site is idle. */
+    void markAbsent(Predicate<SiteId> hasTimedOut) {
+        Set<SiteId> awaited = awaited();
+        if (generator.version().step() > 0 && awaited.size() < expected().size()) {
+            awaited.stream().filter(hasTimedOut).forEach(site -> absences.put(site, true));
+        }
+    }
+
     /** Plans the next step, if any, without its checksum. The caller must apply it before any other call. */
     Optional<FoldStep> next(boolean isDeadlineOver) {
         List<MemberChange> changes = memberChanges();
@@ -211,12 +224,15 @@ final class FoldPlanner {
                 fold -> gradients.put(fold.batch(), waiting.remove(fold.batch()).gradient()));
         GeneratorVersion made =
                 folds.isEmpty() ? state.version() : state.version().next();
-        List<BatchId> batches = made.step() < run.steps() ? newBatches(state, gradients.keySet()) : List.of();
-        if (folds.isEmpty() && drops.isEmpty() && changes.isEmpty() && batches.isEmpty()) {
+        List<Drop> dropped = List.copyOf(drops.values());
+        RunState closed = state.after(new FoldRecord(made, folds, dropped, List.of(), List.of(), Map.of(), 0));
+        List<BatchId> batches = made.step() < run.steps() ? newBatches(closed) : List.of();
+        drops.clear();
+        absences.clear();
+        if (folds.isEmpty() && dropped.isEmpty() && changes.isEmpty() && batches.isEmpty()) {
             return Optional.empty();
         }
-        var record = new FoldRecord(made, folds, List.copyOf(drops.values()), changes, batches, newPositions(), 0);
-        drops.clear();
+        var record = new FoldRecord(made, clipped(folds, closed), dropped, changes, batches, newPositions(), 0);
         return Optional.of(new FoldStep(record, gradients));
     }
 
@@ -261,7 +277,21 @@ final class FoldPlanner {
         if (budgets.isBarred(site) || generator.state().has(site, Status.SUSPENDED)) {
             return Status.SUSPENDED;
         }
-        return stateOf(site) == ParticipationState.JOINED && isInvited(site) ? Status.JOINED : Status.LEFT;
+        if (revoked.contains(site)) {
+            return Status.REVOKED;
+        }
+        if (stateOf(site) != ParticipationState.JOINED || !isInvited(site)) {
+            return Status.LEFT;
+        }
+        return isAbsent(site) ? Status.ABSENT : Status.JOINED;
+    }
+
+    private boolean isAbsent(SiteId site) {
+        if (run.mode() == FoldMode.SYNC) {
+            return !unanswered(site).stream().allMatch(generator::canFold);
+        }
+        return absences.getOrDefault(site, generator.state().has(site, Status.ABSENT))
+                && !unanswered(site).isEmpty();
     }
 
     /** A site that has not sent a manifest yet is expected to join. */
@@ -317,30 +347,36 @@ final class FoldPlanner {
         List<Fold> folds = new ArrayList<>();
         waiting.forEach((batch, answer) -> {
             long staleness = state.version().step() - state.generatedAt(batch);
-            // Sync mode follows the paper, which trusts all sites and does not clip.
-            double cap = run.mode() == FoldMode.ASYNC ? norms.factor(batch.site(), answer.norm(), shares.keySet()) : 1;
-            double weight = shares.get(batch.site()) / Math.sqrt(1.0 + staleness) * cap;
+            double weight = run.mode() == FoldMode.ASYNC ? 1 : shares.get(batch.site()) * (1 + staleness);
             folds.add(new Fold(batch, state.generatedAt(batch), staleness, weight, answer.offset(), answer.norm()));
         });
         folds.sort(Comparator.comparingLong(Fold::generatedAt));
         return folds;
     }
 
-    /** Fills the free slots of all joined sites. If the size limit is hit, sites with fewer batches come first. */
-    private List<BatchId> newBatches(RunState state, Set<BatchId> folded) {
-        List<BatchId> batches = new ArrayList<>();
-        for (SiteId site : state.members().keySet()) {
-            long open = state.openOf(site).stream()
-                    .filter(batch -> !folded.contains(batch) && !drops.containsKey(batch))
-                    .count();
-            long free = state.has(site, Status.JOINED) ? run.inFlight() - open : 0;
-            LongStream.range(0, free).forEach(i -> batches.add(new BatchId(site, state.nextSequence(site) + i)));
+    /** Sync mode follows the paper, which trusts all sites and does not clip. */
+    private List<Fold> clipped(List<Fold> folds, RunState withTheirNorms) {
+        if (run.mode() == FoldMode.SYNC || folds.isEmpty()) {
+            return folds;
         }
+        var clipper = MedianNormClipper.of(withTheirNorms);
+        return folds.stream()
+                .map(fold -> fold.times(clipper.factor(fold.norm())))
+                .toList();
+    }
+
+    /** In sync mode and before the first step, every joined site has one open batch. */
+    private List<BatchId> newBatches(RunState state) {
         long elements = Arrays.stream(batchShape()).asLongStream().reduce(1, Math::multiplyExact);
-        return batches.stream()
-                .sorted(Comparator.comparingLong(BatchId::sequence))
-                .limit(Math.max(1, MAX_ELEMENTS / elements))
-                .sorted()
+        long max = Math.max(1, MAX_ELEMENTS / elements);
+        if (run.mode() == FoldMode.ASYNC && state.version().step() > 0) {
+            return scheduler.deal(state, max);
+        }
+        return state.members().keySet().stream()
+                .filter(site ->
+                        state.has(site, Status.JOINED) && state.openOf(site).isEmpty())
+                .map(site -> new BatchId(site, state.nextSequence(site)))
+                .limit(max)
                 .toList();
     }
 

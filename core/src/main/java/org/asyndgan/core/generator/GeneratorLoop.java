@@ -1,5 +1,7 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.core.protocol.SiteShare;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +14,12 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
+import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.LogLostException;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticBatch;
 
 /**
  * The generator's duty cycle on one thread: gradients in, one training step, new synthetic images out.
@@ -29,6 +33,9 @@ import org.asyndgan.core.protocol.SiteId;
  */
 public final class GeneratorLoop {
 
+    /** Looking for a further gradient may take this long, so it is not worth it if commits are faster. */
+    private static final double MIN_GROUP_SECONDS = 0.02;
+
     private final CentralGenerator generator;
     private final FoldPlanner planner;
     private final Set<SiteId> without;
@@ -38,13 +45,15 @@ public final class GeneratorLoop {
     private final SnapshotSchedule snapshots;
     private final LongSupplier nanoTime;
     private final GeneratorObserver observer;
+    private final AnswerTimeouts timeouts;
     private long journalPosition;
     private long replayed;
-    private long waitingSince;
+    private double waitingSince;
+    private double commitSeconds;
 
     /**
      * Creates a loop that continues without the sites in {@code without}; their records are read only to replay the
-     * journal. The monotonic clock {@code nanoTime} affects training only if the run has a deadline.
+     * journal. The monotonic clock {@code nanoTime} does not affect a sync run without a deadline.
      */
     public <L extends GeneratorInbox & GeneratorOutbox & RunLog> GeneratorLoop(
             CentralGenerator generator,
@@ -65,36 +74,82 @@ public final class GeneratorLoop {
         this.snapshots = snapshots;
         this.nanoTime = nanoTime;
         this.observer = observer;
+        this.timeouts = new AnswerTimeouts(generator.run().deadline(), now());
     }
 
     /** Runs one iteration and returns the amount of work done; 0 means idle, so the caller may back off. */
     public int pollOnce() {
-        int arrivals = inbox.poll(planner::take);
-        // Check the deadline only when idle, so that it never excludes an answer that has arrived but is unread.
-        Optional<FoldStep> step = planner.next(arrivals == 0 && isDeadlineOver());
+        int arrivals = inbox.poll(this::take);
+        Optional<FoldStep> step = plan(arrivals);
         step.ifPresent(this::commit);
         return arrivals + (step.isPresent() ? 1 : 0);
     }
 
-    private boolean isDeadlineOver() {
-        double seconds = generator.run().deadline();
-        return seconds > 0 && (nanoTime.getAsLong() - waitingSince) / 1e9 > seconds;
+    private void take(Arrival arrival) {
+        if (arrival instanceof Arrival.Answered) {
+            timeouts.answered(arrival.site(), now());
+        }
+        planner.take(arrival);
     }
 
-    private void commit(FoldStep step) {
-        FoldRecord record = generator.apply(step);
-        journalPosition = outbox.commit(record, generator.generate(record.batches()));
-        if (!record.folds().isEmpty()) {
-            waitingSince = nanoTime.getAsLong();
+    /** Checks the clock only when idle, so that it never excludes an answer that has arrived but is unread. */
+    private Optional<FoldStep> plan(int arrivals) {
+        double waited = arrivals == 0 ? now() - waitingSince : 0;
+        if (isAsync() && waited > 0) {
+            planner.markAbsent(site -> waited > timeouts.of(site));
         }
-        record.members().forEach(change -> muteIfExcluded(change.site()));
-        observer.recorded(record, step.reports(), generator);
-        if (SyntheticDataset.isPreviewDue(record, generator.run())) {
+        return planner.next(
+                generator.run().deadline() > 0 && waited > generator.run().deadline());
+    }
+
+    /**
+     * Takes a step and commits it. If commits are slow, as over a distant broker, the gradients that have arrived
+     * meanwhile share the transaction, for as long as one commit takes.
+     */
+    private void commit(FoldStep first) {
+        double lastStart = now() + commitSeconds - MIN_GROUP_SECONDS;
+        List<FoldStep> steps = new ArrayList<>();
+        List<SyntheticBatch> batches = new ArrayList<>();
+        Optional<FoldStep> next = Optional.of(first);
+        while (next.isPresent()) {
+            FoldRecord record = generator.apply(next.get());
+            steps.add(new FoldStep(record, next.get().gradients()));
+            batches.addAll(generator.generate(record.batches()));
+            boolean hasMore = isAsync() && now() < lastStart && !isFinished() && inbox.poll(this::take) > 0;
+            next = hasMore ? planner.next(false) : Optional.empty();
+        }
+        double start = now();
+        journalPosition = outbox.commit(steps.stream().map(FoldStep::record).toList(), batches);
+        commitSeconds = now() - start;
+        committed(steps);
+    }
+
+    private void committed(List<FoldStep> steps) {
+        for (FoldStep step : steps) {
+            step.record().members().forEach(change -> muteIfExcluded(change.site()));
+            observer.recorded(step.record(), step.reports(), generator);
+        }
+        if (steps.stream().anyMatch(step -> SyntheticDataset.isPreviewDue(step.record(), generator.run()))) {
             observer.previewed(new SyntheticDataset(generator).previews());
         }
         if (snapshots.isDue() || generator.isFinished()) {
             snapshot();
         }
+        // Async sites get their full timeout for new batches; a sync deadline counts from the last step.
+        if (steps.stream()
+                .map(FoldStep::record)
+                .anyMatch(
+                        r -> !r.folds().isEmpty() || (isAsync() && !r.batches().isEmpty()))) {
+            waitingSince = now();
+        }
+    }
+
+    private boolean isAsync() {
+        return generator.run().mode() == FoldMode.ASYNC;
+    }
+
+    private double now() {
+        return nanoTime.getAsLong() / 1e9;
     }
 
     private void muteIfExcluded(SiteId site) {
@@ -124,7 +179,7 @@ public final class GeneratorLoop {
         }
         inbox.startAt(generator.state().positions());
         generator.members().keySet().forEach(this::muteIfExcluded);
-        waitingSince = nanoTime.getAsLong();
+        waitingSince = now();
         observer.started(generator, replayed);
     }
 
@@ -205,6 +260,10 @@ public final class GeneratorLoop {
     /** Whether training is blocked until a site that has declined, paused, left or failed returns. */
     public boolean lacksSites() {
         return planner.lacksSites();
+    }
+
+    public Map<SiteId, SiteShare> siteShares() {
+        return generator.siteShares();
     }
 
     public boolean isFinished() {

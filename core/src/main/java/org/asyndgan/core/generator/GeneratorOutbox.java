@@ -11,13 +11,17 @@ import org.asyndgan.core.protocol.SyntheticSample;
 public interface GeneratorOutbox {
 
     /**
-     * Writes a journal record and its batches in one transaction.
+     * Writes consecutive journal records and their batches in one transaction.
      *
-     * @return position after the record, from which {@link RunLog#replay} continues
+     * @return position after the last record, from which {@link RunLog#replay} continues
      * @throws RuntimeException if the outcome is unknown; the caller must recover, because its state may be ahead of
      *     the log
      */
-    long commit(FoldRecord record, List<SyntheticBatch> batches);
+    long commit(List<FoldRecord> records, List<SyntheticBatch> batches);
+
+    default long commit(FoldRecord record, List<SyntheticBatch> batches) {
+        return commit(List.of(record), batches);
+    }
 
     /** Writes a dead letter about a site's record, at least once. The inbox never writes dead letters. */
     void deadLetter(SiteId site, Arrival.Source source, long offset, Rejection why);

@@ -21,6 +21,7 @@ import org.asyndgan.core.protocol.PrivacyStatement;
  * @param since step at which it first joined
  * @param nextSequence number of its next batch
  * @param open the site's unanswered batches, as a map from sequence number to the step that generated the batch
+ * @param contribution the gradients folded so far
  */
 public record Member(
         Status status,
@@ -31,7 +32,8 @@ public record Member(
         long masksEnd,
         long since,
         long nextSequence,
-        SortedMap<Long, Long> open) {
+        SortedMap<Long, Long> open,
+        Contribution contribution) {
 
     public Member {
         open = Collections.unmodifiableSortedMap(new TreeMap<>(open));
@@ -48,7 +50,8 @@ public record Member(
                 change.masksEnd(),
                 before.map(Member::since).orElse(step),
                 before.map(Member::nextSequence).orElse(0L),
-                before.map(Member::open).orElseGet(TreeMap::new));
+                before.map(Member::open).orElseGet(TreeMap::new),
+                before.map(Member::contribution).orElse(Contribution.NONE));
     }
 
     /** Returns the weakest differential privacy guarantee that the site has declared in this run. */
@@ -59,13 +62,20 @@ public record Member(
     Member opening(BatchId batch, long step) {
         SortedMap<Long, Long> more = new TreeMap<>(open);
         more.put(batch.sequence(), step);
-        return new Member(
-                status, images, morphed, copyCheck, privacyOrNull, masksEnd, since, batch.sequence() + 1, more);
+        return with(batch.sequence() + 1, more, contribution);
     }
 
     Member closing(BatchId batch) {
         SortedMap<Long, Long> fewer = new TreeMap<>(open);
         fewer.remove(batch.sequence());
-        return new Member(status, images, morphed, copyCheck, privacyOrNull, masksEnd, since, nextSequence, fewer);
+        return with(nextSequence, fewer, contribution);
+    }
+
+    Member folding(FoldRecord.Fold fold) {
+        return with(nextSequence, open, contribution.plus(fold)).closing(fold.batch());
+    }
+
+    private Member with(long next, SortedMap<Long, Long> batches, Contribution folded) {
+        return new Member(status, images, morphed, copyCheck, privacyOrNull, masksEnd, since, next, batches, folded);
     }
 }

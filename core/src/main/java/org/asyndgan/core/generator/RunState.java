@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.MemberChange;
@@ -15,6 +17,7 @@ import org.asyndgan.core.protocol.FoldRecord.Status;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SiteWeighting;
 import org.asyndgan.core.protocol.WeightsOrigin;
 
@@ -28,6 +31,8 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
 
     static final RunState INITIAL = new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of());
 
+    private static final double MIN_LEARNT = 0.1;
+
     RunState {
         members = Collections.unmodifiableMap(new TreeMap<>(members));
         positions = Collections.unmodifiableMap(new TreeMap<>(positions));
@@ -35,10 +40,9 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
 
     RunState after(FoldRecord record) {
         Map<SiteId, Member> after = new TreeMap<>(with(record.members()).members);
-        Stream.concat(
-                        record.folds().stream().map(FoldRecord.Fold::batch),
-                        record.drops().stream().map(FoldRecord.Drop::batch))
-                .forEach(batch -> after.compute(batch.site(), (site, member) -> member.closing(batch)));
+        record.folds().forEach(fold -> after.compute(fold.batch().site(), (site, member) -> member.folding(fold)));
+        record.drops()
+                .forEach(drop -> after.compute(drop.batch().site(), (site, member) -> member.closing(drop.batch())));
         long step = record.made().step();
         record.batches().forEach(batch -> after.compute(batch.site(), (site, member) -> member.opening(batch, step)));
         Map<SiteId, Long> read = new TreeMap<>(positions);
@@ -70,10 +74,62 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
 
     /** Returns the share π_j of each joined site. The shares sum to 1. */
     Map<SiteId, Double> shares(SiteWeighting weighting) {
+        return shares(weighting, site -> has(site, Status.JOINED));
+    }
+
+    private Map<SiteId, Double> shares(SiteWeighting weighting, Predicate<SiteId> isCounted) {
         Map<SiteId, Integer> images = new TreeMap<>();
-        members.forEach((site, member) -> images.put(site, member.images()));
-        images.keySet().removeIf(site -> !has(site, Status.JOINED));
+        members.keySet().stream()
+                .filter(isCounted)
+                .forEach(site -> images.put(site, members.get(site).images()));
         return weighting.weigh(images);
+    }
+
+    /**
+     * Returns π_j among the sites that the generator has learnt: those that are neither suspended nor revoked, and have
+     * had at least a tenth of their share of the gradients or of the weight.
+     */
+    Map<SiteId, Double> learnt(SiteWeighting weighting) {
+        Map<SiteId, Double> trusted =
+                shares(weighting, site -> !has(site, Status.SUSPENDED) && !has(site, Status.REVOKED));
+        double gradients = sum(trusted.keySet(), Contribution::gradients);
+        double weight = sum(trusted.keySet(), Contribution::weight);
+        return shares(weighting, site -> {
+            Contribution own = members.get(site).contribution();
+            return trusted.containsKey(site)
+                    && (own.gradients() >= MIN_LEARNT * trusted.get(site) * gradients
+                            || own.weight() >= MIN_LEARNT * trusted.get(site) * weight);
+        });
+    }
+
+    private double sum(Set<SiteId> sites, ToDoubleFunction<Contribution> value) {
+        return sites.stream()
+                .map(site -> members.get(site).contribution())
+                .mapToDouble(value)
+                .sum();
+    }
+
+    /** The learnt sites that have left or are absent. */
+    Set<SiteId> away(SiteWeighting weighting) {
+        Set<SiteId> away = new TreeSet<>(members.keySet());
+        away.removeIf(site ->
+                has(site, Status.JOINED) || members.get(site).contribution().gradients() == 0);
+        if (!away.isEmpty()) {
+            away.retainAll(learnt(weighting).keySet());
+        }
+        return away;
+    }
+
+    /** Returns the planned and actual share of every site that has ever joined. */
+    Map<SiteId, SiteShare> siteShares(SiteWeighting weighting) {
+        Map<SiteId, Double> learnt = learnt(weighting);
+        double weight = sum(members.keySet(), Contribution::weight);
+        Map<SiteId, SiteShare> all = new TreeMap<>();
+        shares(weighting, site -> true).forEach((site, planned) -> {
+            double actual = weight == 0 ? 0 : members.get(site).contribution().weight() / weight;
+            all.put(site, new SiteShare(planned, actual, learnt.getOrDefault(site, 0.0)));
+        });
+        return all;
     }
 
     /** A site's unanswered batches, oldest first. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -34,16 +36,14 @@ final class SyntheticDataset {
     private final CentralGenerator generator;
     private final RunSettings run;
     private final MaskLibrary masks;
-    private final List<SiteId> sites;
 
     SyntheticDataset(CentralGenerator generator) {
         this.generator = generator;
         this.run = generator.run();
         this.masks = generator.masks();
-        this.sites = List.copyOf(generator.members().keySet());
     }
 
-    /** Generates the data set, one forward pass at a time, from the masks of all sites that have ever joined. */
+    /** Generates the data set, one forward pass at a time, from the masks and styles of the learnt sites. */
     void samples(Consumer<List<SyntheticSample>> consumer) {
         SampleOrigin origin = origin();
         Seed seed = new Seed(run.seed()).at("release");
@@ -66,22 +66,24 @@ final class SyntheticDataset {
         }
     }
 
-    /** Divides the samples among the sites in proportion to their masks. */
+    /** Divides the samples among the learnt sites in proportion to π_j. */
     private List<Chunk> plan() {
+        Map<SiteId, Double> shares = generator.state().learnt(run.weighting());
+        List<SiteId> sites = List.copyOf(shares.keySet());
         int allMasks = sites.stream().mapToInt(masks::count).sum();
         int count = run.generator().samples() == 0 ? allMasks : run.generator().samples();
         List<Chunk> chunks = new ArrayList<>();
-        long masksSoFar = 0;
+        double sharesSoFar = 0;
         for (SiteId site : sites) {
-            long start = count * masksSoFar / allMasks;
-            masksSoFar += masks.count(site);
-            chunks.addAll(chunksOf(site, (int) (count * masksSoFar / allMasks - start)));
+            long start = Math.round(count * sharesSoFar);
+            sharesSoFar += shares.get(site);
+            chunks.addAll(chunksOf(site, (int) (Math.round(count * sharesSoFar) - start), sites));
         }
         return chunks;
     }
 
     /** Uses each mask once per round: first in its own site's style, then in the style of each other site. */
-    private List<Chunk> chunksOf(SiteId site, int quota) {
+    private List<Chunk> chunksOf(SiteId site, int quota, List<SiteId> sites) {
         // A network caches buffers for four pass sizes. Use a quarter of the rows so that they total one full pass.
         int rows = Math.max(1, run.rowsPerPass() / 4);
         List<List<MaskUse>> rounds = partition(masks.choose(new BatchId(site, 0), quota), masks.count(site));
@@ -98,7 +100,11 @@ final class SyntheticDataset {
         var privacy = generator.origin().flatMap(WeightsOrigin::privacy);
         return new SampleOrigin(
                 run.seed(),
-                sites.size(),
+                generator.siteShares().values().stream()
+                        .sorted(Comparator.comparingDouble(SiteShare::planned)
+                                .thenComparingDouble(SiteShare::actual)
+                                .reversed())
+                        .toList(),
                 morphed,
                 count(CopyCheckStatus.NO_ALARM),
                 count(CopyCheckStatus.ALARM),
@@ -121,7 +127,7 @@ final class SyntheticDataset {
     /** Generates previews from fixed masks and dropout seeds. Sites that join later do not renumber earlier probes. */
     List<Preview> previews() {
         Seed seed = new Seed(run.seed()).at("preview");
-        List<SiteId> shown = sites.stream()
+        List<SiteId> shown = generator.members().keySet().stream()
                 .sorted(Comparator.comparingLong(
                         site -> generator.members().get(site).since()))
                 .limit(PREVIEWS / PREVIEWS_PER_SITE)

@@ -145,9 +145,9 @@ public final class MemoryLog {
         }
 
         @Override
-        public long commit(FoldRecord record, List<SyntheticBatch> batches) {
+        public long commit(List<FoldRecord> records, List<SyntheticBatch> batches) {
             writer.execute(() -> {
-                journal.add(record);
+                records.forEach(journal::add);
                 for (SyntheticBatch batch : batches) {
                     of(batch.id().site()).batches.add(batch.withImages(EightBit.rounded(batch.images())));
                 }

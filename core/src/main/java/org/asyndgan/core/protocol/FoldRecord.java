@@ -44,11 +44,16 @@ public record FoldRecord(
      *
      * @param generatedAt step of the weights that generated the batch
      * @param staleness steps that the generator has taken since the batch was generated
-     * @param weight factor of the gradient: π_j / √(1 + staleness), or less if its norm is clipped
+     * @param weight factor of the gradient: π_j (1 + staleness) in sync mode; in async mode 1, or less if clipped
      * @param offset the offset of the gradient in its site's topic
      * @param norm Euclidean norm of the gradient before weighting
      */
-    public record Fold(BatchId batch, long generatedAt, long staleness, double weight, long offset, double norm) {}
+    public record Fold(BatchId batch, long generatedAt, long staleness, double weight, long offset, double norm) {
+
+        public Fold times(double factor) {
+            return new Fold(batch, generatedAt, staleness, weight * factor, offset, norm);
+        }
+    }
 
     /**
      * One batch that is closed without a gradient.
@@ -79,8 +84,12 @@ public record FoldRecord(
     public enum Status {
         /** The site receives batches and has a share π of the objective. */
         JOINED,
+        /** The site has been silent for too long. It rejoins with its next answer. */
+        ABSENT,
         /** The site has paused, left, or been excluded by the centre. It may rejoin. */
         LEFT,
+        /** The centre has revoked the site's access. It rejoins if it is admitted again. */
+        REVOKED,
         /** The site sent too many faulty records and is excluded for the rest of the run. */
         SUSPENDED
     }

@@ -44,8 +44,10 @@ public record RunSettings(
         @Help("Adversarial loss function") AdversarialLoss loss,
         @Help("How sites are weighted: by number of images (IMAGES) or equally (EQUAL)") SiteWeighting weighting,
         @Help("Number of sites required for the first step and each sync step; 0 means all") int quorum,
-        @Help("Seconds after which a sync step proceeds without a quorum; 0 means no limit") double deadline,
-        @Help("Maximum age of a gradient in async mode, in steps") int maxStaleness,
+        @Help("Seconds to wait for late sites; 0 means no limit in sync mode, and 30 or more in async mode")
+                double deadline,
+        @Help("Maximum age of a gradient in steps, and three times the batches in flight; 0 grows with the sites")
+                int maxStaleness,
         ImageSettings image,
         GeneratorSettings generator,
         DiscriminatorSettings discriminator,
@@ -167,14 +169,13 @@ public record RunSettings(
         return Math.max(batchSize, Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (image.size() * image.size())));
     }
 
-    /** Maximum number of unanswered batches per site. */
-    public int inFlight() {
-        return mode == FoldMode.SYNC ? 1 : 2;
-    }
-
-    /** Maximum age in steps at which a gradient is still folded. */
-    public int allowedStaleness() {
-        return mode == FoldMode.SYNC ? 0 : maxStaleness;
+    /**
+     * Returns the maximum age in steps at which a gradient is still folded, in a run that this many sites have joined.
+     * An async run has about a third as many open batches: by default three per site for up to four sites, to hide
+     * network delay, and one per site in large federations, to keep gradients fresh.
+     */
+    public int allowedStaleness(int sites) {
+        return maxStaleness > 0 ? maxStaleness : Math.min(9 * sites, 3 * sites + 24);
     }
 
     /** The generator's architecture. Its input is the one-hot mask and its product with each site code element. */

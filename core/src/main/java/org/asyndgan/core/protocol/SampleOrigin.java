@@ -1,12 +1,13 @@
 package org.asyndgan.core.protocol;
 
+import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.ErrorCode;
 
 /**
  * The provenance of a synthetic data set, for its data card.
  *
- * @param sites number of sites that the generator was trained with, at least 1
+ * @param shares one entry for each site that the generator was trained with, at least 1; largest first, without names
  * @param morphed true if all sites shared morphed masks
  * @param sitesWithoutAlarm number of sites whose copy check was on throughout the run and raised no alarm
  * @param sitesWithAlarm number of sites whose check raised an alarm; the remaining sites had it off at some point
@@ -15,7 +16,7 @@ import org.asyndgan.base.ErrorCode;
  */
 public record SampleOrigin(
         long seed,
-        int sites,
+        List<SiteShare> shares,
         boolean morphed,
         int sitesWithoutAlarm,
         int sitesWithAlarm,
@@ -23,6 +24,8 @@ public record SampleOrigin(
         Optional<WeightsOrigin> initialWeights) {
 
     public SampleOrigin {
+        shares = List.copyOf(shares);
+        int sites = shares.size();
         if (sites < 1) {
             throw new IllegalArgumentException("Samples come from " + sites + " sites; there must be at least 1");
         }
@@ -36,8 +39,13 @@ public record SampleOrigin(
         }
     }
 
+    public int sites() {
+        return shares.size();
+    }
+
     /** Describes the result of the sites' copy checks, for data cards and reports. */
     public String copyCheck() {
+        int sites = sites();
         int off = sites - sitesWithoutAlarm - sitesWithAlarm;
         if (off == sites) {
             return "No site compared the synthetic images with its real ones throughout the training.";

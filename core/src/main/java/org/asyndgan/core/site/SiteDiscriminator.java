@@ -132,7 +132,7 @@ public final class SiteDiscriminator {
         return new SiteGradient(batch.id(), batch.generatedBy(), gradient, report);
     }
 
-    /** Returns the maximum number of answers in a run. An async step folds at most two gradients per site. */
+    /** Returns the maximum number of answers in a run, which allows for as many dropped as folded gradients. */
     public static long maxAnswers(RunSettings run) {
         return 2 * run.steps() + SPARE_ANSWERS;
     }

@@ -67,7 +67,7 @@ class FoldPlannerTest {
                 .containsExactly(
                         new MemberChange(MERCY, Status.JOINED, 1, false, CopyCheckStatus.OFF, Optional.empty(), 1),
                         new MemberChange(ST_MARY, Status.JOINED, 3, false, CopyCheckStatus.OFF, Optional.empty(), 3));
-        assertThat(record.batches()).containsExactly(id(MERCY, 0), id(MERCY, 1), id(ST_MARY, 0), id(ST_MARY, 1));
+        assertThat(record.batches()).containsExactly(id(MERCY, 0), id(ST_MARY, 0));
     }
 
     @ParameterizedTest
@@ -151,31 +151,44 @@ class FoldPlannerTest {
 
     @Test
     void spreadsLargeBatchesOverSeveralRecords() {
-        // 2048 × 64 × 64 = 2²³ elements: two batches a record.
-        FoldRecord first = start(ASYNC.with(Map.of("image.size", 64, "batchSize", 2048)));
+        // 4096 × 64 × 64 = 2²⁴ elements: one batch per record.
+        FoldRecord first = start(ASYNC.with(Map.of("image.size", 64, "batchSize", 4096)));
 
-        assertThat(first.batches()).containsExactly(id(MERCY, 0), id(ST_MARY, 0));
-        assertThat(next().orElseThrow().batches()).containsExactly(id(MERCY, 1), id(ST_MARY, 1));
+        assertThat(first.batches()).containsExactly(id(MERCY, 0));
+        assertThat(next().orElseThrow().batches()).containsExactly(id(ST_MARY, 0));
         assertThat(next()).isEmpty();
     }
 
     @Test
-    void weighsAGradientByItsSitesShareAndItsStaleness() {
+    void dealsAsyncBatchesByShareAndWeighsThemEqually() {
         start(ASYNC);
         answer(ST_MARY, 0, 0, 2);
         FoldRecord first = next().orElseThrow();
         answer(MERCY, 0, 0, 2);
         FoldRecord second = next().orElseThrow();
 
-        assertThat(first.folds()).containsExactly(new Fold(id(ST_MARY, 0), 0, 0, 0.75, 0, 2));
-        assertThat(first.batches()).containsExactly(id(ST_MARY, 2));
-        assertThat(second.folds()).containsExactly(new Fold(id(MERCY, 0), 0, 1, 0.25 / Math.sqrt(2), 0, 2));
+        assertThat(first.folds()).containsExactly(new Fold(id(ST_MARY, 0), 0, 0, 1, 0, 2));
+        // The staleness limit of 18 allows 6 open batches: 1.5 and 4.5, rounded up.
+        assertThat(first.batches())
+                .extracting(BatchId::site)
+                .containsExactly(ST_MARY, MERCY, ST_MARY, ST_MARY, ST_MARY);
+        assertThat(second.folds()).containsExactly(new Fold(id(MERCY, 0), 0, 1, 1, 0, 2));
         assertThat(second.positions()).isEqualTo(Map.of(MERCY, 1L));
+    }
+
+    @Test
+    void weighsALateSyncGradientForEveryStepThatItCovers() {
+        start(SYNC.with("quorum", 1));
+        answer(ST_MARY, 0, 0, 2);
+        assertThat(next().orElseThrow().folds()).extracting(Fold::weight).containsExactly(0.75);
+        answer(MERCY, 0, 0, 2);
+
+        assertThat(next().orElseThrow().folds()).extracting(Fold::weight).containsExactly(2 * 0.25);
     }
 
     /** Trinity has half of all images, and a gradient 50 times as long as the others'. */
     @ParameterizedTest
-    @CsvSource({"ASYNC, 0.01", "SYNC, 0.5"})
+    @CsvSource({"ASYNC, 0.02", "SYNC, 0.5"})
     void capsALoudSiteInAsyncModeAlone(FoldMode mode, double weight) {
         invite(ASYNC.with("mode", mode), MERCY, ST_MARY, TRINITY);
         IMAGES.keySet().forEach(this::join);
@@ -203,14 +216,16 @@ class FoldPlannerTest {
     @Test
     void closesEarlierBatchesWithAnAnswer() {
         start(ASYNC);
-        answer(MERCY, 1, 0, 1);
+        answer(ST_MARY, 0, 0, 1);
+        next();
+        answer(MERCY, 1, 1, 1);
         answer(MERCY, 0, 0, 1);
 
         FoldRecord record = next().orElseThrow();
 
         assertThat(record.folds()).extracting(Fold::batch).containsExactly(id(MERCY, 1));
         assertThat(record.drops()).containsExactly(drop(-1, Kind.GIVEN_UP, "never arrived: the site answered mercy/1"));
-        assertThat(record.batches()).containsExactly(id(MERCY, 2), id(MERCY, 3));
+        assertThat(record.batches()).contains(id(MERCY, 2));
     }
 
     @Test
@@ -236,6 +251,7 @@ class FoldPlannerTest {
 
         planner.take(new Arrival.Revoked(MERCY, true));
         assertThat(next().orElseThrow().folds()).extracting(Fold::weight).containsExactly(1.0);
+        assertThat(generator.members().get(MERCY).status()).isEqualTo(Status.REVOKED);
         present(MERCY, ParticipationState.JOINED);
         assertThat(next()).isEmpty();
 
@@ -250,7 +266,7 @@ class FoldPlannerTest {
 
         @BeforeEach
         void begin() {
-            start(SYNC.with("quorum", 1));
+            start(SYNC.with(Map.of("quorum", 1, "maxStaleness", 1)));
         }
 
         @Test
@@ -269,8 +285,13 @@ class FoldPlannerTest {
         void whoseGradientIsTooOld() {
             answer(ST_MARY, 0, 0, 1);
             next();
+            answer(ST_MARY, 1, 1, 1);
+            next();
+            assertThat(next().orElseThrow().members())
+                    .extracting(MemberChange::status)
+                    .containsExactly(Status.ABSENT);
             answer(MERCY, 0, 0, 1);
-            assertReplaced(Kind.STALE, "is 1 generator steps old; at most 0 are accepted");
+            assertReplaced(Kind.STALE, "is 2 generator steps old");
         }
 
         @Test

@@ -2,67 +2,60 @@ package org.asyndgan.core.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.FoldRecord.Status;
+import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.SiteId;
 import org.junit.jupiter.api.Test;
 
 class MedianNormClipperTest {
 
-    final MedianNormClipper norms = new MedianNormClipper();
+    private final Map<SiteId, Member> members = new TreeMap<>();
 
     @Test
     void amongThreeSitesNobodyCountsMoreThanTheMedianSite() {
-        Set<SiteId> three = sites(3);
-        norms.factor(site(0), 1, three);
-        norms.factor(site(1), 3, three);
+        List.of(1.0, 3.0, 60.0).forEach(norm -> add(Status.JOINED, norm));
 
-        assertThat(norms.factor(site(2), 60, three)).isEqualTo(3.0 / 60);
-        assertThat(norms.factor(site(0), 1, three)).isEqualTo(1);
+        assertThat(factor(60)).isEqualTo(3.0 / 60);
+        assertThat(factor(1)).isEqualTo(1);
     }
 
     @Test
     void amongFiveAndMoreNobodyCountsMoreThanTwiceTheMedianSite() {
-        Set<SiteId> five = sites(5);
-        IntStream.range(0, 4).forEach(site -> norms.factor(site(site), 3, five));
+        List.of(3.0, 3.0, 3.0, 3.0, 3.0, 60.0).forEach(norm -> add(Status.JOINED, norm));
 
-        assertThat(norms.factor(site(4), 60, five)).isEqualTo(6.0 / 60);
+        assertThat(factor(60)).isEqualTo(6.0 / 60);
     }
 
     @Test
-    void theMedianFollowsNeitherOneLoudAnswerNorOneLoudSite() {
-        Set<SiteId> three = sites(3);
-        for (int round = 0; round < 2; round++) {
-            norms.factor(site(0), 1, three);
-            norms.factor(site(1), 1, three);
-            norms.factor(site(2), 50, three);
-        }
+    void theMedianFollowsNeitherOneLargeGradientNorOneSite() {
+        add(Status.JOINED, 1.0, 1.0, 90.0);
+        add(Status.JOINED, 1.0, 1.0);
+        add(Status.JOINED, 50.0, 50.0);
 
-        // The first site's level is the median of 1, 1 and 90.
-        assertThat(norms.factor(site(0), 90, three)).isEqualTo(1.0 / 90);
-        assertThat(norms.factor(site(2), 50, three)).isEqualTo(1.0 / 50);
+        assertThat(factor(90)).isEqualTo(1.0 / 90);
     }
 
     @Test
-    void amongTwoSitesNobodyIsShortened() {
-        norms.factor(site(0), 1, sites(2));
+    void amongTwoJoinedSitesNothingIsClipped() {
+        add(Status.JOINED, 1.0);
+        add(Status.JOINED, 1000.0);
+        add(Status.LEFT, 1.0);
 
-        assertThat(norms.factor(site(1), 1000, sites(2))).isEqualTo(1);
+        assertThat(factor(1000)).isEqualTo(1);
     }
 
-    @Test
-    void sitesThatTakePartNoLongerDoNotCount() {
-        IntStream.range(0, 3).forEach(site -> norms.factor(site(site), 1, sites(3)));
-
-        assertThat(norms.factor(site(0), 1000, sites(2))).isEqualTo(1);
+    private void add(Status status, Double... norms) {
+        var folded = new Contribution(norms.length, norms.length, List.of(norms));
+        var member = new Member(status, 1, false, CopyCheckStatus.OFF, null, 1, 0, 0, new TreeMap<>(), folded);
+        members.put(new SiteId("site-" + members.size()), member);
     }
 
-    private static SiteId site(int number) {
-        return new SiteId("site-" + number);
-    }
-
-    private static Set<SiteId> sites(int count) {
-        return IntStream.range(0, count).mapToObj(MedianNormClipperTest::site).collect(Collectors.toSet());
+    private double factor(double norm) {
+        return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of()))
+                .factor(norm);
     }
 }

@@ -3,6 +3,7 @@ package org.asyndgan.core.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.simulation.LinearNetwork;
@@ -24,12 +26,16 @@ import org.asyndgan.core.simulation.WatchedNetwork;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mercy has the masks 0, 1 and 2, north has mask 3; each is one pixel of that class. */
 class SyntheticDatasetTest {
 
     private static final SiteId MERCY = new SiteId("mercy");
     private static final SiteId NORTH = new SiteId("north");
+
+    private static final List<SiteShare> EQUAL_SHARES = Collections.nCopies(2, new SiteShare(0.5, 0, 0.5));
 
     private final List<String> drawn = new ArrayList<>();
     private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
@@ -53,6 +59,30 @@ class SyntheticDatasetTest {
     }
 
     @Test
+    void mixesTheSitesByTheirSharesAndNotByTheirMasks() {
+        promises.add(new FoldRecord.MemberChange(
+                MERCY, FoldRecord.Status.LEFT, 1, false, CopyCheckStatus.OFF, Optional.empty(), 3));
+
+        publishSamples(0);
+
+        assertThat(drawn)
+                .hasSize(4)
+                .filteredOn(sample -> sample.startsWith("3"))
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SUSPENDED", "REVOKED"})
+    void hasNeitherMasksNorStyleOfAnExcludedSite(FoldRecord.Status status) {
+        promises.add(new FoldRecord.MemberChange(MERCY, status, 3, false, CopyCheckStatus.OFF, Optional.empty(), 3));
+
+        SampleOrigin origin = publishSamples(3).get(0).get(0).origin();
+
+        assertThat(drawn).containsExactly("3 as north", "3 as north", "3 as north");
+        assertThat(origin.shares()).containsExactly(new SiteShare(0.75, 0, 0), new SiteShare(0.25, 0, 1));
+    }
+
+    @Test
     void promisesNoMoreThanTheWeakestSite() {
         Optional<PrivacyStatement> strong = Optional.of(new PrivacyStatement("patient", 9, 1, 1e-5, 8, 0.1, 0.5));
         Optional<PrivacyStatement> weak = Optional.of(new PrivacyStatement("image", 9, 3, 1e-5, 8, 0.1, 0.5));
@@ -60,24 +90,25 @@ class SyntheticDatasetTest {
 
         promise(NORTH, false, Optional.empty());
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, 2, false, 0, 0, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, false, 0, 0, Optional.empty(), Optional.empty()));
 
         promise(NORTH, true, weak);
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, 2, true, 0, 0, weak, Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, true, 0, 0, weak, Optional.empty()));
     }
 
     @Test
     void countsTheSitesByTheResultOfTheirCopyCheck() {
+        promise(MERCY, false, Optional.empty());
         promises.add(new FoldRecord.MemberChange(
                 NORTH, FoldRecord.Status.JOINED, 1, false, CopyCheckStatus.NO_ALARM, Optional.empty(), 1));
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, 2, false, 1, 0, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, false, 1, 0, Optional.empty(), Optional.empty()));
 
         promises.add(new FoldRecord.MemberChange(
                 NORTH, FoldRecord.Status.LEFT, 1, false, CopyCheckStatus.ALARM, Optional.empty(), 1));
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, 2, false, 0, 1, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, false, 0, 1, Optional.empty(), Optional.empty()));
     }
 
     @Test

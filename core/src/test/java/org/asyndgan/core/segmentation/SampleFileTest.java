@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.RandomAccess;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
@@ -75,6 +77,13 @@ class SampleFileTest {
                 count,
                 LabelMap.of(2, 2, 2, new byte[] {1, 0, 0, (byte) (index % 2)}),
                 EightBit.decode(new byte[] {(byte) level, 1, 2, 3, 4, 5, 6, -1}, 2, 2, 2),
-                new SampleOrigin(1, 1, false, 0, 0, Optional.empty(), Optional.empty()));
+                new SampleOrigin(
+                        1,
+                        Collections.nCopies(1, new SiteShare(0.5, 0.25, 0.5)),
+                        false,
+                        0,
+                        0,
+                        Optional.empty(),
+                        Optional.empty()));
     }
 }

@@ -127,12 +127,13 @@ class AbsenceSimulation {
     void anAbsentSiteIsNotFloodedAndHoldsNoOldWeights() {
         SimulatedRun simulated =
                 withoutMercyFromStep3(ASYNC.with("maxStaleness", 4).with("steps", 200));
+        simulated.pass(Duration.ofSeconds(31));
         simulated.runTo(100);
         simulated.loop().snapshot();
 
         assertThat(simulated.log.of(MERCY).batches.end()
                         - simulated.log.of(MERCY).answers.end())
-                .isEqualTo(2);
+                .isEqualTo(1);
         assertThat(simulated
                         .generatorSnapshots()
                         .latest(Object.class)

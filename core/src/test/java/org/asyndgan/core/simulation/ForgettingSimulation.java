@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.core.generator.Member;
 import org.asyndgan.core.memory.MemoryLog;
 import org.asyndgan.core.memory.MemoryTopic;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.LogLostException;
 import org.asyndgan.core.protocol.RunSettings;
@@ -97,7 +99,11 @@ class ForgettingSimulation {
                 }
             }
             assertThat(simulated.folded()).as("schedule %d", seed).doesNotHaveDuplicates();
-            assertThat(simulated.generator().shares()).as("schedule %d", seed).hasSize(2);
+            assertThat(simulated.generator().members().values())
+                    .as("schedule %d", seed)
+                    .extracting(Member::status)
+                    .hasSize(2)
+                    .isSubsetOf(FoldRecord.Status.JOINED, FoldRecord.Status.ABSENT);
         }
     }
 

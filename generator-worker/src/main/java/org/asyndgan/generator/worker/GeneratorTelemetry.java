@@ -1,5 +1,6 @@
 package org.asyndgan.generator.worker;
 
+import org.asyndgan.core.protocol.SiteShare;
 import static org.asyndgan.worker.telemetry.EventType.debug;
 import static org.asyndgan.worker.telemetry.EventType.info;
 import static org.asyndgan.worker.telemetry.EventType.warn;
@@ -67,7 +68,9 @@ final class GeneratorTelemetry implements GeneratorObserver {
             debug("dropped").published().counter("asyndgan.generator.drops", "site", "reason");
     private static final EventType SITE = debug("site")
             .gauge("asyndgan.generator.pending.batches", "pending", "site")
-            .gauge("asyndgan.generator.site.active", "active", "site");
+            .gauge("asyndgan.generator.site.active", "active", "site")
+            .gauge("asyndgan.generator.site.share.planned", "planned", "site")
+            .gauge("asyndgan.generator.site.share.actual", "actual", "site");
     private static final EventType MEMBER = info("member").published().problem("{site}", "");
     private static final EventType PARTICIPATION =
             info("participation").published().problem("state of {site}", "{problem}");
@@ -98,6 +101,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .problem("snapshots", "{reason}");
     private static final EventType DAMAGED = warn("damaged");
     private static final EventType NEW_EPOCH = warn("newEpoch").published();
+    private static final EventType SHARE = info("share").published();
     private static final EventType PUBLISHING =
             debug("publishing").published().health("published {samples} of {count} samples", "publishing to end");
     private static final EventType PUBLISHED = info("published").published();
@@ -308,11 +312,22 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     private void reportSites(CentralGenerator generator) {
-        generator.members().forEach((site, member) -> telemetry
+        generator.siteShares().forEach((site, share) -> telemetry
                 .event(SITE)
                 .with("site", site)
                 .with("pending", generator.openOf(site).size())
-                .with("active", member.status() == FoldRecord.Status.JOINED ? 1 : 0)
+                .with("active", generator.members().get(site).status() == FoldRecord.Status.JOINED ? 1 : 0)
+                .with("planned", share.planned())
+                .with("actual", share.actual())
+                .emit());
+    }
+
+    void reportShares(Map<SiteId, SiteShare> shares) {
+        shares.forEach((site, share) -> telemetry
+                .event(SHARE)
+                .with("planned." + site, share.planned())
+                .with("actual." + site, share.actual())
+                .with("dataset." + site, share.dataset())
                 .emit());
     }
 

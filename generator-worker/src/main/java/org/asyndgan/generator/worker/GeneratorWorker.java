@@ -200,6 +200,7 @@ public final class GeneratorWorker implements WorkerRole {
 
         @Override
         public void finish() {
+            telemetry.reportShares(loop.siteShares());
             loop.publishSamples();
             RunAdmin.finish(context.link(), context.run());
             telemetry.finished();

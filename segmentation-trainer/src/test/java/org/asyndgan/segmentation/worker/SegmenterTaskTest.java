@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.UNetScore;
@@ -244,7 +246,14 @@ class SegmenterTaskTest {
                 SAMPLES,
                 LabelMap.of(SIDE, SIDE, 2, labels),
                 FloatTensor.of(image, 1, SIDE, SIDE),
-                new SampleOrigin(1, 1, false, 0, 0, Optional.empty(), Optional.empty()));
+                new SampleOrigin(
+                        1,
+                        Collections.nCopies(1, new SiteShare(0.5, 0.25, 0.5)),
+                        false,
+                        0,
+                        0,
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     private Path writeSite(String name, int pairs) throws IOException {

@@ -2,12 +2,17 @@ package org.asyndgan.transport.codec;
 
 import java.util.Optional;
 import org.asyndgan.core.protocol.SampleOrigin;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.schemas.SampleMessage;
+import org.asyndgan.schemas.ShareField;
 import org.asyndgan.schemas.WeightsOriginField;
 
 record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMessage> {
+
+    /** Room for the shares of 10,000 sites. */
+    private static final int MAX_SHARES_BYTES = 10_000 * 3 * Double.BYTES;
 
     @Override
     public SampleMessage encode(SyntheticSample sample) {
@@ -20,7 +25,9 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 PixelCodec.encode(sample.labels()),
                 PixelCodec.encode(sample.image()),
                 origin.seed(),
-                origin.sites(),
+                origin.shares().stream()
+                        .map(share -> new ShareField(share.planned(), share.actual(), share.dataset()))
+                        .toList(),
                 origin.morphed(),
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
@@ -52,7 +59,9 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
     public SyntheticSample decode(SampleMessage message) {
         SampleOrigin origin = new SampleOrigin(
                 message.getSeed(),
-                message.getSites(),
+                message.getShares().stream()
+                        .map(share -> new SiteShare(share.getPlanned(), share.getActual(), share.getDataset()))
+                        .toList(),
                 message.getMorphed(),
                 message.getSitesWithoutAlarm(),
                 message.getSitesWithAlarm(),
@@ -75,6 +84,6 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
 
     @Override
     public long payloadBytes() {
-        return pixels.maskBytes() + pixels.imageBytes();
+        return pixels.maskBytes() + pixels.imageBytes() + MAX_SHARES_BYTES;
     }
 }

@@ -204,12 +204,12 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
     }
 
     @Override
-    public long commit(FoldRecord record, List<SyntheticBatch> batches) {
+    public long commit(List<FoldRecord> steps, List<SyntheticBatch> batches) {
         List<ProducerRecord<String, byte[]>> records = new ArrayList<>();
-        records.add(registry.record(topics.journal(), record));
+        steps.forEach(step -> records.add(registry.record(topics.journal(), step)));
         batches.forEach(
                 batch -> records.add(registry.record(topics.synthetic(batch.id().site()), batch)));
-        return transactions.commit(records, watch::check).get(0) + 1;
+        return transactions.commit(records, watch::check).get(steps.size() - 1) + 1;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.asyndgan.transport.codec;
 
+import org.asyndgan.schemas.ShareField;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
@@ -117,7 +118,7 @@ class InvalidMessagesTest {
                         labels(),
                         tensor(1, 16, 16),
                         1L,
-                        1,
+                        List.of(new ShareField(1.0, 1.0, 1.0)),
                         false,
                         0,
                         0,

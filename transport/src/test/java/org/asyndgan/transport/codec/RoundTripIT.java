@@ -3,6 +3,7 @@ package org.asyndgan.transport.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SiteReport;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
@@ -276,7 +278,7 @@ class RoundTripIT {
                         EightBit.rounded(labels.oneHot()),
                         new SampleOrigin(
                                 version.step(),
-                                count,
+                                Collections.nCopies(count, new SiteShare(0.5, 0.25, 0.5)),
                                 count % 2 == 0,
                                 count / 2,
                                 count / 3,

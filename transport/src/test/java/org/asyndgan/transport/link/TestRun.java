@@ -38,6 +38,7 @@ import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SiteReport;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -248,7 +249,14 @@ final class TestRun implements AutoCloseable {
                 count,
                 mask(MERCY, "m", index).labels(),
                 stripes(1, 1, SIZE, SIZE),
-                new SampleOrigin(1, 2, false, 0, 0, Optional.empty(), Optional.empty()));
+                new SampleOrigin(
+                        1,
+                        Collections.nCopies(2, new SiteShare(0.5, 0.25, 0.5)),
+                        false,
+                        0,
+                        0,
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     static byte[] garbage() {
