@@ -102,7 +102,8 @@ public final class GeneratorWorker implements WorkerRole {
     /** The network, the index of the masks, and the weights: current, averaged, and those of up to three batches per site. */
     static MemoryEstimate memory(RunSettings run, int sites) {
         int side = run.image().size();
-        int earlier = run.mode() == FoldMode.SYNC ? 0 : Math.min(run.allowedStaleness(), 3 * sites);
+        boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
+        int earlier = waitsForAll ? 0 : Math.min(run.allowedStaleness(sites), 3 * sites);
         return ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side)
                 .plus(ResnetGenerator.memoryOfVersions(run.generatorNetwork(), 2 + earlier))
                 .plusImages(MaskLibrary.maxIndexBytes(run, sites));
