@@ -88,7 +88,13 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         for (List<TrainingSample> ofSite : bySite.values()) {
             int count = Math.min(ofSite.size(), Math.max(1, PICTURES / bySite.size()));
             for (int i = 0; i < count; i++) {
-                examples.add(synthetic.get((int) (scale * (before + (i + 0.5) / count * ofSite.size()))));
+                int from = (int) (scale * (before + (i + 0.5) / count * ofSite.size()));
+                // Most slices of a volume have an empty mask, which resembles every other empty mask.
+                examples.add(synthetic.subList(from, (int) Math.max(from, scale * (before + ofSite.size()))).stream()
+                        .filter(one ->
+                                one.labels().histogram()[0] < one.labels().size())
+                        .findFirst()
+                        .orElse(synthetic.get(from)));
             }
             before += ofSite.size();
         }

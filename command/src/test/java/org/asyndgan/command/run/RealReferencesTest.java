@@ -6,6 +6,8 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import javax.imageio.ImageIO;
@@ -20,6 +22,8 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.junit.jupiter.api.Test;
@@ -67,6 +71,19 @@ class RealReferencesTest {
         assertThat(partners.examplesOf(partners.samples()))
                 .extracting(pair -> partners.nearest(pair.labels()).site())
                 .containsExactly("mercy", "north", "north", "north", "north");
+    }
+
+    @Test
+    void prefersExamplesWhoseMasksAreNotEmpty() throws IOException {
+        writePairs("mercy", 32);
+        RealReferences partners = RealReferences.of(data(), RUN);
+        List<TrainingSample> synthetic = new ArrayList<>(partners.samples());
+        var empty = new TrainingSample(synthetic.get(0).image(), LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]));
+        for (int i = 0; i < synthetic.size(); i += 2) {
+            synthetic.set(i, empty);
+        }
+
+        assertThat(partners.examplesOf(synthetic)).hasSize(8).doesNotContain(empty);
     }
 
     private LocalData data() {
