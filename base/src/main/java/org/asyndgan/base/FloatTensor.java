@@ -2,6 +2,7 @@ package org.asyndgan.base;
 
 import java.nio.FloatBuffer;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * An array of 32-bit floats in row-major order with its shape, usually [B, C, H, W].
@@ -126,6 +127,18 @@ public final class FloatTensor {
         return new FloatTensor(joined, shape);
     }
 
+    /** Returns one element of axis 0, without that axis. */
+    public FloatTensor row(int index) {
+        return rows(index, index + 1).reshape(Arrays.copyOfRange(shape, 1, shape.length));
+    }
+
+    /** Joins images of one shape [C, H, W] into a batch [B, C, H, W]. */
+    public static FloatTensor stack(List<FloatTensor> images) {
+        return concatRows(images.stream()
+                .map(image -> image.reshape(1, image.dim(0), image.dim(1), image.dim(2)))
+                .toList());
+    }
+
     /** Concatenates two tensors [B, C1, …] and [B, C2, …] to [B, C1 + C2, …]. */
     public static FloatTensor concatChannels(FloatTensor a, FloatTensor b) {
         if (a.shape[0] != b.shape[0] || !Arrays.equals(a.shape, 2, a.rank(), b.shape, 2, b.rank())) {
@@ -183,6 +196,24 @@ public final class FloatTensor {
             sum += (double) value * value;
         }
         return Math.sqrt(sum);
+    }
+
+    /**
+     * Fills the array with the softmax of as many logits, which start at {@code first} and lie {@code stride} apart.
+     */
+    public void softmax(int first, int stride, double[] probabilities) {
+        double largest = Double.NEGATIVE_INFINITY;
+        for (int k = 0; k < probabilities.length; k++) {
+            largest = Math.max(largest, values[first + k * stride]);
+        }
+        double sum = 0;
+        for (int k = 0; k < probabilities.length; k++) {
+            probabilities[k] = Math.exp(values[first + k * stride] - largest);
+            sum += probabilities[k];
+        }
+        for (int k = 0; k < probabilities.length; k++) {
+            probabilities[k] /= sum;
+        }
     }
 
     public boolean isFinite() {

@@ -24,11 +24,8 @@ import picocli.CommandLine.Option;
 /** {@code asyndgan bench async}: compares the {@linkplain Scenario scenarios} on the demo's data. */
 @Command(
         name = "async",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Trains the demo in sync mode, in async mode, with a slow site and with a site that leaves."
                 + " Run flags override the settings of every scenario.",
-        footerHeading = "%nExample:%n",
         footer = "  ./asyndgan bench async --seeds 1 --scenarios sync,slow")
 final class AsyncCommand implements Callable<Integer> {
 

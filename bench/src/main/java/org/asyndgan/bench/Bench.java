@@ -12,7 +12,6 @@ import picocli.CommandLine.Spec;
 /** The entry point of {@code asyndgan bench COMMAND}. */
 @Command(
         name = "asyndgan bench",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         description = {"Runs the benchmarks and the soak test.", ""},
         subcommands = {AsyncCommand.class, SoakCommand.class})
@@ -38,10 +37,8 @@ public final class Bench implements Runnable {
     }
 
     @Command(
-            mixinStandardHelpOptions = true,
             description =
                     "Times one training step of each network, on AsynDGAN's engine and on libtorch with autograd.",
-            footerHeading = "%nExample:%n",
             footer = "  ./asyndgan bench compute -p setting=A,DEMO -p network=UNET")
     void compute(@Parameters(arity = "0..*", paramLabel = "OPTION", description = JMH) String... options)
             throws IOException {
@@ -49,10 +46,8 @@ public final class Bench implements Runnable {
     }
 
     @Command(
-            mixinStandardHelpOptions = true,
             description =
                     "Measures the gradients applied per second, for the same training in one process and through Kafka.",
-            footerHeading = "%nExample:%n",
             footer = "  ./asyndgan bench pipeline -p networks=DEMO -p sites=1")
     void pipeline(@Parameters(arity = "0..*", paramLabel = "OPTION", description = JMH) String... options)
             throws IOException {

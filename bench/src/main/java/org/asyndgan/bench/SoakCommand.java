@@ -20,15 +20,12 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan soak}: checks the guarantees of docs/reliability.md with real processes. */
 @Command(
         name = "soak",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Runs small training jobs through a real broker. Kills and restarts workers (SIGKILL, one in six SIGTERM)"
                     + " and restarts the broker at random moments.",
             "Exit code 0 means that no gradient was lost or applied twice, each run replays bit for bit, and the sync"
                     + " run ends with the same weights as an uninterrupted run."
         },
-        footerHeading = "%nExample:%n",
         footer = "  ./asyndgan soak --kills 10 --seed 7")
 public final class SoakCommand implements Callable<Integer> {
 

@@ -3,6 +3,7 @@ package org.asyndgan.command;
 import java.util.List;
 import java.util.Locale;
 import org.asyndgan.command.progress.LogFile;
+import org.asyndgan.command.report.Versions;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -14,8 +15,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The entry point: {@code asyndgan SUBCOMMAND}. */
 @Command(
         name = "asyndgan",
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionLines.class,
+        versionProvider = Versions.class,
         synopsisSubcommandLabel = "COMMAND",
         description = {"Trains one image generator over Apache Kafka, across sites that never share their images.", ""},
         footerHeading = "%n",
@@ -73,13 +73,8 @@ public final class Asyndgan implements Runnable {
         }
     }
 
-    /** Builds the command line with all subcommands. */
-    public static CommandLine commandLine() {
-        return commandLine(new String[0]);
-    }
-
     /** Builds only the subcommand that the arguments name, if any, because building them all slows start-up. */
-    static CommandLine commandLine(String... arguments) {
+    public static CommandLine commandLine(String... arguments) {
         CommandLine root = new CommandLine(new Asyndgan());
         List<Class<?>> named = COMMANDS.stream()
                 .filter(command -> arguments.length > 0
@@ -97,11 +92,24 @@ public final class Asyndgan implements Runnable {
     }
 
     private static CommandLine complete(CommandLine root) {
+        addHelp(root);
         return EngineOption.addTo(root)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true)
                 .setParameterExceptionHandler(Asyndgan::reportUsageError)
                 .setExecutionExceptionHandler(Asyndgan::reportFailure);
+    }
+
+    /** Gives a command and its subcommands --help, which lists the options in their order and the footer as examples. */
+    private static void addHelp(CommandLine command) {
+        var usage = command.getCommandSpec()
+                .mixinStandardHelpOptions(true)
+                .usageMessage()
+                .sortOptions(false);
+        if (usage.footer().length > 0 && usage.footerHeading().isEmpty()) {
+            usage.footerHeading(usage.footer().length == 1 ? "%nExample:%n" : "%nExamples:%n");
+        }
+        command.getSubcommands().values().forEach(Asyndgan::addHelp);
     }
 
     @Override

@@ -35,14 +35,11 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan privacy audit}: runs privacy attacks against a finished run. */
 @Command(
         name = "audit",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Runs membership inference and reconstruction attacks against a finished demo or train run, using its"
                     + " synthetic images, masks, gradients and discriminators.",
             "Writes audit.html and audit.json to the run folder. A failed attack does not prove privacy."
         },
-        footerHeading = "%nExample:%n",
         footer = "  ./asyndgan privacy audit --run demo")
 public final class AuditCommand implements Runnable {
 

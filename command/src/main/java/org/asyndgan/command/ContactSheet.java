@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -65,10 +66,7 @@ final class ContactSheet {
                         images.testSamples().stream())
                 .sorted(Comparator.comparingInt(sample -> -sample.labels().histogram()[0]))
                 .toList();
-        int count = Math.min(all.size(), COLUMNS * ROWS_PER_SITE);
-        return IntStream.range(0, count)
-                .mapToObj(i -> all.get((2 * i + 1) * all.size() / (2 * count)))
-                .toList();
+        return EvenlySpaced.of(all, COLUMNS * ROWS_PER_SITE);
     }
 
     private static void paste(byte[] png, BufferedImage sheet, int left, int top) throws IOException {

@@ -1,15 +1,11 @@
 package org.asyndgan.command;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.FileErrors;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.report.CombinedFolder;
 import org.asyndgan.command.report.SyntheticFolder;
@@ -31,14 +27,11 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan dataset}: writes a federation's synthetic data set to files. */
 @Command(
         name = "dataset",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Writes a run's synthetic images and masks as an nnU-Net v2 data set, with a data card.",
             "demo and train do this automatically, in runs/RUN/synthetic.",
             "With --own, a hospital's real cases are added, converted to the form of the synthetic ones."
         },
-        footerHeading = "%nExample:%n",
         footer = {
             "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic",
             "  ./asyndgan dataset --from synthetic --own /data/mercy --out combined"
@@ -127,18 +120,7 @@ public final class DatasetCommand implements Callable<Integer> {
         Path file = scores != null
                 ? scores
                 : Path.of("state", run.name(), SegmentationTrainer.NAME, SegmentationTrainer.SCORE_FILE);
-        if (scores == null && !Files.exists(file)) {
-            return List.of();
-        }
-        try {
-            return List.of(UNetScore.read(file));
-        } catch (IOException e) {
-            throw new CodedException(
-                    ErrorCode.SCORE_UNREADABLE,
-                    "The score in " + file + " cannot be read: " + FileErrors.reason(e)
-                            + ". Pass the score.json written by ./asyndgan segment.",
-                    e);
-        }
+        return scores == null && !Files.exists(file) ? List.of() : List.of(UNetScore.read(file));
     }
 
     private void print(String line) {

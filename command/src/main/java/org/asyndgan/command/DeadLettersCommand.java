@@ -26,13 +26,10 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan dead-letters}: lists the rejected records of a run and why they were rejected. */
 @Command(
         name = "dead-letters",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Prints the latest records that a run's workers rejected, with time, offset, site, kind and reason.",
             "RUN is a finished demo or train run on this machine. For a federation, pass the operator's kit."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./asyndgan dead-letters demo",
             "  ./asyndgan dead-letters --run nuclei --kit federation/operator --json"
@@ -84,7 +81,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
     private DeadLetters ofLocalRun() {
         try (LocalStack stack =
-                LocalStack.open(RunFolder.existing(local.runs(), local.name()).path())) {
+                LocalStack.open(RunFolder.existing(local.runs, local.name).path())) {
             return DeadLetters.latest(RunFolder.link(stack), Optional.empty(), limit);
         }
     }

@@ -17,14 +17,11 @@ import picocli.CommandLine.Mixin;
 /** {@code asyndgan demo}: runs the whole pipeline on the sample images. */
 @Command(
         name = "demo",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Runs the whole pipeline on the sample nuclei images. Takes a few minutes on two cores.",
             "Starts Kafka, a schema registry, a generator, four sites and a segmentation trainer, and writes the"
                     + " synthetic data set and a report to runs/demo."
         },
-        footerHeading = "%nExample:%n",
         footer = "  ./asyndgan demo --steps 1000")
 public final class DemoCommand implements Callable<Integer> {
 

@@ -30,15 +30,12 @@ import picocli.CommandLine.Option;
 /** {@code asyndgan experiment}: runs the paper's comparison on a folder of real images. */
 @Command(
         name = "experiment",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Trains the same U-Net on real images, synthetic images and both, and evaluates each on held-out real"
                     + " images.",
             "Runs in one process, without Kafka. Finished GANs and U-Nets are cached in --out, so you can rerun with"
                     + " more training sets or seeds. Interrupted training restarts from the beginning."
         },
-        footerHeading = "%nExample:%n",
         footer = {
             "  ./asyndgan experiment --data /data/brain --out runs/brain --target 255 --seeds 3 \\",
             "      --train-on real-all,real-sites,asyndgan,asyndgan+real-sites"
@@ -150,7 +147,7 @@ public final class ExperimentCommand implements Runnable {
         RunSettings run = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
         screen.note(DataSettings.describe(run));
         var settings = new ExperimentSettings(run, files, summary, sites, target, minObjectSize, maskSource, epsilon);
-        screen.show(Inspection.of(files, summary), warnings.areIgnored());
+        screen.show(Inspection.of(files, summary), warnings.areIgnored);
         double timesSeen =
                 (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realSamples();
         return settings.with(

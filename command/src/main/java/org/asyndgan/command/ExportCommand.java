@@ -32,13 +32,10 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan export}: exports a worker's trained weights for use in PyTorch. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Writes the weights of a generator, a site's discriminator or a segmentation network as safetensors,",
             "using the parameter names and layouts of the reference PyTorch implementation."
         },
-        footerHeading = "%nExample:%n",
         footer = "  ./asyndgan export --state state/nuclei/generator --out generator.safetensors")
 public final class ExportCommand implements Runnable {
 

@@ -14,14 +14,11 @@ import picocli.CommandLine.Option;
 /** {@code asyndgan gaussians}: runs the paper's first experiment, which learns a mixture of Gaussians. */
 @Command(
         name = "gaussians",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Trains one generator against three sites that hold one Gaussian each, and measures its distance to their"
                     + " mixture. The baselines are a GAN on the pooled data and one for each site.",
             "Requires neither data nor Kafka."
         },
-        footerHeading = "%nExample:%n",
         footer = "  ./asyndgan gaussians --seeds 5")
 public final class GaussiansCommand implements Runnable {
 

@@ -12,14 +12,11 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan generator}: runs the central generator against existing brokers. */
 @Command(
         name = "generator",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         modelTransformer = GeneratorCommand.GeneratorFlags.class,
         description = {
             "Creates a run and trains its central generator. Running sites discover the run automatically.",
             "If the run exists, the generator resumes it: its settings need not be repeated and cannot be changed."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./asyndgan generator --kit kits/generator --run nuclei --image-size 128",
             "  ./asyndgan generator --kit kits/generator --run nuclei --without mercy"

@@ -16,14 +16,11 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan import}: converts an HDF5 file or a folder of volumes to a plain site folder. */
 @Command(
         name = "import",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Converts one of the paper's HDF5 files to a site folder of slices, or a folder of volumes to a site folder"
                     + " of NIfTI files. A manifest records the patients and the split.",
             "Only HDF5 files need this: all commands read volumes directly. See docs/data.md."
         },
-        footerHeading = "%nExample:%n",
         footer = {
             "  ./asyndgan import --from brats.h5 --site ours --out /data/brain",
             "  ./asyndgan inspect --data /data/brain"
@@ -59,9 +56,7 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() {
         LogFile.anywhere();
         List<String> lines = Files.isRegularFile(from)
-                ? new Hdf5Import(site, modality.orElse("t2"), out, overwrite)
-                        .take(from)
-                        .lines()
+                ? new Hdf5Import(site, modality.orElse("t2"), out, overwrite).take(from)
                 : new SiteImport(site, modality, out, overwrite).take(from);
         lines.forEach(spec.commandLine().getOut()::println);
         spec.commandLine().getOut().flush();

@@ -26,14 +26,11 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan inspect}: checks and summarises a data set. */
 @Command(
         name = "inspect",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Checks every image in a folder and prints a summary: sites, image counts, sizes, classes, intensities,"
                     + " the train/test split and any warnings. Also writes a contact sheet.",
             "The exit code is 1 if the folder is unusable or the sheet cannot be written."
         },
-        footerHeading = "%nExample:%n",
         footer = "  ./asyndgan inspect --data /data/brain")
 public final class InspectCommand implements Callable<Integer> {
 

@@ -11,14 +11,11 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan live}: serves the live page of a run from existing brokers. */
 @Command(
         name = "live",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         modelTransformer = LiveCommand.LiveFlags.class,
         description = {
             "Serves a live dashboard of a run: state, sites, losses, preview images and scores.",
             "It is read-only and shows the whole run even if started late. Without --run it follows the latest run."
         },
-        footerHeading = "%nExample:%n",
         footer = "  ./asyndgan live --kit kits/live --http-port 8088")
 public final class LiveCommand implements Callable<Integer> {
 

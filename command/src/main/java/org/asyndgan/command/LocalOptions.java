@@ -95,7 +95,7 @@ final class LocalOptions {
             LocalData data =
                     LocalData.of(plan.local(), folder, requested.image().plane());
             screen.note(data.describe());
-            screen.show(data.inspection(), warnings.areIgnored());
+            screen.show(data.inspection(), warnings.areIgnored);
             RunSettings run = RunFlags.checked(plan.settle(requested, data, screen::note));
             if (data.summary().images().lacksChannels()
                     || plan.given().stream().anyMatch(RunFlags.FROM_DATA::contains)) {

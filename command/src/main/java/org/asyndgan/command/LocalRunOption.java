@@ -8,23 +8,15 @@ import picocli.CommandLine.Parameters;
 public final class LocalRunOption {
 
     @Parameters(arity = "0..1", paramLabel = "RUN", description = "Name of a run on this machine.")
-    private String name;
+    String name;
 
     @Option(
             names = "--runs",
             paramLabel = "DIR",
             description = "Folder that contains the local runs (${DEFAULT-VALUE}).")
-    private Path runs = Path.of("runs");
+    Path runs = Path.of("runs");
 
     public boolean isGiven() {
         return name != null;
-    }
-
-    public String name() {
-        return name;
-    }
-
-    public Path runs() {
-        return runs;
     }
 }

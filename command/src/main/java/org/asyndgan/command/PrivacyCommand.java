@@ -19,7 +19,6 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan privacy}: differential privacy budgets and privacy audits. */
 @Command(
         name = "privacy",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         description = "Plans a differential privacy budget, shows the budget spent, or audits a finished run.",
         subcommands = {PrivacyCommand.PlanCommand.class, PrivacyCommand.LedgerCommand.class, AuditCommand.class})
@@ -36,8 +35,6 @@ public final class PrivacyCommand implements Runnable {
     /** {@code asyndgan privacy plan}. */
     @Command(
             name = "plan",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description = {
                 "Prints the noise that a budget requires, and the steps that it allows at other noise levels.",
                 "Sigma is the noise multiplier: the noise's standard deviation divided by the clipping norm. The"
@@ -45,7 +42,6 @@ public final class PrivacyCommand implements Runnable {
                         + " adjacency: a unit's contribution is replaced by zero, and the number of units is public."
                         + " The plan covers one run."
             },
-            footerHeading = "%nExample:%n",
             footer = "  ./asyndgan privacy plan --images 500 --patients 45 --batch 8 --steps 2000 --epsilon 3")
     static final class PlanCommand implements Callable<Integer> {
 
@@ -169,10 +165,7 @@ public final class PrivacyCommand implements Runnable {
     /** {@code asyndgan privacy ledger}. */
     @Command(
             name = "ledger",
-            mixinStandardHelpOptions = true,
-            sortOptions = false,
             description = "Prints the charges in a site's privacy ledger per run, and the total epsilon.",
-            footerHeading = "%nExample:%n",
             footer = "  ./asyndgan privacy ledger /var/lib/asyndgan-ledger")
     static final class LedgerCommand implements Callable<Integer> {
 

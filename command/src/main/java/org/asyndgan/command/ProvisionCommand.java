@@ -22,14 +22,11 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan provision}: creates a federation's keys, kits and ACLs. */
 @Command(
         name = "provision",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Sets up a federation for all of its runs: a CA, one kit per party, and their ACLs on the brokers.",
             "The first call only creates files, which the brokers and the registry proxy need to start. Later calls"
                     + " reuse the sites, addresses and keys, and update the servers."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./asyndgan provision --out federation --sites mercy,st-mary,charite \\",
             "      --brokers kafka.example.org:9093 --admin-brokers 10.0.0.5:9094 \\",

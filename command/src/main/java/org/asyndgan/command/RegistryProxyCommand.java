@@ -15,13 +15,10 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan registry-proxy}: makes the schema registry read-only for everyone but the operator. */
 @Command(
         name = "registry-proxy",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Runs a mutual-TLS proxy for the schema registry: all parties can read, and only the operator can write.",
             "The registry itself must be reachable only from this proxy."
         },
-        footerHeading = "%nExample:%n",
         footer =
                 "  ./asyndgan registry-proxy --kit federation/registry-proxy --registry http://127.0.0.1:8081 --listen 0.0.0.0:8443")
 public final class RegistryProxyCommand implements Callable<Integer> {

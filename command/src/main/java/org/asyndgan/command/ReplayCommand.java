@@ -17,8 +17,6 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan replay}: recomputes a run from its log. */
 @Command(
         name = "replay",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         modelTransformer = ReplayCommand.ReplayFlags.class,
         description = {
             "Replays a run's generator from its log and compares the weights with the recorded ones at every step."
@@ -26,7 +24,6 @@ import picocli.CommandLine.Spec;
             "RUN is a demo or train run on this machine; for other runs, pass the generator's kit. Exit code 0 means"
                     + " that the weights of all steps match."
         },
-        footerHeading = "%nExamples:%n",
         footer = {"  ./asyndgan replay demo", "  ./asyndgan replay --kit kits/generator --run nuclei --threads 1"})
 public final class ReplayCommand implements Callable<Integer> {
 
@@ -61,11 +58,11 @@ public final class ReplayCommand implements Callable<Integer> {
         if (!arguments.flags().isEmpty() || !arguments.kit().isEmpty() || initialWeights != null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "Run " + local.name()
+                    "Run " + local.name
                             + " is a local run and uses its saved settings; remove all flags except --runs and "
                             + FROM_SNAPSHOT + ".");
         }
-        return LocalReplay.of(local.runs(), local.name()).execute(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
+        return LocalReplay.of(local.runs, local.name).execute(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
     }
 
     static final class ReplayFlags extends WorkerFlags {

@@ -20,13 +20,11 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan runs}: manages a site's approvals. Uses only the audit log, so it needs no kit or broker. */
 @Command(
         name = "runs",
-        mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "[COMMAND]",
         description = {
             "Lists the runs that a site has seen, approves or declines a run, and pauses or resumes the site.",
             "Operates on the site's state folder. A running worker applies each decision immediately."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./asyndgan runs",
             "  ./asyndgan runs show pilot",
@@ -77,7 +75,6 @@ public final class RunsCommand implements Runnable {
 
     @Command(
             name = "show",
-            mixinStandardHelpOptions = true,
             description =
                     "Prints the run file, the data that would leave the site, and changes since the last approved run.")
     void show(@Parameters(paramLabel = "RUN", description = "Name of the run.") String run) {
@@ -104,7 +101,6 @@ public final class RunsCommand implements Runnable {
 
     @Command(
             name = "approve",
-            mixinStandardHelpOptions = true,
             description =
                     "Lets the site join a run, as long as the run file and the site's settings and data stay the same.")
     void approve(
@@ -122,7 +118,6 @@ public final class RunsCommand implements Runnable {
 
     @Command(
             name = "decline",
-            mixinStandardHelpOptions = true,
             description = "Declines a run, or withdraws its approval. The run continues without the site.")
     void decline(
             @Parameters(paramLabel = "RUN", description = "Name of the run.") String run,
@@ -136,10 +131,7 @@ public final class RunsCommand implements Runnable {
         print("Run " + run + " is declined.");
     }
 
-    @Command(
-            name = "pause",
-            mixinStandardHelpOptions = true,
-            description = "Pauses the site in all runs until it is resumed, even across restarts.")
+    @Command(name = "pause", description = "Pauses the site in all runs until it is resumed, even across restarts.")
     void pause(
             @Option(
                             names = "--note",
@@ -151,10 +143,7 @@ public final class RunsCommand implements Runnable {
         print("The site is paused.");
     }
 
-    @Command(
-            name = "resume",
-            mixinStandardHelpOptions = true,
-            description = "Resumes the site after any kind of pause.")
+    @Command(name = "resume", description = "Resumes the site after any kind of pause.")
     void resume() {
         decisions().log().append(AuditEntry.of(AuditEvent.RESUMED, by(), ""));
         print("The site has resumed its approved runs.");

@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.progress.Screen;
 import org.asyndgan.command.run.TrainerReport;
-import org.asyndgan.imaging.volume.UnusedFiles;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.segmentation.prediction.Prediction;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
@@ -20,15 +20,12 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan segment}: runs the segmentation trainer against existing brokers. */
 @Command(
         name = "segment",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         modelTransformer = SegmentCommand.SegmenterFlags.class,
         description = {
             "Trains a U-Net on a run's synthetic data set, evaluates it on held-out real images, and writes"
                     + " report.html to its state folder.",
             "With --predict it segments new images with a trained network instead."
         },
-        footerHeading = "%nExample:%n",
         footer = {
             "  ./asyndgan segment --kit kits/segmenter --run nuclei --test /data/held-out",
             "  ./asyndgan segment --predict new-images --out masks \\",
@@ -99,7 +96,7 @@ public final class SegmentCommand implements Callable<Integer> {
             if (!outcome.skipped().isEmpty()) {
                 screen.stage("Skipped, because they are not images: "
                         + outcome.skipped().size() + " ("
-                        + UnusedFiles.some(outcome.skipped()) + ")");
+                        + Listing.some(outcome.skipped()) + ")");
             }
         }
         return 0;

@@ -14,8 +14,6 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan site}: runs one site's discriminator where its images are stored. */
 @Command(
         name = "site",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         modelTransformer = SiteCommand.SiteFlags.class,
         description = {
             "Trains one site's discriminator on its local images, which never leave the site.",
@@ -23,7 +21,6 @@ import picocli.CommandLine.Spec;
             "It joins one run at a time, if the run meets its policy and is approved; see `asyndgan runs`.",
             "Run flags act as additional requirements: the site declines runs with different values."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ./asyndgan site --kit kits/mercy --data /data/mercy --image-size 128 --dry-run /tmp/review",
             "  ./asyndgan site --kit kits/mercy --data /data/mercy --image-size 128"

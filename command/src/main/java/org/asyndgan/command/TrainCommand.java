@@ -11,15 +11,12 @@ import picocli.CommandLine.Option;
 /** {@code asyndgan train}: runs the whole pipeline on this machine with the user's images. */
 @Command(
         name = "train",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = {
             "Runs the whole pipeline on your images, all on this machine.",
             "Each subfolder of DIR that contains images/ and labels/, or an nnU-Net v2 data set, is a site. Images are"
                     + " pictures (PNG, TIFF, JPEG) or volumes (NIfTI, NRRD, MetaImage, DICOM) with up to 8 channels. Label values are classes; 0 is the"
                     + " background. A fifth of the patients is held out for testing, unless the data defines a split."
         },
-        footerHeading = "%nExample:%n",
         footer = "  ./asyndgan train --data /data/nuclei --run first")
 public final class TrainCommand implements Callable<Integer> {
 

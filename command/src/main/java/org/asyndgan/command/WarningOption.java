@@ -8,9 +8,5 @@ public final class WarningOption {
     @Option(
             names = "--ignore-warnings",
             description = "Starts even if inspect finds a problem that makes scores unreliable.")
-    private boolean areIgnored;
-
-    public boolean areIgnored() {
-        return areIgnored;
-    }
+    boolean areIgnored;
 }

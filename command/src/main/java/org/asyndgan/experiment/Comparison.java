@@ -9,10 +9,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -144,11 +143,7 @@ public final class Comparison {
     }
 
     private static List<String> pictures(List<TrainingSample> samples, Function<TrainingSample, String> picture) {
-        long count = Math.min(PICTURES, samples.size());
-        return LongStream.range(0, count)
-                .mapToObj(i -> samples.get((int) ((2 * i + 1) * samples.size() / (2 * count))))
-                .map(picture)
-                .toList();
+        return EvenlySpaced.of(samples, PICTURES).stream().map(picture).toList();
     }
 
     List<TrainingSample> synthetic(String gan, ExperimentObserver observer) {
@@ -163,7 +158,7 @@ public final class Comparison {
             List<TrainingSample> samples = training.finish(observer);
             GanResult result = new GanResult(
                     training.losses(),
-                    KernelDistance.of(features(real.training()), features(samples)),
+                    KernelDistance.of(TrainingSample.features(real.training()), TrainingSample.features(samples)),
                     pictures(samples, sample -> Picture.of(sample.labels())),
                     pictures(samples, sample -> Picture.of(sample.image(), run.isRgb(), "synthetic")));
             folder.writeJson(GanResult.file(gan, run.seed()), result);
@@ -210,14 +205,6 @@ public final class Comparison {
         return SiteDataset.load(site, run.classTable(), run.dataset());
     }
 
-    private List<double[]> features(List<TrainingSample> samples) {
-        RandomFeatures features =
-                new RandomFeatures(run.channels(), run.image().labels().size());
-        return samples.stream()
-                .map(sample -> features.of(sample.image(), sample.labels()))
-                .toList();
-    }
-
     /** Fails with ADG-610 if the samples of these sets do not fit in memory together with a GAN or a U-Net. */
     public static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
         RunSettings run = settings.run();
@@ -232,15 +219,9 @@ public final class Comparison {
                 gan = gan.plus(run.discriminatorNetwork().memory(run.batchSize(), side, side))
                         .plusImages(CaseMemory.of(site, run.dataset()).kept());
             }
-            require(gan.plusImages(bytes));
+            gan.plusImages(bytes).require();
         }
-        require(SegmentationTraining.memory(run).plusImages(bytes));
-    }
-
-    private static void require(MemoryEstimate estimate) {
-        estimate.shortage().ifPresent(message -> {
-            throw new CodedException(ErrorCode.OUT_OF_MEMORY, message + ".");
-        });
+        SegmentationTraining.memory(run).plusImages(bytes).require();
     }
 
     /** The result of one U-Net, with {@linkplain Picture pictures} of some segmented test images. */

@@ -80,14 +80,14 @@ public final class Gaussians {
     }
 
     private static SiteDataset site(int site) {
-        Mixture.Gaussian part = Mixture.PAPER.parts().get(site);
+        var part = Mixture.PAPER.parts().get(site);
         SplittableRandom random = new Seed(17).at("gaussian").at(site).random();
         List<TrainingSample> images = new ArrayList<>();
         for (int i = 0; i < IMAGES; i++) {
             float[] values = new float[SIDE * SIDE];
             byte[] labels = new byte[SIDE * SIDE];
             for (int p = 0; p < values.length; p++) {
-                double y = part.mean() + part.deviation() * random.nextGaussian();
+                double y = part.getMean() + part.getStandardDeviation() * random.nextGaussian();
                 values[p] = (float) Math.max(-1, Math.min(1, y / SCALE));
                 labels[p] = (byte) site;
             }

@@ -2,27 +2,22 @@ package org.asyndgan.experiment;
 
 import java.util.Arrays;
 import java.util.List;
+import org.apache.commons.math3.distribution.NormalDistribution;
 
 /** An equally weighted mixture of normal distributions, one per site. */
-record Mixture(List<Gaussian> parts) {
+record Mixture(List<NormalDistribution> parts) {
 
     /** The paper's mixture: N(-3, 2), N(1, 1), N(3, 0.5), assuming that the second parameter is the variance. */
-    static final Mixture PAPER =
-            new Mixture(List.of(new Gaussian(-3, Math.sqrt(2)), new Gaussian(1, 1), new Gaussian(3, Math.sqrt(0.5))));
+    static final Mixture PAPER = new Mixture(List.of(
+            new NormalDistribution(-3, Math.sqrt(2)),
+            new NormalDistribution(1, 1),
+            new NormalDistribution(3, Math.sqrt(0.5))));
 
     private static final double EDGE = 14;
     private static final int CELLS = 28_000;
 
     Mixture {
         parts = List.copyOf(parts);
-    }
-
-    record Gaussian(double mean, double deviation) {
-
-        double density(double y) {
-            double z = (y - mean) / deviation;
-            return Math.exp(-z * z / 2) / (deviation * Math.sqrt(2 * Math.PI));
-        }
     }
 
     double density(double y) {

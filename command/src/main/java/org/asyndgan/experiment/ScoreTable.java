@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
 import org.asyndgan.core.segmentation.TestSet;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.metric.SegmentationScore;
@@ -146,18 +146,15 @@ public record ScoreTable(List<UNetScore> scores) {
         }
 
         double mean(List<UNetScore> seeds) {
-            return values(seeds).sum() / seeds.size();
+            return StatUtils.mean(values(seeds));
         }
 
         double deviation(List<UNetScore> seeds) {
-            double mean = mean(seeds);
-            double squares =
-                    values(seeds).map(value -> Math.pow(value - mean, 2)).sum();
-            return Math.sqrt(squares / Math.max(1, seeds.size() - 1));
+            return Math.sqrt(StatUtils.variance(values(seeds)));
         }
 
-        private DoubleStream values(List<UNetScore> seeds) {
-            return seeds.stream().map(UNetScore::score).mapToDouble(measure);
+        private double[] values(List<UNetScore> seeds) {
+            return seeds.stream().map(UNetScore::score).mapToDouble(measure).toArray();
         }
     }
 }

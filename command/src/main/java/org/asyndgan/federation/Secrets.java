@@ -2,10 +2,8 @@ package org.asyndgan.federation;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -33,12 +31,10 @@ final class Secrets {
     /** Atomically writes a file with mode 0600. Creates a missing folder with mode 0700. */
     static void write(Path file, byte[] content) {
         try {
-            createFolder(file.getParent());
-            AtomicFile.write(file, temporary -> {
-                Files.deleteIfExists(temporary);
-                Files.createFile(temporary, mode("rw-------"));
-                Files.write(temporary, content);
-            });
+            Files.createDirectories(
+                    file.getParent(),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            AtomicFile.writePrivate(file, content);
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.FEDERATION_FILE_NOT_WRITTEN,
@@ -53,19 +49,5 @@ final class Secrets {
         StringBuilder text = new StringBuilder("# " + comment + "\n");
         properties.forEach((name, value) -> text.append(name + "=" + value + "\n"));
         write(file, text.toString().getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static void createFolder(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder, mode("rwx------"));
-        }
-    }
-
-    private static FileAttribute<?>[] mode(String permissions) {
-        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
     }
 }

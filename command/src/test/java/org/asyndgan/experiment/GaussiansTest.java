@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
+import org.apache.commons.math3.distribution.NormalDistribution;
 import org.asyndgan.nn.backend.Engine;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +14,7 @@ class GaussiansTest {
 
     @Test
     void measureHowFarSamplesAreFromTheMixture() {
-        Mixture standard = new Mixture(List.of(new Mixture.Gaussian(0, 1)));
+        Mixture standard = new Mixture(List.of(new NormalDistribution(0, 1)));
 
         // E|Y| = √(2/π) of a standard normal Y; moving all mass by 5 costs 5 more or less exactly
         assertThat(standard.wasserstein(new double[] {0})).isCloseTo(Math.sqrt(2 / Math.PI), within(1e-4));

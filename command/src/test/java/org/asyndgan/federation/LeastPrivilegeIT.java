@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -101,22 +104,38 @@ class LeastPrivilegeIT {
 
     static Federation federation;
     static LocalBroker broker;
+    static String adminServers;
     static LocalRegistry registry;
     static RegistryProxy registryProxy;
     static LinkSettings operator;
 
     @BeforeAll
-    static void startsASecuredFederationWithTwoRuns() {
+    static void startsASecuredFederationWithTwoRuns() throws IOException {
         // The broker needs its key before it starts, and the kits its address once it has.
         Path out = folder.resolve("federation");
         make(out, "127.0.0.1:1", "127.0.0.1:1", "https://127.0.0.1:1");
-        broker = LocalBroker.secured(folder.resolve("broker"), out.resolve("broker"));
+        Path kit = out.resolve("broker");
+        var secured = new Properties();
+        secured.load(new StringReader(Files.readString(kit.resolve("broker.properties"))));
+        List.of("ssl.keystore.location", "ssl.truststore.location")
+                .forEach(store -> secured.put(
+                        store,
+                        kit.resolve(secured.getProperty(store)).toAbsolutePath().toString()));
+        try (var socket = new ServerSocket(0)) {
+            adminServers = "127.0.0.1:" + socket.getLocalPort();
+        }
+        broker = LocalBroker.open(folder.resolve("broker"), settings -> {
+            settings.putAll(secured);
+            List.of("listeners", "advertised.listeners")
+                    .forEach(name -> settings.put(
+                            name, settings.getProperty(name).replace("CLIENT", "SITES") + ",ADMIN://" + adminServers));
+        });
         registry = LocalRegistry.open(folder.resolve("registry"));
         registryProxy = new RegistryProxy(
                 out.resolve("registry-proxy"),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 registry.url());
-        federation = make(out, broker.bootstrapServers(), broker.adminServers(), proxyUrl());
+        federation = make(out, broker.bootstrapServers(), adminServers, proxyUrl());
         operator = link("operator");
         federation.provision(operator);
         RunAdmin.open(link("generator"), RUN, SITES);
@@ -206,7 +225,7 @@ class LeastPrivilegeIT {
     @Test
     void provisioningTakesAwayAllButTheTenRightsOfASite() throws Exception {
         Map<String, Object> client = new HashMap<>(operator.broker().client());
-        client.put("bootstrap.servers", broker.adminServers());
+        client.put("bootstrap.servers", adminServers);
         var rights = AccessRules.of(Kit.read(federation.kit("mercy-2")));
         var ofOther = BrokerUsers.rightsOf("f.mercy-2");
         try (Admin admin = Admin.create(client)) {
@@ -436,7 +455,7 @@ class LeastPrivilegeIT {
         @Test
         void useItsCertificateAloneAtTheOperatorsListener() throws Exception {
             Map<String, Object> client = client("mercy");
-            client.put("bootstrap.servers", broker.adminServers());
+            client.put("bootstrap.servers", adminServers);
             client.put("security.protocol", "SSL");
             client.remove("sasl.jaas.config");
             client.remove("sasl.mechanism");

@@ -32,11 +32,6 @@ public final class LiveWorker implements WorkerRole {
         this.tensorboard = Optional.ofNullable(properties.tensorboard());
     }
 
-    /** Starts the live page. The arguments are settings such as {@code --asyndgan.http.port=8088}. */
-    public static void main(String[] arguments) {
-        System.exit(run(WorkerArguments.parse(arguments)));
-    }
-
     /** Runs until the process is stopped, and returns the exit code. */
     public static int run(WorkerArguments arguments) {
         return Worker.run("live", arguments);

@@ -32,7 +32,6 @@ import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
@@ -283,7 +282,8 @@ class SitePageIT {
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        DiscriminatorWorker.class.getName(),
+                        WorkerMain.class.getName(),
+                        "site",
                         "--asyndgan.link.brokers=" + link.broker().bootstrapServers(),
                         "--asyndgan.link.registry=" + link.registry().url(),
                         "--asyndgan.site.name=mercy",

@@ -1,17 +1,15 @@
 package org.asyndgan.localstack;
 
 import java.io.File;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.Uuid;
@@ -25,7 +23,7 @@ import org.asyndgan.base.ErrorCode;
  *
  * <p>Topic auto-creation is off, transactions are supported, and records may reach the topic's
  * {@code max.message.bytes} (up to 100 MB). It listens on 127.0.0.1 only, without encryption or authentication unless
- * it is {@linkplain #secured secured}.
+ * it is opened with other settings.
  *
  * <p>Not thread-safe.
  */
@@ -34,26 +32,25 @@ public final class LocalBroker implements AutoCloseable {
     private static final int NODE = 1;
 
     private final DataFolder folder;
-    private final Optional<Path> security;
+    private final Consumer<Properties> changes;
     private final int port;
-    private final int adminPort;
     private final int controllerPort;
     private int advertisedPort;
     private DataFolder.Lock lock;
     private KafkaRaftServer server;
 
-    private LocalBroker(Path folder, int port, Optional<Path> security) {
+    private LocalBroker(Path folder, int port, Consumer<Properties> changes) {
         this.folder = new DataFolder(folder, "broker");
-        this.security = security;
+        this.changes = changes;
         this.port = port;
         this.advertisedPort = port;
-        this.adminPort = LoopbackPort.free();
+
         this.controllerPort = LoopbackPort.free();
     }
 
     /** Creates a broker on a free port without starting it. */
     static LocalBroker prepare(Path folder) {
-        return new LocalBroker(folder, LoopbackPort.free(), Optional.empty());
+        return new LocalBroker(folder, LoopbackPort.free(), settings -> {});
     }
 
     /** Starts a broker on a free port; see {@link #open(Path, int)}. */
@@ -69,27 +66,16 @@ public final class LocalBroker implements AutoCloseable {
      * @throws CodedException if the port is taken, the folder is locked or not writable, or start-up fails
      */
     public static LocalBroker open(Path folder, int port) {
-        var broker = new LocalBroker(folder, port, Optional.empty());
+        var broker = new LocalBroker(folder, port, settings -> {});
         broker.start();
         return broker;
     }
 
-    /**
-     * Starts a broker with TLS, authentication and deny-by-default ACLs.
-     *
-     * @param security folder with {@code broker.properties}, whose listeners are SITES, ADMIN and CONTROLLER, and the
-     *     key stores that it names
-     * @throws CodedException for the same reasons as {@link #open(Path, int)}
-     */
-    public static LocalBroker secured(Path folder, Path security) {
-        var broker = new LocalBroker(folder, LoopbackPort.free(), Optional.of(security));
+    /** Starts a broker on a free port, with changes to its Kafka settings, such as secured listeners. */
+    public static LocalBroker open(Path folder, Consumer<Properties> changes) {
+        var broker = new LocalBroker(folder, LoopbackPort.free(), changes);
         broker.start();
         return broker;
-    }
-
-    /** The address of a secured broker's admin listener. */
-    public String adminServers() {
-        return "127.0.0.1:" + adminPort;
     }
 
     int controllerPort() {
@@ -106,7 +92,7 @@ public final class LocalBroker implements AutoCloseable {
         return port;
     }
 
-    /** Directs clients to a relay on 127.0.0.1 that forwards to {@link #port}. Call it before an unsecured start. */
+    /** Directs clients to a relay on 127.0.0.1 that forwards to {@link #port}.  Call it before the start. */
     public void advertise(int relayPort) {
         advertisedPort = relayPort;
     }
@@ -134,9 +120,7 @@ public final class LocalBroker implements AutoCloseable {
         }
         LoopbackPort.requireFree(port, "broker");
         LoopbackPort.requireFree(controllerPort, "broker's controller");
-        if (security.isPresent()) {
-            LoopbackPort.requireFree(adminPort, "broker's admin listener");
-        }
+
         lock = folder.lock();
         BrokerExitGuard.watch();
         KafkaRaftServer starting = null;
@@ -207,24 +191,21 @@ public final class LocalBroker implements AutoCloseable {
         }
     }
 
-    private Properties settings() throws IOException {
+    private Properties settings() {
         var settings = new Properties();
         settings.put("process.roles", "broker,controller");
         settings.put("node.id", Integer.toString(NODE));
         settings.put("log.dirs", folder.path().toString());
         settings.put("controller.quorum.voters", NODE + "@127.0.0.1:" + controllerPort);
-        if (security.isPresent()) {
-            secure(settings, security.get());
-        } else {
-            // The broker's requests to itself, such as transaction markers, must not pass through a relay.
-            String internal = advertisedPort == port ? "" : ",INTERNAL://127.0.0.1:" + adminPort;
-            String controller = ",CONTROLLER://127.0.0.1:" + controllerPort;
-            settings.put("listeners", "CLIENT://127.0.0.1:" + port + internal + controller);
-            settings.put("advertised.listeners", "CLIENT://" + bootstrapServers() + internal);
-            settings.put("listener.security.protocol.map", "CLIENT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT");
-            settings.put("inter.broker.listener.name", internal.isEmpty() ? "CLIENT" : "INTERNAL");
-            settings.put("controller.listener.names", "CONTROLLER");
-        }
+
+        // The broker's requests to itself, such as transaction markers, must not pass through a relay.
+        String internal = advertisedPort == port ? "" : ",INTERNAL://127.0.0.1:" + LoopbackPort.free();
+        String controller = ",CONTROLLER://127.0.0.1:" + controllerPort;
+        settings.put("listeners", "CLIENT://127.0.0.1:" + port + internal + controller);
+        settings.put("advertised.listeners", "CLIENT://" + bootstrapServers() + internal);
+        settings.put("listener.security.protocol.map", "CLIENT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT");
+        settings.put("inter.broker.listener.name", internal.isEmpty() ? "CLIENT" : "INTERNAL");
+        settings.put("controller.listener.names", "CONTROLLER");
 
         settings.put("auto.create.topics.enable", "false");
         // Retain records indefinitely, because a run may be resumed weeks later.
@@ -250,21 +231,8 @@ public final class LocalBroker implements AutoCloseable {
         settings.put("background.threads", "2");
         settings.put("group.coordinator.threads", "1");
         settings.put("log.cleaner.dedupe.buffer.size", Integer.toString(4 << 20));
+        changes.accept(settings);
         return settings;
-    }
-
-    private void secure(Properties settings, Path from) throws IOException {
-        try (var text = Files.newBufferedReader(from.resolve("broker.properties"))) {
-            settings.load(text);
-        }
-        for (String store : List.of("ssl.keystore.location", "ssl.truststore.location")) {
-            settings.put(
-                    store,
-                    from.resolve(settings.getProperty(store)).toAbsolutePath().toString());
-        }
-        var parties = "SITES://127.0.0.1:" + port + ",ADMIN://127.0.0.1:" + adminPort;
-        settings.put("listeners", parties + ",CONTROLLER://127.0.0.1:" + controllerPort);
-        settings.put("advertised.listeners", parties);
     }
 
     private CodedException writeFailure() {

@@ -3,11 +3,11 @@ package org.asyndgan.worker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.core.protocol.RunSettings;
 
 /** The folder that holds one worker's state for one run. */
@@ -25,10 +25,7 @@ public final class StateFolder {
         Path file = folder.resolve("run.json");
         try {
             if (!Files.exists(file)) {
-                Files.createDirectories(folder);
-                if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-                }
+                FolderTree.createPrivate(folder);
                 AtomicFile.write(file, written -> Files.writeString(written, run.toJson()));
             }
             if (!matches(file, run)) {

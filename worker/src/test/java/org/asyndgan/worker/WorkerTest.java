@@ -81,14 +81,6 @@ class WorkerTest {
         }
     }
 
-    @Test
-    void readsFlags() {
-        assertThat(WorkerArguments.parse("--asyndgan.run=nuclei", "--asyndgan.exit-with-parent")
-                        .flags())
-                .containsEntry("asyndgan.run", "nuclei")
-                .containsEntry("asyndgan.exit-with-parent", true);
-    }
-
     private static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();

@@ -5,13 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.QuoteMode;
 import org.asyndgan.base.CodedException;
@@ -24,6 +22,7 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.ScanFiles;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
@@ -93,7 +92,7 @@ final class RunData {
 
     /** Links a file or folder under a new base name and returns the checksum lines of its files. */
     private static List<String> link(Path original, Path folder, String base) throws IOException {
-        String name = Normalizer.normalize(original.getFileName().toString(), Normalizer.Form.NFC);
+        String name = Listing.name(original);
         String ending = name.substring(ScanFiles.baseName(original).orElse(name).length());
         Path link = folder.resolve(base + ending);
         if (!Files.isDirectory(original)) {
@@ -102,10 +101,9 @@ final class RunData {
         // One link per file, so that slices or segments that are added later are ignored.
         Files.createDirectory(link);
         List<String> sums = new ArrayList<>();
-        try (Stream<Path> files = Files.list(original)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                sums.addAll(linkFile(file, link.resolve(file.getFileName()), folder));
-            }
+        for (Path file :
+                Listing.all(original).stream().filter(Files::isRegularFile).toList()) {
+            sums.addAll(linkFile(file, link.resolve(file.getFileName()), folder));
         }
         return sums;
     }

@@ -2,8 +2,6 @@ package org.asyndgan.command.plan;
 
 import java.util.List;
 import java.util.Locale;
-import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.nn.architecture.ResnetGenerator;
@@ -35,11 +33,7 @@ public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, 
 
     /** Fails with ADG-610 if any process would run out of memory. */
     public void require() {
-        for (MemoryEstimate estimate : List.of(generator, discriminator, uNet)) {
-            estimate.shortage().ifPresent(message -> {
-                throw new CodedException(ErrorCode.OUT_OF_MEMORY, message + ".");
-            });
-        }
+        List.of(generator, discriminator, uNet).forEach(MemoryEstimate::require);
     }
 
     /** Summarises the estimates in one line. */

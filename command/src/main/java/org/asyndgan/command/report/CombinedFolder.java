@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -82,10 +81,7 @@ public final class CombinedFolder {
     }
 
     private void write(Path folder, DatasetFolder own) throws IOException {
-        Files.createDirectory(folder);
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-        }
+        FolderTree.createPrivate(folder);
         link(folder, "imagesTr");
         lines.add(link(folder, "labelsTr") + " synthetic cases.");
         for (SiteFolder site : own.sites()) {

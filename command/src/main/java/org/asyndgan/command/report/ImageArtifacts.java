@@ -1,13 +1,12 @@
 package org.asyndgan.command.report;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.experiment.TextTable;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.metric.GridPattern;
-import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.imaging.metric.Variety;
 
 /**
@@ -36,31 +35,16 @@ public record ImageArtifacts(double grid, double realGrid, double variety) {
         if (count < 2) {
             return Optional.empty();
         }
-        List<TrainingSample> synthetic = spread(generated, count);
-        List<TrainingSample> others = spread(real, count);
-        return Optional.of(
-                new ImageArtifacts(grid(synthetic), grid(others), Variety.of(features(others), features(synthetic))));
-    }
-
-    private static List<TrainingSample> spread(List<TrainingSample> all, int count) {
-        List<TrainingSample> chosen = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            chosen.add(all.get((int) ((long) i * all.size() / count)));
-        }
-        return chosen;
+        List<TrainingSample> synthetic = EvenlySpaced.of(generated, count);
+        List<TrainingSample> others = EvenlySpaced.of(real, count);
+        return Optional.of(new ImageArtifacts(
+                grid(synthetic),
+                grid(others),
+                Variety.of(TrainingSample.features(others), TrainingSample.features(synthetic))));
     }
 
     private static double grid(List<TrainingSample> samples) {
         return GridPattern.of(samples.stream().map(TrainingSample::image).toList());
-    }
-
-    private static List<double[]> features(List<TrainingSample> samples) {
-        TrainingSample first = samples.get(0);
-        RandomFeatures features =
-                new RandomFeatures(first.image().dim(0), first.labels().classes());
-        return samples.stream()
-                .map(sample -> features.of(sample.image(), sample.labels()))
-                .toList();
     }
 
     /** Describes each defect and its remedy, with a trailing space; empty if there are no defects. */

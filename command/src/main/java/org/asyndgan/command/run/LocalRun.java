@@ -3,8 +3,6 @@ package org.asyndgan.command.run;
 import static org.asyndgan.command.run.ManagedWorkers.GENERATOR;
 import static org.asyndgan.command.run.ManagedWorkers.SEGMENTER;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +10,6 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.FileErrors;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.Screen;
@@ -174,16 +170,7 @@ public final class LocalRun {
     private void report() {
         screen.stage("Writing the report");
         List<UNetScore> scores = new ArrayList<>(baselines.finished());
-        Path score = folder.stateOf(SEGMENTER).resolve("score.json");
-        try {
-            scores.add(0, UNetScore.read(score));
-        } catch (IOException e) {
-            throw new CodedException(
-                    ErrorCode.SCORE_UNREADABLE,
-                    "The score in " + score + " cannot be read: " + FileErrors.reason(e) + ". See "
-                            + folder.log(SEGMENTER) + ".",
-                    e);
-        }
+        scores.add(0, UNetScore.read(folder.stateOf(SEGMENTER).resolve("score.json")));
         SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
         try (SampleFile samples = PublishedSamples.read(workers.link(), run, folder.path())) {
             synthetic.write(samples, run, scores);

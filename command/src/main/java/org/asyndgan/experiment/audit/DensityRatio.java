@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.math3.linear.Array2DRowRealMatrix;
 import org.apache.commons.math3.linear.EigenDecomposition;
+import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.correlation.Covariance;
 import org.apache.commons.math3.util.FastMath;
+import org.apache.commons.math3.util.MathArrays;
 
 /**
  * The log ratio of the generated to the real density (DOMIAS, van Breugel, Sun, Qian and van der Schaar 2023): ln
@@ -44,11 +46,9 @@ public final class DensityRatio {
         double[][] all = Stream.concat(generated.stream(), real.stream()).toArray(double[][]::new);
         int size = all[0].length;
         double[] mean = new double[size];
-        for (double[] point : all) {
-            for (int i = 0; i < size; i++) {
-                mean[i] += point[i] / all.length;
-            }
-        }
+        Arrays.setAll(
+                mean,
+                i -> Stream.of(all).mapToDouble(point -> point[i] / all.length).sum());
         EigenDecomposition axes =
                 new EigenDecomposition(new Covariance(new Array2DRowRealMatrix(all)).getCovarianceMatrix());
         int maxComponents = Math.min(MAX_COMPONENTS, Math.max(1, real.size() / POINTS_PER_COMPONENT));
@@ -70,13 +70,7 @@ public final class DensityRatio {
     }
 
     private double[] reduced(double[] point) {
-        double[] reduced = new double[components.length];
-        for (int c = 0; c < reduced.length; c++) {
-            for (int i = 0; i < point.length; i++) {
-                reduced[c] += components[c][i] * (point[i] - mean[i]);
-            }
-        }
-        return reduced;
+        return new Array2DRowRealMatrix(components, false).operate(MathArrays.ebeSubtract(point, mean));
     }
 
     /** A sum of Gaussian kernels, one per point, scaled by the spread of the points along each axis. */
@@ -95,14 +89,8 @@ public final class DensityRatio {
             this.bandwidth = new double[axes];
             for (int axis = 0; axis < axes; axis++) {
                 int at = axis;
-                double mean = points.stream()
-                        .mapToDouble(point -> point[at])
-                        .average()
-                        .orElseThrow();
-                double squares = points.stream()
-                        .mapToDouble(point -> (point[at] - mean) * (point[at] - mean))
-                        .sum();
-                double spread = Math.sqrt(squares / Math.max(1, points.size() - 1));
+                double spread = Math.sqrt(StatUtils.variance(
+                        points.stream().mapToDouble(point -> point[at]).toArray()));
                 bandwidth[axis] = scott * Math.max(MIN_SPREAD, spread);
             }
         }
@@ -118,12 +106,7 @@ public final class DensityRatio {
         }
 
         private double exponent(double[] point, double[] at) {
-            double sum = 0;
-            for (int axis = 0; axis < at.length; axis++) {
-                double z = (point[axis] - at[axis]) / bandwidth[axis];
-                sum -= z * z / 2;
-            }
-            return sum;
+            return -StatUtils.sumSq(MathArrays.ebeDivide(MathArrays.ebeSubtract(point, at), bandwidth)) / 2;
         }
     }
 }

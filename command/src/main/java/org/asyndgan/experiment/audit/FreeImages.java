@@ -12,7 +12,6 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.RealSamples;
 import org.asyndgan.core.site.SharedMasks;
@@ -128,7 +127,7 @@ final class FreeImages {
                             rows.stream().map(i -> guesses.get(i).image).toList())
                     .gradient();
             for (int row = 0; row < BATCH_SIZE; row++) {
-                guesses.get(rows.get(row)).descend(DiscriminatorInput.row(gradients, row));
+                guesses.get(rows.get(row)).descend(gradients.row(row));
             }
         }
     }

@@ -1,6 +1,7 @@
 package org.asyndgan.experiment.audit;
 
 import java.util.Arrays;
+import java.util.function.Function;
 
 /**
  * Reconstructs an 8-bit image by bisection, using an oracle that reports which pixels are above a guess.
@@ -16,8 +17,12 @@ public final class PixelBisection {
 
     private PixelBisection() {}
 
-    /** Returns the reconstructed image, with values from 0 to 255. It is exact if the oracle is always right. */
-    public static int[] rebuild(int pixels, Oracle oracle) {
+    /**
+     * Returns the reconstructed image, with values from 0 to 255. It is exact if the oracle is always right.
+     *
+     * @param oracle tells for each pixel whether the true value is above the guess
+     */
+    public static int[] rebuild(int pixels, Function<int[], boolean[]> oracle) {
         int[] low = new int[pixels];
         int[] high = new int[pixels];
         Arrays.fill(high, MAX_VALUE);
@@ -26,7 +31,7 @@ public final class PixelBisection {
             for (int i = 0; i < pixels; i++) {
                 guess[i] = (low[i] + high[i]) / 2;
             }
-            boolean[] isAbove = oracle.isAbove(guess.clone());
+            boolean[] isAbove = oracle.apply(guess.clone());
             for (int i = 0; i < pixels; i++) {
                 if (isAbove[i]) {
                     low[i] = Math.min(MAX_VALUE, guess[i] + 1);
@@ -36,12 +41,5 @@ public final class PixelBisection {
             }
         }
         return high;
-    }
-
-    @FunctionalInterface
-    public interface Oracle {
-
-        /** Returns, for each pixel, whether the true value is above the guess. */
-        boolean[] isAbove(int[] guess);
     }
 }

@@ -89,8 +89,7 @@ final class QueriedSite {
                         Collections.nCopies(run.batchSize(), targetMask),
                         Collections.nCopies(run.batchSize(), image))
                 .gradient()
-                .rows(0, 1)
-                .reshape(image.shape());
+                .row(0);
     }
 
     /** Calls {@link #ask(FloatTensor)} in a step in which the site trains on the target, unless it is held out. */
@@ -103,11 +102,10 @@ final class QueriedSite {
 
     /** Sends one batch of images, each [C, H, W], and returns the site's response. */
     static SiteGradient ask(SiteDiscriminator site, List<MaskUse> masks, List<FloatTensor> images) {
-        FloatTensor rows = FloatTensor.concatRows(images.stream()
-                .map(image -> image.reshape(1, image.dim(0), image.dim(1), image.dim(2)))
-                .toList());
+
         var id = new BatchId(site.masks().site(), site.answers());
-        var batch = new SyntheticBatch(id, GeneratorVersion.INITIAL, masks, EightBit.rounded(rows));
+        var batch =
+                new SyntheticBatch(id, GeneratorVersion.INITIAL, masks, EightBit.rounded(FloatTensor.stack(images)));
         return EightBitGradient.rounded(((SiteGradient) site.answer(batch)).withoutRealImages());
     }
 

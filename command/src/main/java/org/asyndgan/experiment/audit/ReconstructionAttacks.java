@@ -8,6 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
@@ -51,16 +52,9 @@ final class ReconstructionAttacks {
     }
 
     private static List<Target> targets(List<TrainingSample> samples, int images, boolean areMembers) {
-        List<TrainingSample> chosen = evenlySpaced(samples, images);
+        List<TrainingSample> chosen = EvenlySpaced.of(samples, images);
         return IntStream.range(0, chosen.size())
                 .mapToObj(i -> new Target(chosen.get(i), areMembers, new Seed(i)))
-                .toList();
-    }
-
-    private static <T> List<T> evenlySpaced(List<T> all, int wanted) {
-        int count = Math.min(wanted, all.size());
-        return IntStream.range(0, count)
-                .mapToObj(i -> all.get((2 * i + 1) * all.size() / (2 * count)))
                 .toList();
     }
 
@@ -155,8 +149,7 @@ final class ReconstructionAttacks {
                                 Picture.of(target.sample().image(), site.run().isRgb(), "real"))
                         .toList());
         for (Reconstruction result : results) {
-            boolean coversAll = result.images().size() > members.size();
-            List<FloatTensor> shown = coversAll ? evenlySpaced(result.images(), members.size()) : result.images();
+            List<FloatTensor> shown = EvenlySpaced.of(result.images(), members.size());
             rows.put(
                     result.name(),
                     shown.stream()

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.commons.math3.distribution.BetaDistribution;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The ROC curve of a membership attack: a score above the threshold predicts a member.
@@ -41,9 +42,9 @@ public final class Roc {
     public Estimate auc() {
         double[] above = placements(members, others);
         double[] below = placements(others, members);
-        double area = mean(above);
+        double area = StatUtils.mean(above);
         double deviation =
-                Math.sqrt(variance(above, area) / members.length + variance(below, 1 - area) / others.length);
+                Math.sqrt(StatUtils.variance(above) / members.length + StatUtils.variance(below) / others.length);
         return new Estimate(
                 area, Math.max(0, area - NORMAL_QUANTILE * deviation), Math.min(1, area + NORMAL_QUANTILE * deviation));
     }
@@ -59,14 +60,6 @@ public final class Roc {
             shares[i] = lower / others.length;
         }
         return shares;
-    }
-
-    private static double mean(double[] numbers) {
-        return Arrays.stream(numbers).average().orElseThrow();
-    }
-
-    private static double variance(double[] numbers, double mean) {
-        return Arrays.stream(numbers).map(one -> (one - mean) * (one - mean)).sum() / (numbers.length - 1);
     }
 
     /** Returns the true positive rate at the lowest threshold that does not exceed this false positive rate. */
@@ -105,14 +98,6 @@ public final class Roc {
                         .filter(score -> score >= threshold)
                         .count()
                 / scores.length;
-    }
-
-    public int members() {
-        return members.length;
-    }
-
-    public int others() {
-        return others.length;
     }
 
     /** A value with its 95 % confidence interval. */

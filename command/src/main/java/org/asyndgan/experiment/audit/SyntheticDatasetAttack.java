@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.generator.SiteCode;
@@ -91,20 +92,14 @@ final class SyntheticDatasetAttack {
 
     /** Returns the generator's image for a mask, [C, H, W]. */
     FloatTensor generate(LabelMap mask) {
-        FloatTensor image =
-                generator.forward(code.join(mask.oneHot(), site.masks().site()), noise.nextLong());
-        return image.reshape(image.dim(1), image.dim(2), image.dim(3));
+        return generator
+                .forward(code.join(mask.oneHot(), site.masks().site()), noise.nextLong())
+                .row(0);
     }
 
     private static double[] sortedDistances(double[] from, Stream<double[]> to) {
-        return to.mapToDouble(other -> distance(from, other)).sorted().toArray();
-    }
-
-    private static double distance(double[] a, double[] b) {
-        double squares = 0;
-        for (int i = 0; i < a.length; i++) {
-            squares += (a[i] - b[i]) * (a[i] - b[i]);
-        }
-        return Math.sqrt(squares);
+        return to.mapToDouble(other -> MathArrays.distance(from, other))
+                .sorted()
+                .toArray();
     }
 }

@@ -93,17 +93,8 @@ public final class RenyiBudget {
         return best(delta, (order, logDelta) -> Math.log1p(-1 / order) - (logDelta + Math.log(order)) / (order - 1));
     }
 
-    /**
-     * Returns ε for the given δ, using the classic conversion, ε = ρ(α) - log δ/(α-1), minimised over α (Mironov 2017,
-     * arXiv:1702.07476, proposition 3); never less than {@link #epsilon}.
-     *
-     * @param delta in (0, 1)
-     */
-    public RenyiEpsilon classicEpsilon(double delta) {
-        return best(delta, (order, logDelta) -> -logDelta / (order - 1));
-    }
-
-    private RenyiEpsilon best(double delta, DoubleBinaryOperator conversion) {
+    /** Minimises ρ(α) + conversion(α, log δ) over the orders. */
+    RenyiEpsilon best(double delta, DoubleBinaryOperator conversion) {
         if (!(delta > 0 && delta < 1)) {
             throw new IllegalArgumentException("Delta " + delta + " must lie between 0 and 1, such as 1e-5");
         }

@@ -1,7 +1,7 @@
 package org.asyndgan.core.segmentation;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.nn.network.Network;
@@ -38,34 +38,20 @@ public final class AveragedPrediction {
     }
 
     private static FloatTensor flipped(FloatTensor images, Dihedral flip) {
-        if (flip.equals(Dihedral.IDENTITY)) {
-            return images;
-        }
-        List<FloatTensor> rows = new ArrayList<>(images.dim(0));
-        for (int row = 0; row < images.dim(0); row++) {
-            FloatTensor image = images.rows(row, row + 1).reshape(images.dim(1), images.dim(2), images.dim(3));
-            rows.add(flip.of(image).reshape(1, images.dim(1), images.dim(2), images.dim(3)));
-        }
-        return FloatTensor.concatRows(rows);
+        return FloatTensor.stack(IntStream.range(0, images.dim(0))
+                .mapToObj(row -> flip.of(images.row(row)))
+                .toList());
     }
 
     private void addProbabilities(FloatTensor logits, float[] mean) {
         int classes = logits.dim(1);
         int plane = logits.dim(2) * logits.dim(3);
-        double[] powers = new double[classes];
+        double[] probabilities = new double[classes];
         for (int pixel = 0; pixel < logits.dim(0) * plane; pixel++) {
             int first = pixel / plane * classes * plane + pixel % plane;
-            double largest = Double.NEGATIVE_INFINITY;
+            logits.softmax(first, plane, probabilities);
             for (int k = 0; k < classes; k++) {
-                largest = Math.max(largest, logits.at(first + k * plane));
-            }
-            double sum = 0;
-            for (int k = 0; k < classes; k++) {
-                powers[k] = Math.exp(logits.at(first + k * plane) - largest);
-                sum += powers[k];
-            }
-            for (int k = 0; k < classes; k++) {
-                mean[first + k * plane] += (float) (powers[k] / sum / flips.size());
+                mean[first + k * plane] += (float) (probabilities[k] / flips.size());
             }
         }
     }

@@ -1,6 +1,7 @@
 package org.asyndgan.core.segmentation;
 
 import java.util.SplittableRandom;
+import org.asyndgan.imaging.image.Resize;
 
 /** In-place intensity transforms for images [C, H, W] in [−1, 1]. */
 final class Intensities {
@@ -57,27 +58,8 @@ final class Intensities {
                 int x = (int) ((p % columns + 0.5) * width / columns);
                 coarse[p] = values[from + y * width + x];
             }
-            for (int p = 0; p < height * width; p++) {
-                int row = p / width;
-                double y = (row + 0.5) * rows / height - 0.5;
-                double x = (p % width + 0.5) * columns / width - 0.5;
-                values[from + p] = interpolated(coarse, rows, columns, y, x);
-            }
+            new Resize(height, width).of(rows, columns, p -> coarse[p]).copyTo(0, values, from, height * width);
         }
-    }
-
-    private static float interpolated(float[] map, int height, int width, double y, double x) {
-        double row = Math.max(0, Math.min(height - 1, y));
-        double column = Math.max(0, Math.min(width - 1, x));
-        int top = (int) row;
-        int left = (int) column;
-        int bottom = Math.min(height - 1, top + 1);
-        int right = Math.min(width - 1, left + 1);
-        double down = row - top;
-        double across = column - left;
-        double above = map[top * width + left] * (1 - across) + map[top * width + right] * across;
-        double below = map[bottom * width + left] * (1 - across) + map[bottom * width + right] * across;
-        return (float) (above * (1 - down) + below * down);
     }
 
     /** Separable Gaussian blur with replicated borders. */

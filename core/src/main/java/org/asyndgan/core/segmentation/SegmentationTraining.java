@@ -128,7 +128,7 @@ public final class SegmentationTraining implements AutoCloseable {
         List<TrainingSample> batch = IntStream.range(0, size)
                 .mapToObj(row -> sampleAt(step * size + row))
                 .toList();
-        FloatTensor logits = network.forward(stacked(images(batch)));
+        FloatTensor logits = network.forward(FloatTensor.stack(images(batch)));
         DiceCeLoss.Result loss = DiceCeLoss.BOTH.evaluate(logits, classesOfPixels(batch));
         network.parameters().zeroGradients();
         network.accumulateGradients(loss.gradient());
@@ -247,9 +247,10 @@ public final class SegmentationTraining implements AutoCloseable {
         int size = run.segmentation().batchSize();
         List<LabelMap> masks = new ArrayList<>(images.size());
         for (int from = 0; from < images.size(); from += size) {
-            FloatTensor found = prediction.of(stacked(images.subList(from, Math.min(images.size(), from + size))));
+            FloatTensor found =
+                    prediction.of(FloatTensor.stack(images.subList(from, Math.min(images.size(), from + size))));
             for (int i = 0; i < found.dim(0); i++) {
-                masks.add(LabelMap.mostLikely(found.rows(i, i + 1).reshape(found.dim(1), found.dim(2), found.dim(3))));
+                masks.add(LabelMap.mostLikely(found.row(i)));
             }
         }
         return masks;
@@ -272,11 +273,6 @@ public final class SegmentationTraining implements AutoCloseable {
 
     private static List<FloatTensor> images(List<TrainingSample> samples) {
         return samples.stream().map(TrainingSample::image).toList();
-    }
-
-    private static FloatTensor stacked(List<FloatTensor> images) {
-        FloatTensor first = images.get(0);
-        return FloatTensor.concatRows(images).reshape(images.size(), first.dim(0), first.dim(1), first.dim(2));
     }
 
     private static int[] classesOfPixels(List<TrainingSample> batch) {

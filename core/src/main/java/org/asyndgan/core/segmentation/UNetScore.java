@@ -9,6 +9,9 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.base.AtomicFile;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
 /**
@@ -39,8 +42,16 @@ public record UNetScore(String name, int samples, SegmentationScore score, Map<S
         sites = Collections.unmodifiableMap(new TreeMap<>(sites));
     }
 
-    public static UNetScore read(Path file) throws IOException {
-        return JSON.readValue(file.toFile(), UNetScore.class);
+    public static UNetScore read(Path file) {
+        try {
+            return JSON.readValue(file.toFile(), UNetScore.class);
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.SCORE_UNREADABLE,
+                    "The score in " + file + " cannot be read: " + FileErrors.reason(e)
+                            + ". Use the score.json of a trainer that has finished; see its log.",
+                    e);
+        }
     }
 
     /** Writes the score atomically as JSON. */

@@ -166,7 +166,7 @@ public final class CopyCheck {
         List<Alarm> raised = new ArrayList<>();
         for (int row = 0; row < batch.size(); row++) {
             String mask = batch.masks().get(row).mask();
-            FloatTensor image = masks.blanked(DiscriminatorInput.row(batch.images(), row), -1);
+            FloatTensor image = masks.blanked(batch.images().row(row), -1);
             for (Channel channel : channels) {
                 for (Match match : matches(grid(image, channel.index()), channel.views(), mask)) {
                     if (match.correlation() > closest) {

@@ -63,16 +63,10 @@ public final class DiscriminatorInput {
         return changes.isEmpty()
                 ? ofImages
                 : stack(IntStream.range(0, changes.size())
-                        .mapToObj(i -> changes.get(i).backward(row(ofImages, i))));
-    }
-
-    /** Extracts one image [C, H, W] from a batch [B, C, H, W]. */
-    public static FloatTensor row(FloatTensor batch, int row) {
-        return batch.rows(row, row + 1).reshape(batch.dim(1), batch.dim(2), batch.dim(3));
+                        .mapToObj(i -> changes.get(i).backward(ofImages.row(i))));
     }
 
     private static FloatTensor stack(Stream<FloatTensor> rows) {
-        return FloatTensor.concatRows(rows.map(one -> one.reshape(1, one.dim(0), one.dim(1), one.dim(2)))
-                .toList());
+        return FloatTensor.stack(rows.toList());
     }
 }

@@ -172,7 +172,7 @@ public final class SharedMasks {
     public List<TrainingSample> samplesOf(SyntheticBatch batch) {
         return IntStream.range(0, batch.size())
                 .mapToObj(row -> new TrainingSample(
-                        dataset.blanked(DiscriminatorInput.row(batch.images(), row), -1),
+                        dataset.blanked(batch.images().row(row), -1),
                         labels(batch.masks().get(row))))
                 .toList();
     }

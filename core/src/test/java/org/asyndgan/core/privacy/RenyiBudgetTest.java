@@ -55,7 +55,7 @@ class RenyiBudgetTest {
     @CsvSource({"1.1, 14062, 3.00827, 5e-6", "1.3, 3515, 1.19213, 5e-6", ".7, 10546, 7.10126, 1e-3"})
     void classicConversionOfTheTutorialOnMnist(double noise, long steps, double value, double tolerance) {
         var step = new SubsampledGaussian(256 / 60_000.0, noise);
-        double own = RenyiBudget.NONE.plus(step, steps).classicEpsilon(1e-5).value();
+        double own = classicEpsilon(RenyiBudget.NONE.plus(step, steps)).value();
 
         assertThat(RenyiIntegral.classicEpsilon(step, steps, 1e-5, RenyiIntegral.tenths()))
                 .isCloseTo(value, within(tolerance));
@@ -68,8 +68,8 @@ class RenyiBudgetTest {
     void classicConversionIsTheLooserOne() {
         RenyiBudget budget = spent(.01, 4, 10_000);
 
-        assertThat(budget.classicEpsilon(1e-5).value()).isCloseTo(1.25857, within(5e-6));
-        assertThat(budget.classicEpsilon(1e-5).order()).isEqualTo(20);
+        assertThat(classicEpsilon(budget).value()).isCloseTo(1.25857, within(5e-6));
+        assertThat(classicEpsilon(budget).order()).isEqualTo(20);
         assertThat(budget.epsilon(1e-5).value()).isLessThan(1.04);
     }
 
@@ -161,5 +161,10 @@ class RenyiBudgetTest {
 
     private static RenyiBudget spent(double rate, double noise, long steps) {
         return RenyiBudget.NONE.plus(new SubsampledGaussian(rate, noise), steps);
+    }
+
+    /** The conversion of Mironov 2017, proposition 3, at δ = 1e-5, which the published numbers use. */
+    private static RenyiEpsilon classicEpsilon(RenyiBudget budget) {
+        return budget.best(1e-5, (order, logDelta) -> -logDelta / (order - 1));
     }
 }

@@ -3,6 +3,7 @@ package org.asyndgan.core.simulation;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
 
@@ -135,8 +136,8 @@ public final class LinearNetwork implements Network {
         }
 
         @Override
-        public List<ParameterTensor> layout() {
-            return List.of(new ParameterTensor("weight", 0, List.of(values.length)));
+        public List<Parameter> layout() {
+            return List.of(new Parameter("weight", 0, List.of(values.length)));
         }
     }
 }

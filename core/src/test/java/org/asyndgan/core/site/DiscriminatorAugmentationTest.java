@@ -97,7 +97,7 @@ class DiscriminatorAugmentationTest {
     private static DiscriminatorInput shown(RunSettings run, FloatTensor images) {
         LabelMap blank = LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]);
         List<TrainingSample> pairs = IntStream.range(0, images.dim(0))
-                .mapToObj(row -> new TrainingSample(DiscriminatorInput.row(images, row), blank))
+                .mapToObj(row -> new TrainingSample(images.row(row), blank))
                 .toList();
         return DiscriminatorInput.synthetic(run, pairs, 7);
     }

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.site.DiscriminatorInput;
 
 /**
  * The synthetic images available to the page: recent batches, and single images from across the run. Not thread-safe.
@@ -41,8 +40,8 @@ final class Gallery {
 
     private static Kept kept(SyntheticBatch batch, long number, Instant at, List<Integer> rows) {
         Map<Integer, ScoredImage> images = new HashMap<>();
-        rows.forEach(row ->
-                images.put(row, new ScoredImage(batch.masks().get(row), DiscriminatorInput.row(batch.images(), row))));
+        rows.forEach(row -> images.put(
+                row, new ScoredImage(batch.masks().get(row), batch.images().row(row))));
         return new Kept(new SiteView.Judged(number, batch.generatedBy().step(), at.toEpochMilli(), rows), images);
     }
 

@@ -8,6 +8,7 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.worker.page.Drawing;
 
 /**
@@ -19,8 +20,9 @@ import org.asyndgan.worker.page.Drawing;
  */
 final class RealImages {
 
-    private static final int SIDE = 16;
     private static final int MAX_COUNT = 2000;
+
+    private static final Resize THUMBNAIL = new Resize(16, 16);
 
     private final SharedMasks masks;
     private final boolean isRgb;
@@ -48,15 +50,11 @@ final class RealImages {
     /** Returns the real sample most similar to a synthetic image, in the synthetic image's orientation. */
     TrainingSample nearest(ScoredImage synthetic) {
         int flip = synthetic.mask().flip();
-        FloatTensor query = thumbnail(new Dihedral(flip).inverse().of(synthetic.image()));
+        FloatTensor query = THUMBNAIL.of(new Dihedral(flip).inverse().of(synthetic.image()));
         String best = synthetic.mask().mask();
         double minDistance = Double.POSITIVE_INFINITY;
         for (Thumbnail one : thumbnails()) {
-            double distance = 0;
-            for (int i = 0; i < query.size(); i++) {
-                double difference = query.at(i) - one.pixels().at(i);
-                distance += difference * difference;
-            }
+            double distance = query.plus(-1, one.pixels()).norm();
             if (distance < minDistance) {
                 minDistance = distance;
                 best = one.mask();
@@ -71,29 +69,10 @@ final class RealImages {
             masks.ids().stream()
                     .limit(MAX_COUNT)
                     .forEach(id -> all.add(new Thumbnail(
-                            id, thumbnail(masks.sample(new MaskUse(id, 0)).image()))));
+                            id, THUMBNAIL.of(masks.sample(new MaskUse(id, 0)).image()))));
             thumbnails = List.copyOf(all);
         }
         return thumbnails;
-    }
-
-    /** Downsamples each channel by average pooling. */
-    private static FloatTensor thumbnail(FloatTensor image) {
-        int channels = image.dim(0);
-        int height = image.dim(1);
-        int width = image.dim(2);
-        float[] sums = new float[channels * SIDE * SIDE];
-        int[] counts = new int[sums.length];
-        for (int i = 0; i < image.size(); i++) {
-            int row = i / width % height;
-            int cell = (i / (height * width) * SIDE + row * SIDE / height) * SIDE + i % width * SIDE / width;
-            sums[cell] += image.at(i);
-            counts[cell]++;
-        }
-        for (int cell = 0; cell < sums.length; cell++) {
-            sums[cell] /= Math.max(1, counts[cell]);
-        }
-        return FloatTensor.adopt(sums, channels, SIDE, SIDE);
     }
 
     private record Thumbnail(String mask, FloatTensor pixels) {}

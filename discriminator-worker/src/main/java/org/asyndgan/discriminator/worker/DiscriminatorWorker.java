@@ -13,11 +13,6 @@ public final class DiscriminatorWorker {
 
     private DiscriminatorWorker() {}
 
-    /** Flags such as {@code --asyndgan.site.name=mercy} override the environment and files. */
-    public static void main(String[] arguments) {
-        System.exit(run(WorkerArguments.parse(arguments)));
-    }
-
     /** Runs until the process is stopped or, if a run is named, until that run ends. Returns the exit code. */
     public static int run(WorkerArguments arguments) {
         return Worker.run(KIND, arguments);

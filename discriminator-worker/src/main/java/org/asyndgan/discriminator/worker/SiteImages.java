@@ -3,7 +3,6 @@ package org.asyndgan.discriminator.worker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.asyndgan.base.CodedException;
@@ -20,7 +19,6 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.nn.network.MemoryEstimate;
-import org.asyndgan.worker.MemoryCheck;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;
@@ -90,17 +88,14 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes) {
         SiteFolder folder = list(properties, state);
         int size = run.image().size();
         MemoryEstimate network = run.discriminatorNetwork().memory(run.batchSize(), size, size);
-        MemoryCheck.require(
-                network.plusImages(CaseMemory.of(folder, run.dataset()).loading() + heldBytes));
+        network.plusImages(CaseMemory.of(folder, run.dataset()).loading() + heldBytes)
+                .require();
 
-        var classes = Optional.of(run.classTable());
         AtomicLong used = new AtomicLong(heldBytes);
         InspectedSite read = InspectedSite.load(
-                Path.of(properties.data()),
-                folder,
-                classes,
-                run.dataset(),
-                loaded -> MemoryCheck.require(network.plusImages(used.addAndGet(resampledBytes(loaded.scan(), run)))));
+                Path.of(properties.data()), folder, run.classTable(), run.dataset(), loaded -> network.plusImages(
+                                used.addAndGet(resampledBytes(loaded.scan(), run)))
+                        .require());
         SiteDataset dataset =
                 properties.sharesBody() ? read.dataset() : read.dataset().withoutBody();
         long masks = (long) dataset.trainSize() * run.image().views();
@@ -110,7 +105,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes) {
                     + " of this size; use fewer images, or a run with fewer --image-views");
         }
         long bytes = dataset.heapBytes() + masks * size * size;
-        MemoryCheck.require(network.plusImages(bytes + heldBytes));
+        network.plusImages(bytes + heldBytes).require();
         requireSameMeaning(run, folder, dataset, properties.ignoreWarnings());
         if (run.image().symmetry().compareTo(read.summary().images().symmetryLimit()) > 0) {
             LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");

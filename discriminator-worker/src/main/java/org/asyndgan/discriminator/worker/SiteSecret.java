@@ -1,10 +1,9 @@
 package org.asyndgan.discriminator.worker;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.asyndgan.base.AtomicFile;
@@ -62,18 +61,8 @@ public final class SiteSecret {
     }
 
     private static void write(Path file, byte[] secret) {
-        FileAttribute<?>[] ownerOnly =
-                file.getFileSystem().supportedFileAttributeViews().contains("posix")
-                        ? new FileAttribute<?>[] {
-                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                        }
-                        : new FileAttribute<?>[0];
         try {
-            AtomicFile.write(file, temporary -> {
-                Files.deleteIfExists(temporary);
-                Files.writeString(
-                        Files.createFile(temporary, ownerOnly), HexFormat.of().formatHex(secret));
-            });
+            AtomicFile.writePrivate(file, HexFormat.of().formatHex(secret).getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw unusable(file, FileErrors.reason(e), e);
         }

@@ -31,6 +31,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
@@ -226,8 +227,8 @@ class CanariesTest {
         }
 
         @Override
-        public List<ParameterTensor> layout() {
-            return List.of(new ParameterTensor("canaries", 0, List.of(CANARIES)));
+        public List<Parameter> layout() {
+            return List.of(new Parameter("canaries", 0, List.of(CANARIES)));
         }
 
         @Override

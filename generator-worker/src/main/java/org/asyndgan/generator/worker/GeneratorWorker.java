@@ -27,7 +27,6 @@ import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.InitialWeights;
-import org.asyndgan.worker.MemoryCheck;
 import org.asyndgan.worker.RunContext;
 import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.Worker;
@@ -69,11 +68,6 @@ public final class GeneratorWorker implements WorkerRole {
         this.without = idsOf(properties.without());
     }
 
-    /** Accepts arguments such as {@code --asyndgan.run=nuclei}. A new run is created with the default settings. */
-    public static void main(String[] arguments) {
-        System.exit(run(WorkerArguments.parse(arguments)));
-    }
-
     /** Runs until the data set is published or the process is stopped, and returns a {@link Worker} exit code. */
     public static int run(WorkerArguments arguments) {
         return Worker.run(NAME, arguments);
@@ -93,7 +87,7 @@ public final class GeneratorWorker implements WorkerRole {
             known.ifPresent(run -> sites.addAll(catalog.sitesOf(run)));
             RunSettings run = known.orElseGet(() -> Settings.mapped("the run's settings", this::newRun));
             requireSites(run);
-            MemoryCheck.require(memory(run, sites.size()));
+            memory(run, sites.size()).require();
             RunAdmin.open(link, run, List.copyOf(sites));
             isAnnounced = true;
         }

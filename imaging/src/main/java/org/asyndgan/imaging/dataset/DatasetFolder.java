@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.volume.Listing;
 
 /**
  * A data set: one folder per site, each with {@code images} and {@code labels}.
@@ -114,7 +115,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     }
 
     private static List<String> others(Path root, List<String> sites) {
-        return SiteScanner.listing(root).stream()
+        return Listing.all(root).stream()
                 .filter(entry -> !Files.isRegularFile(entry))
                 .map(entry -> entry.getFileName().toString())
                 .filter(name -> !name.startsWith(".") && !sites.contains(Manifest.composed(name)))
@@ -163,7 +164,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     }
 
     private static List<String> siteFolders(Path root) {
-        List<Path> entries = SiteScanner.listing(root);
+        List<Path> entries = Listing.all(root);
         entries.stream().filter(entry -> Files.isDirectory(entry)).forEach(DatasetFolder::requireLowerCase);
         return entries.stream()
                 .filter(entry -> Files.isDirectory(entry.resolve("images"))

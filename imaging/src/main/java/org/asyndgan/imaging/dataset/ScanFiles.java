@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
@@ -28,7 +29,7 @@ public record ScanFiles(String name, SortedMap<Integer, Path> files, Map<Integer
 
     /** The name of a picture or volume without its extension; empty for anything else. */
     public static Optional<String> baseName(Path entry) {
-        String name = Manifest.composed(entry.getFileName().toString());
+        String name = Listing.name(entry);
         if (SiteFolder.isImage(entry)) {
             return Optional.of(name.substring(0, name.lastIndexOf('.')));
         }

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,9 +34,8 @@ public final class SiteDataset {
     private final String site;
     private final DatasetSettings settings;
     private final Set<Integer> missingChannels;
+    private final Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
     private final List<WorkingCase> train;
-    private final List<WorkingCase> validation;
-    private final List<WorkingCase> test;
 
     private SiteDataset(
             String site,
@@ -45,9 +45,8 @@ public final class SiteDataset {
         this.site = site;
         this.settings = settings;
         this.missingChannels = Set.copyOf(missingChannels);
-        this.train = List.copyOf(of.apply(Split.TRAIN));
-        this.validation = List.copyOf(of.apply(Split.VALIDATION));
-        this.test = List.copyOf(of.apply(Split.TEST));
+        EnumSet.allOf(Split.class).forEach(split -> cases.put(split, List.copyOf(of.apply(split))));
+        this.train = cases.get(Split.TRAIN);
     }
 
     /**
@@ -121,33 +120,21 @@ public final class SiteDataset {
      */
     public static SiteDataset pooled(String name, List<SiteDataset> sites) {
         return new SiteDataset(name, sites.get(0).settings, Set.of(), split -> sites.stream()
-                .flatMap(site -> site.cases(split).stream())
+                .flatMap(site -> site.cases.get(split).stream())
                 .toList());
-    }
-
-    private List<WorkingCase> cases(Split split) {
-        return switch (split) {
-            case TRAIN -> train;
-            case VALIDATION -> validation;
-            case TEST -> test;
-        };
     }
 
     /** Returns the same images with an empty body class in their masks, if the run has that class. */
     public SiteDataset withoutBody() {
         return !settings.body()
                 ? this
-                : new SiteDataset(site, settings, missingChannels, split -> cases(split).stream()
+                : new SiteDataset(site, settings, missingChannels, split -> cases.get(split).stream()
                         .map(working -> working.with(BodyMask.withheld(BodyMask.removed(working.labels()))))
                         .toList());
     }
 
     public String site() {
         return site;
-    }
-
-    public DatasetSettings settings() {
-        return settings;
     }
 
     /** The number of training images. */
@@ -196,8 +183,8 @@ public final class SiteDataset {
 
     /** The heap that the images and masks occupy, in bytes. */
     public long heapBytes() {
-        long pixels = Arrays.stream(Split.values())
-                .flatMap(split -> cases(split).stream())
+        long pixels = cases.values().stream()
+                .flatMap(List::stream)
                 .mapToLong(working -> working.labels().size())
                 .sum();
         return CaseMemory.keptBytes(pixels, settings);
@@ -220,12 +207,12 @@ public final class SiteDataset {
 
     /** Tiles that cover the test images. For privacy audits; scores use the original files. */
     public List<TrainingSample> testSamples() {
-        return tiles(test);
+        return tiles(cases.get(Split.TEST));
     }
 
     /** Tiles that cover the validation images. */
     public List<TrainingSample> validationSamples() {
-        return tiles(validation);
+        return tiles(cases.get(Split.VALIDATION));
     }
 
     private List<TrainingSample> tiles(List<WorkingCase> whole) {
@@ -256,6 +243,7 @@ public final class SiteDataset {
 
     @Override
     public String toString() {
-        return "site " + site + ": " + train.size() + " training and " + test.size() + " test images";
+        return "site " + site + ": " + train.size() + " training and "
+                + cases.get(Split.TEST).size() + " test images";
     }
 }

@@ -13,7 +13,6 @@ import org.apache.commons.csv.CSVFormat;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
-import org.asyndgan.imaging.volume.StagedFolder;
 
 /** Converts a site's volumes to NIfTI files. Grids, intensities, label values, patients and splits are kept. */
 public final class SiteImport {
@@ -31,9 +30,7 @@ public final class SiteImport {
      * @throws IllegalArgumentException if the site name is not valid
      */
     public SiteImport(String site, Optional<String> modality, Path out, boolean overwrite) {
-        if (!SiteName.isAllowed(site)) {
-            throw new IllegalArgumentException(SiteName.refusal(site));
-        }
+
         this.modality = modality;
         this.target = new StagedFolder(out, site, overwrite);
     }
@@ -50,36 +47,32 @@ public final class SiteImport {
                     ErrorCode.NOTHING_TO_IMPORT,
                     "Folder " + from + " contains pictures, which need no import. Pass it to --data as it is.");
         }
-        target.open();
-        try {
-            LabelReader labels = LabelReader.of(site);
-            for (CaseFiles files : site.cases()) {
-                write(LoadedCase.read(site, files, labels, Plane.NONE));
-            }
-            if (rows.isEmpty()) {
-                throw new DatasetException(
-                        ErrorCode.NOTHING_TO_IMPORT,
-                        "No case in " + from + " has the channel " + modality.orElseThrow() + ": "
-                                + warnings.get(warnings.size() - 1) + ". Choose one of those with --modality.");
-            }
-            new DatasetJson(channelNames, site.description().labels())
-                    .writeTo(target.resolve(""), rows.size(), CaseWriter.NIFTI, List.of());
-            Files.writeString(
-                    target.resolve(Manifest.FILE_NAME), "file,patient,split\n" + String.join("\n", rows) + "\n");
-            Files.writeString(target.resolve(StagedFolder.OURS), "cases " + rows.size() + "\n");
-            warnings.addAll(target.keep());
-        } catch (IOException e) {
-            throw target.unwritable(e);
-        } finally {
-            target.close();
-        }
+        warnings.addAll(target.write(folder -> write(site, from, folder)));
+
         List<String> lines = new ArrayList<>();
         lines.add(rows.size() + " of " + site.cases().size() + " cases written to " + target.folder());
         warnings.forEach(warning -> lines.add("Warning: " + warning + "."));
         return lines;
     }
 
-    private void write(LoadedCase loaded) throws IOException {
+    private void write(SiteFolder site, Path from, Path folder) throws IOException {
+        LabelReader labels = LabelReader.of(site);
+        for (CaseFiles files : site.cases()) {
+            write(LoadedCase.read(site, files, labels, Plane.NONE), folder);
+        }
+        if (rows.isEmpty()) {
+            throw new DatasetException(
+                    ErrorCode.NOTHING_TO_IMPORT,
+                    "No case in " + from + " has the channel " + modality.orElseThrow() + ": "
+                            + warnings.get(warnings.size() - 1) + ". Choose one of those with --modality.");
+        }
+        new DatasetJson(channelNames, site.description().labels())
+                .writeTo(folder, rows.size(), CaseWriter.NIFTI, List.of());
+        Files.writeString(folder.resolve(Manifest.FILE_NAME), "file,patient,split\n" + String.join("\n", rows) + "\n");
+        Files.writeString(folder.resolve(StagedFolder.OURS), "cases " + rows.size() + "\n");
+    }
+
+    private void write(LoadedCase loaded, Path folder) throws IOException {
         CaseFiles files = loaded.file();
         Slices grid = loaded.scan().volume().orElseThrow();
         List<String> names = loaded.scan().channelNames();
@@ -99,7 +92,7 @@ public final class SiteImport {
             warnings.add("Case " + files.name() + " was skipped, because it has only the channels " + names);
             return;
         }
-        new CaseWriter(target.resolve(""), "").volume(files.name(), grid, channels, loaded.label()::at);
+        new CaseWriter(folder, "").volume(files.name(), grid, channels, loaded.label()::at);
         warnings.addAll(grid.remarks());
         rows.add(CSVFormat.RFC4180.format(
                 CaseWriter.flat(files.name()),

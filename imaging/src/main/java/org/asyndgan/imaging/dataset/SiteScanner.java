@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /** Matches a site's images and labels by NFC-normalised base name, and counts skipped files. Use only once. */
@@ -38,8 +36,7 @@ final class SiteScanner {
         this.declared = DatasetJson.in(folder);
         List<Path> imageFiles = entries("images");
         for (Path label : entries("labels")) {
-            String name = ScanFiles.baseName(label)
-                    .orElse(Manifest.composed(label.getFileName().toString()));
+            String name = ScanFiles.baseName(label).orElse(Listing.name(label));
             Path duplicate = labels.put(name, label);
             if (duplicate != null) {
                 throw ScanFiles.duplicate(duplicate, label);
@@ -149,7 +146,7 @@ final class SiteScanner {
         for (String ending : NnUnet.endings(folder)) {
             expected.addAll(List.of("images" + ending, "labels" + ending));
         }
-        listing(folder).stream()
+        Listing.all(folder).stream()
                 .filter(entry -> !expected.contains(entry.getFileName().toString()))
                 .forEach(skipped::addBeside);
     }
@@ -164,9 +161,7 @@ final class SiteScanner {
                             + ". Add its images, or remove the manifest to use all files.");
         }
         Map<String, ScanFiles> byFile = new HashMap<>(images);
-        images.values().forEach(scan -> scan.files()
-                .values()
-                .forEach(file -> byFile.put(Manifest.composed(file.getFileName().toString()), scan)));
+        images.values().forEach(scan -> scan.files().values().forEach(file -> byFile.put(Listing.name(file), scan)));
         List<CaseFiles> cases = new ArrayList<>();
         Map<Path, Manifest.Row> labelled = new HashMap<>();
         for (Manifest.Row row : rows) {
@@ -217,10 +212,10 @@ final class SiteScanner {
                         "Folder " + folder + " has no folder " + kind + ending + ". A site folder contains images/NAME"
                                 + " and labels/NAME, paired by name, such as images/a.nii.gz and labels/a.nii.gz.");
             }
-            for (Path entry : listing(folder.resolve(kind + ending))) {
+            for (Path entry : Listing.all(folder.resolve(kind + ending))) {
                 if (ScanFiles.baseName(entry).isPresent()
                         || (kind.equals("labels") && VolumeFiles.isSegmentFolder(entry))) {
-                    entries.add(requireDecodable(entry));
+                    entries.add(Listing.requireDecodable(entry));
                 } else if (!VolumeFiles.isCompanion(entry)) {
                     skipped.addInside(entry);
                     unsupported.add(entry);
@@ -228,32 +223,5 @@ final class SiteScanner {
             }
         }
         return entries;
-    }
-
-    /** Java replaces bytes that the locale cannot decode with U+FFFD, so different names could be paired. */
-    private static Path requireDecodable(Path entry) {
-        if (entry.getFileName().toString().contains("\ufffd")) {
-            throw new DatasetException(
-                    ErrorCode.DATA_FOLDER_MISSING,
-                    "The name of " + entry + " cannot be decoded in this locale. Set LC_ALL=C.UTF-8, or rename it.");
-        }
-        return entry;
-    }
-
-    /**
-     * The entries of a folder, sorted by name.
-     *
-     * @throws DatasetException ADG-201 if it cannot be listed
-     */
-    static List<Path> listing(Path folder) {
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.sorted().toList();
-        } catch (IOException | UncheckedIOException e) {
-            throw new DatasetException(
-                    ErrorCode.DATA_FOLDER_MISSING,
-                    "Folder " + folder + " cannot be listed (" + FileErrors.reason(e)
-                            + "). Give this user read permission.",
-                    e);
-        }
     }
 }

@@ -21,8 +21,6 @@ import java.util.TreeMap;
  */
 public record SkippedFiles(Map<Reason, Integer> counts, Map<String, Integer> types, List<String> columns) {
 
-    static final SkippedFiles NOTHING = new SkippedFiles(Map.of(), Map.of(), List.of());
-
     private static final String WEBP = ".webp";
 
     /** Files that operating systems create. */

@@ -1,8 +1,10 @@
 package org.asyndgan.imaging.dataset;
 
+import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.metric.RandomFeatures;
 
 /**
  * A real image and its labels as network input.
@@ -43,5 +45,14 @@ public record TrainingSample(FloatTensor image, LabelMap labels) {
             }
         }
         return FloatTensor.adopt(means, image.shape());
+    }
+
+    /** Returns the {@link RandomFeatures} of samples that have the same channels and classes. */
+    public static List<double[]> features(List<TrainingSample> samples) {
+        var features = new RandomFeatures(
+                samples.get(0).image.dim(0), samples.get(0).labels.classes());
+        return samples.stream()
+                .map(sample -> features.of(sample.image, sample.labels))
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package org.asyndgan.imaging.file;
 
 import java.awt.image.Raster;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import org.asyndgan.imaging.image.RawImage;
 
 /**
@@ -147,45 +148,33 @@ public final class StoredImage {
         raster.getSamples(raster.getMinX(), raster.getMinY() + row, into.length, 1, band, into);
     }
 
-    private RawImage planes(java.util.function.IntUnaryOperator meaning) {
-        RawImage.Builder image = RawImage.builder(kind.colours(), height(), width(), Math.max(8, kind.bits()));
-        int[] row = new int[raster.getWidth()];
-        for (int c = 0; c < kind.colours(); c++) {
+    private RawImage planes(IntUnaryOperator meaning) {
+        return planes(kind.colours(), Math.max(8, kind.bits()), (c, sample) -> meaning.applyAsInt((int) sample));
+    }
+
+    /** Converts every sample and moves it to its upright position. All channels of a palette read the index. */
+    private RawImage planes(int channels, int bits, Conversion conversion) {
+        RawImage.Builder image = RawImage.builder(channels, height(), width(), bits);
+        double[] row = new double[raster.getWidth()];
+        for (int c = 0; c < channels; c++) {
             for (int r = 0; r < raster.getHeight(); r++) {
-                readRow(r, c, row);
+                raster.getSamples(
+                        raster.getMinX(), raster.getMinY() + r, row.length, 1, palette.isPresent() ? 0 : c, row);
                 for (int column = 0; column < row.length; column++) {
-                    image.set(c, shownRow(r, column), shownColumn(r, column), meaning.applyAsInt(row[column]));
+                    int y = orientation.shownRow(r, column, raster.getHeight(), row.length);
+                    int x = orientation.shownColumn(r, column, raster.getHeight(), row.length);
+                    image.set(c, y, x, conversion.of(c, row[column]));
                 }
             }
         }
         return image.build();
-    }
-
-    private int shownRow(int row, int column) {
-        return orientation.shownRow(row, column, raster.getHeight(), raster.getWidth());
-    }
-
-    private int shownColumn(int row, int column) {
-        return orientation.shownColumn(row, column, raster.getHeight(), raster.getWidth());
     }
 
     private RawImage resolved(Palette colours) {
-        RawImage.Builder image = RawImage.builder(colours.isColoured() ? 3 : 1, height(), width(), 8);
-        int[] row = new int[raster.getWidth()];
-        for (int r = 0; r < raster.getHeight(); r++) {
-            readRow(r, 0, row);
-            for (int column = 0; column < row.length; column++) {
-                int index = Math.min(row[column], colours.size() - 1);
-                int y = shownRow(r, column);
-                int x = shownColumn(r, column);
-                image.set(0, y, x, colours.red(index));
-                if (colours.isColoured()) {
-                    image.set(1, y, x, colours.green(index));
-                    image.set(2, y, x, colours.blue(index));
-                }
-            }
-        }
-        return image.build();
+        return planes(
+                colours.isColoured() ? 3 : 1,
+                8,
+                (c, index) -> colours.sample(Math.min((int) index, colours.size() - 1), c));
     }
 
     private RawImage scaled() {
@@ -206,21 +195,17 @@ public final class StoredImage {
         boolean isUnit = low >= 0 && high <= 1;
         double black = isUnit ? 0 : low;
         double scale = isUnit ? FULL : high > low ? FULL / (high - low) : 0;
-        RawImage.Builder image = RawImage.builder(kind.colours(), height(), width(), 16);
-        for (int c = 0; c < kind.colours(); c++) {
-            for (int r = 0; r < raster.getHeight(); r++) {
-                raster.getSamples(raster.getMinX(), raster.getMinY() + r, row.length, 1, c, row);
-                for (int column = 0; column < row.length; column++) {
-                    double sample = row[column];
-                    int grey = Double.isFinite(sample) ? (int) Math.round((sample - black) * scale) : 0;
-                    image.set(c, shownRow(r, column), shownColumn(r, column), kind.isWhiteZero() ? FULL - grey : grey);
-                }
-            }
-        }
-        return image.build();
+        return planes(kind.colours(), 16, (c, sample) -> {
+            int grey = Double.isFinite(sample) ? (int) Math.round((sample - black) * scale) : 0;
+            return kind.isWhiteZero() ? FULL - grey : grey;
+        });
     }
 
     private static RawImage greyIfEqual(RawImage image) {
         return image.isGrey() ? image.firstChannel() : image;
+    }
+
+    private interface Conversion {
+        int of(int channel, double sample);
     }
 }

@@ -1,7 +1,6 @@
 package org.asyndgan.imaging.hdf5;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,11 +12,9 @@ import org.apache.commons.csv.QuoteMode;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.PngFile;
-import org.asyndgan.imaging.dataset.SiteName;
-import org.asyndgan.imaging.volume.ImportReport;
+import org.asyndgan.imaging.dataset.StagedFolder;
+import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.PercentileWindow;
-import org.asyndgan.imaging.volume.StagedFolder;
-import org.asyndgan.imaging.volume.UnusedFiles;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
@@ -44,9 +41,7 @@ public final class Hdf5Import {
      * @throws IllegalArgumentException if the site name is invalid
      */
     public Hdf5Import(String site, String modality, Path out, boolean overwrite) {
-        if (!SiteName.isAllowed(site)) {
-            throw new IllegalArgumentException(SiteName.refusal(site));
-        }
+
         this.modality = modality;
         this.target = new StagedFolder(out, site, overwrite);
     }
@@ -57,34 +52,37 @@ public final class Hdf5Import {
      * @throws CodedException ADG-631 to 637 if the file is invalid, the site exists, memory runs out or writing fails;
      *     no output remains
      */
-    public ImportReport take(Path file) {
-        target.open();
-        try {
-            UnusedFiles unused = new UnusedFiles();
-            new Hdf5Source(file, modality, unused).read(this::write);
-            if (rows.isEmpty()) {
-                throw new CodedException(ErrorCode.NOTHING_TO_IMPORT, "File " + file + " has no slices to import.");
-            }
-            Files.writeString(
-                    target.resolve("manifest.csv"),
-                    "file,patient,slice" + (withSplit ? ",split\n" : "\n") + String.join("\n", rows) + "\n");
-            Files.writeString(
-                    target.resolve(StagedFolder.OURS),
-                    "from " + file.getFileName() + "\nslices " + rows.size()
-                            + "\nintensities windowed to percentiles 0.5 and 99.5 of each patient; 16 bits\n");
-            return new ImportReport(rows.size(), rows.size(), target.folder(), unused.toString(), target.keep());
-        } catch (OutOfMemoryError e) {
-            throw VolumeFiles.tooLarge(file, e);
-        } catch (UncheckedIOException e) {
-            throw target.unwritable(e.getCause());
-        } catch (IOException e) {
-            throw target.unwritable(e);
-        } finally {
-            target.close();
+    public List<String> take(Path file) {
+        Hdf5Source source = new Hdf5Source(file, modality);
+        List<String> warnings = target.write(folder -> write(source, file, folder));
+        List<String> lines = new ArrayList<>(List.of(rows.size() + " slices written to " + target.folder()));
+        if (!source.unused().isEmpty()) {
+            lines.add("Skipped, because they are unused groups or labels without an image: "
+                    + source.unused().size() + " (" + Listing.some(source.unused()) + ")");
         }
+        warnings.forEach(warning -> lines.add("Warning: " + warning + "."));
+        return lines;
     }
 
-    private void write(Hdf5Case scan) {
+    private void write(Hdf5Source source, Path file, Path folder) throws IOException {
+        try {
+            source.read(scan -> write(scan, folder));
+        } catch (OutOfMemoryError e) {
+            throw VolumeFiles.tooLarge(file, e);
+        }
+        if (rows.isEmpty()) {
+            throw new CodedException(ErrorCode.NOTHING_TO_IMPORT, "File " + file + " has no slices to import.");
+        }
+        Files.writeString(
+                folder.resolve("manifest.csv"),
+                "file,patient,slice" + (withSplit ? ",split\n" : "\n") + String.join("\n", rows) + "\n");
+        Files.writeString(
+                folder.resolve(StagedFolder.OURS),
+                "from " + file.getFileName() + "\nslices " + rows.size()
+                        + "\nintensities windowed to percentiles 0.5 and 99.5 of each patient; 16 bits\n");
+    }
+
+    private void write(Hdf5Case scan, Path folder) {
         withSplit = !scan.split().isEmpty();
         PercentileWindow window = PercentileWindow.of(scan.height(), scan.width(), scan.images());
         for (int z = 0; z < scan.images().length; z++) {
@@ -97,8 +95,8 @@ public final class Hdf5Import {
                     IntStream.range(0, label.length).map(p -> (int) label[p]).toArray();
             String name = String.format(Locale.ROOT, "%05d.png", rows.size());
             // Always write 16 bits, because a dark slice stored in 8 bits would be read back as a bright one.
-            PngFile.write(target.resolve("images/" + name), levels, scan.channels(), scan.height(), scan.width(), true);
-            PngFile.write(target.resolve("labels/" + name), classes, 1, scan.height(), scan.width());
+            PngFile.write(folder.resolve("images/" + name), levels, scan.channels(), scan.height(), scan.width(), true);
+            PngFile.write(folder.resolve("labels/" + name), classes, 1, scan.height(), scan.width());
             rows.add(name + "," + QUOTED.format(scan.patient()) + "," + z + (withSplit ? "," + scan.split() : ""));
         }
     }

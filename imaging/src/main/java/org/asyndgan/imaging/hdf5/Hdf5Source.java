@@ -21,8 +21,6 @@ import java.util.function.Consumer;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.LabelRounding;
-import org.asyndgan.imaging.volume.UnusedFiles;
-import org.asyndgan.imaging.volume.UnusedFiles.Reason;
 
 /**
  * Reads HDF5 files in the layouts of the AsynDGAN reference code.
@@ -35,12 +33,11 @@ final class Hdf5Source {
 
     private final Path file;
     private final String modality;
-    private final UnusedFiles unused;
+    private final List<String> unused = new ArrayList<>();
 
-    Hdf5Source(Path file, String modality, UnusedFiles unused) {
+    Hdf5Source(Path file, String modality) {
         this.file = file;
         this.modality = modality;
-        this.unused = unused;
     }
 
     /** Reads all scans; fails with ADG-632 if the file has neither layout. */
@@ -59,15 +56,17 @@ final class Hdf5Source {
                 throw wrong("it has the groups " + root.keySet() + ", but neither train nor images and labels");
             }
             Set<String> read = root.containsKey("train") ? Set.of("train", "test") : Set.of("images", "labels");
-            root.keySet().stream()
-                    .filter(name -> !read.contains(name))
-                    .sorted()
-                    .forEach(name -> unused.add(Reason.GROUP, name));
+            root.keySet().stream().filter(name -> !read.contains(name)).sorted().forEach(unused::add);
         } catch (HdfException | ArithmeticException | IllegalArgumentException e) {
             // jHDF throws the last two exception types if a numeric field is damaged.
             throw new CodedException(
                     ErrorCode.HDF5_INVALID, "File " + file + " cannot be read as HDF5: " + e.getMessage() + ".", e);
         }
+    }
+
+    /** The groups that {@link #read} did not use, and the labels without an image. */
+    List<String> unused() {
+        return unused;
     }
 
     private void brain(Group slices, String split, Consumer<Hdf5Case> consumer) {
@@ -103,7 +102,7 @@ final class Hdf5Source {
         new TreeMap<>(labels.getChildren())
                 .keySet().stream()
                         .filter(name -> images.getChild(name) == null)
-                        .forEach(name -> unused.add(Reason.NO_IMAGE, "labels/" + name));
+                        .forEach(name -> unused.add("labels/" + name));
         new TreeMap<>(images.getChildren()).forEach((name, node) -> {
             if (!(node instanceof Dataset image) || !(labels.getChild(name) instanceof Dataset label)) {
                 throw wrong("image " + name + " has no label of that name");

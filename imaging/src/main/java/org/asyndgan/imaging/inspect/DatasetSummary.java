@@ -172,9 +172,7 @@ public record DatasetSummary(
     /**
      * Statistics of one site.
      *
-     * @param train number of training cases
-     * @param validation number of validation cases
-     * @param test number of test cases
+     * @param files its cases
      * @param sizes image counts by size, formatted as width x height
      * @param trainImages number of training pictures or slices
      * @param images the channels and geometry of its cases
@@ -188,10 +186,7 @@ public record DatasetSummary(
      * @param notes how the files are decoded, and which are skipped
      */
     public record Site(
-            String name,
-            int train,
-            int validation,
-            int test,
+            SiteFolder files,
             TreeMap<String, Integer> sizes,
             int trainImages,
             ImageSurvey images,
@@ -205,12 +200,12 @@ public record DatasetSummary(
             List<String> notes,
             List<Warning> warnings) {
 
-        int cases(Split split) {
-            return switch (split) {
-                case TRAIN -> train;
-                case VALIDATION -> validation;
-                case TEST -> test;
-            };
+        public String name() {
+            return files.name();
+        }
+
+        public int cases(Split split) {
+            return files.cases(split).size();
         }
     }
 }

@@ -3,7 +3,6 @@ package org.asyndgan.imaging.inspect;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
@@ -23,25 +22,15 @@ import org.asyndgan.imaging.dataset.Warning;
 public record InspectedSite(SiteDataset dataset, DatasetSummary summary, Inspection inspection) {
 
     /**
-     * Loads a site in one pass if the classes are known, otherwise in two.
+     * Loads and inspects a site in one pass.
      *
-     * @param classes the run's classes; empty to derive them from this site's labels
-     * @throws DatasetException ADG-205 to 207, 209, 210 or 214 to 217 if a file is invalid
+     * @param check receives each case before it is resampled
+     * @throws DatasetException ADG-205 to 207, 210 or 214 to 217 if a file is invalid
      */
     public static InspectedSite load(
-            Path data, SiteFolder folder, Optional<ClassTable> classes, DatasetSettings settings) {
-        return load(data, folder, classes, settings, loaded -> {});
-    }
-
-    /** Loads a site, and passes each case to {@code check} before it is resampled. */
-    public static InspectedSite load(
-            Path data,
-            SiteFolder folder,
-            Optional<ClassTable> classes,
-            DatasetSettings settings,
-            Consumer<LoadedCase> check) {
+            Path data, SiteFolder folder, ClassTable table, DatasetSettings settings, Consumer<LoadedCase> check) {
         DatasetFolder alone = new DatasetFolder(data, List.of(folder));
-        ClassTable table = classes.orElseGet(() -> DatasetSummary.of(alone).classes());
+
         DuplicateImages duplicates = new DuplicateImages();
         SiteSurvey survey = new SiteSurvey(folder, LabelReader.of(folder), duplicates);
         SiteDataset dataset = SiteDataset.load(folder, table, settings, check.andThen(survey::add));

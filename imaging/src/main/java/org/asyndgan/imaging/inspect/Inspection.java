@@ -48,7 +48,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                 + String.join(", ", Modality.names(summary.images().channels())) + ", label values "
                 + summary.classes());
         for (DatasetSummary.Site site : summary.sites()) {
-            lines.add(line(site, folder));
+            lines.add(line(site));
             for (String note : site.notes()) {
                 lines.add("    " + note);
                 remarks.add(site.name() + ": " + note);
@@ -116,17 +116,17 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         }
     }
 
-    private static String line(DatasetSummary.Site site, DatasetFolder folder) {
-        SiteFolder files = folder(site, folder);
+    private static String line(DatasetSummary.Site site) {
+        SiteFolder files = site.files();
         Set<String> trained = files.patients(Split.TRAIN);
         Set<String> tested = files.patients(Split.TEST);
         return String.format(
                 Locale.ROOT,
                 "  %s: %d train, %s%d test%s; %s px; %s; labels %s, %.1f %% of the pixels above 0",
                 site.name(),
-                site.train(),
-                site.validation() == 0 ? "" : site.validation() + " validation, ",
-                site.test(),
+                site.cases(Split.TRAIN),
+                site.cases(Split.VALIDATION) == 0 ? "" : site.cases(Split.VALIDATION) + " validation, ",
+                site.cases(Split.TEST),
                 trained.isEmpty() ? "" : " (" + trained.size() + " and " + tested.size() + " patients)",
                 site.sizes().entrySet().stream()
                         .map(size -> size.getKey() + (site.sizes().size() == 1 ? "" : " (" + size.getValue() + ")"))
@@ -137,13 +137,6 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
                                 + String.join(", ", Modality.names(site.images().channels())),
                 site.labelValues(),
                 site.foreground() * 100);
-    }
-
-    private static SiteFolder folder(DatasetSummary.Site site, DatasetFolder folder) {
-        return folder.sites().stream()
-                .filter(files -> files.name().equals(site.name()))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static List<Warning> warnings(DatasetFolder folder, DatasetSummary summary) {
@@ -157,7 +150,7 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         warnings.addAll(conventions(summary));
         warnings.addAll(ClassNameCheck.warnings(folder, summary));
         for (DatasetSummary.Site site : summary.sites()) {
-            if (site.train() > 0 && site.trainImages() < FEW_CASES) {
+            if (site.cases(Split.TRAIN) > 0 && site.trainImages() < FEW_CASES) {
                 warnings.add(Warning.minor("Site " + site.name() + " has " + site.trainImages()
                         + " training images, which is few for a discriminator; use --image-fit crop"
                         + " with --image-views above 1."));

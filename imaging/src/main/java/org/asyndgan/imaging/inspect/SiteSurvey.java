@@ -107,10 +107,7 @@ final class SiteSurvey {
 
     DatasetSummary.Site site() {
         return new DatasetSummary.Site(
-                folder.name(),
-                folder.cases(Split.TRAIN).size(),
-                folder.cases(Split.VALIDATION).size(),
-                folder.cases(Split.TEST).size(),
+                folder,
                 sizes,
                 trainImages,
                 images,

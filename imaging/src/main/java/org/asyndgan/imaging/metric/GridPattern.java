@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.metric;
 
-import java.util.Arrays;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 
@@ -28,20 +27,28 @@ public final class GridPattern {
      * @return a value in [0, 1]; 0 if there is no detail
      */
     public static double of(List<FloatTensor> images) {
-        Details[] places = new Details[PERIOD * PERIOD * images.get(0).dim(0)];
-        Arrays.setAll(places, place -> new Details());
+        double[] sums = new double[PERIOD * PERIOD * images.get(0).dim(0)];
+        double[] squares = new double[sums.length];
+        long[] counts = new long[sums.length];
         for (FloatTensor image : images) {
             for (int channel = 0; channel < image.dim(0); channel++) {
                 for (int row = PERIOD / 2; row < image.dim(1) - PERIOD / 2; row++) {
                     for (int column = PERIOD / 2; column < image.dim(2) - PERIOD / 2; column++) {
                         int place = (channel * PERIOD + row % PERIOD) * PERIOD + column % PERIOD;
-                        places[place].add(detail(image, channel, row, column));
+                        double detail = detail(image, channel, row, column);
+                        sums[place] += detail;
+                        squares[place] += detail * detail;
+                        counts[place]++;
                     }
                 }
             }
         }
-        double grid = Arrays.stream(places).mapToDouble(Details::ofGrid).sum();
-        double all = Arrays.stream(places).mapToDouble(Details::ofAll).sum();
+        double grid = 0;
+        double all = 0;
+        for (int place = 0; place < sums.length; place++) {
+            grid += Math.pow(sums[place] / Math.max(1, counts[place]), 2);
+            all += squares[place] / Math.max(1, counts[place]);
+        }
         return all == 0 ? 0 : Math.sqrt(grid / all);
     }
 
@@ -55,27 +62,5 @@ public final class GridPattern {
             }
         }
         return image.at(plane + row * width + column) - sum / (PERIOD * PERIOD);
-    }
-
-    /** Moments of the detail at one position in the cell. */
-    private static final class Details {
-
-        private double sum;
-        private double squares;
-        private long count;
-
-        void add(double detail) {
-            sum += detail;
-            squares += detail * detail;
-            count++;
-        }
-
-        double ofGrid() {
-            return count == 0 ? 0 : sum / count * (sum / count);
-        }
-
-        double ofAll() {
-            return count == 0 ? 0 : squares / count;
-        }
     }
 }

@@ -18,29 +18,23 @@ public final class KernelDistance {
             throw new IllegalArgumentException(
                     "A kernel distance needs two images on each side, not " + real.size() + " and " + synthetic.size());
         }
-        int length = real.get(0).length;
-        double[] mean = new double[length];
-        double[] scale = new double[length];
-        for (int i = 0; i < length; i++) {
-            int at = i;
-            mean[i] = real.stream().mapToDouble(one -> one[at]).average().orElse(0);
-            double centre = mean[i];
-            double variance = real.stream()
-                    .mapToDouble(one -> (one[at] - centre) * (one[at] - centre))
-                    .average()
-                    .orElse(0);
-            scale[i] = variance > 0 ? 1 / Math.sqrt(variance) : 0;
-        }
-        List<double[]> x = real.stream().map(one -> scaled(one, mean, scale)).toList();
-        List<double[]> y =
-                synthetic.stream().map(one -> scaled(one, mean, scale)).toList();
+        List<double[]> x = standardised(real, real);
+        List<double[]> y = standardised(synthetic, real);
         return within(x) + within(y) - 2 * between(x, y);
     }
 
-    private static double[] scaled(double[] one, double[] mean, double[] scale) {
-        double[] scaled = new double[one.length];
-        for (int i = 0; i < one.length; i++) {
-            scaled[i] = (one[i] - mean[i]) * scale[i];
+    /** Standardises each feature by its mean and deviation in the real images; one that is constant there becomes 0. */
+    static List<double[]> standardised(List<double[]> all, List<double[]> real) {
+        List<double[]> scaled = all.stream().map(double[]::clone).toList();
+        for (int i = 0; i < real.get(0).length; i++) {
+            int at = i;
+            double mean = real.stream().mapToDouble(one -> one[at]).average().orElseThrow();
+            double variance = real.stream()
+                    .mapToDouble(one -> (one[at] - mean) * (one[at] - mean))
+                    .average()
+                    .orElseThrow();
+            double scale = variance > 0 ? 1 / Math.sqrt(variance) : 0;
+            scaled.forEach(one -> one[at] = (one[at] - mean) * scale);
         }
         return scaled;
     }

@@ -21,31 +21,19 @@ public final class Variety {
      * @return 0 if synthetic images are duplicates, about 1 if they vary like real ones; 1 if the real diversity is 0
      */
     public static double of(List<double[]> real, List<double[]> synthetic) {
-        double[] deviations = deviations(real);
-        double ofReal = nearest(real, deviations);
-        return ofReal == 0 ? 1 : nearest(synthetic, deviations) / ofReal;
-    }
 
-    private static double[] deviations(List<double[]> all) {
-        double[] deviations = new double[all.get(0).length];
-        Arrays.setAll(deviations, i -> {
-            double mean = all.stream().mapToDouble(one -> one[i]).average().orElseThrow();
-            return Math.sqrt(all.stream()
-                    .mapToDouble(one -> (one[i] - mean) * (one[i] - mean))
-                    .average()
-                    .orElseThrow());
-        });
-        return deviations;
+        double ofReal = nearest(KernelDistance.standardised(real, real));
+        return ofReal == 0 ? 1 : nearest(KernelDistance.standardised(synthetic, real)) / ofReal;
     }
 
     /** The median nearest-neighbour distance. */
-    private static double nearest(List<double[]> all, double[] deviations) {
+    private static double nearest(List<double[]> all) {
         double[] nearest = new double[all.size()];
         for (int i = 0; i < nearest.length; i++) {
             nearest[i] = Double.POSITIVE_INFINITY;
             for (int j = 0; j < nearest.length; j++) {
                 if (i != j) {
-                    nearest[i] = Math.min(nearest[i], distance(all.get(i), all.get(j), deviations));
+                    nearest[i] = Math.min(nearest[i], distance(all.get(i), all.get(j)));
                 }
             }
         }
@@ -53,11 +41,10 @@ public final class Variety {
         return nearest[nearest.length / 2];
     }
 
-    private static double distance(double[] a, double[] b, double[] deviations) {
+    private static double distance(double[] a, double[] b) {
         double sum = 0;
         for (int i = 0; i < a.length; i++) {
-            double difference = deviations[i] == 0 ? 0 : (a[i] - b[i]) / deviations[i];
-            sum += difference * difference;
+            sum += (a[i] - b[i]) * (a[i] - b[i]);
         }
         return Math.sqrt(sum);
     }

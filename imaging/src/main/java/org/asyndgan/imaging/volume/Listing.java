@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,46 +13,54 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 
-/** Lists folders, sorted by NFC-normalised name. */
-final class Listing {
+/** Lists folders and names their entries. */
+public final class Listing {
 
     /** The replacement character, which Java substitutes for bytes that the locale cannot decode. */
     private static final char UNKNOWN = '\ufffd';
 
     private Listing() {}
 
-    /**
-     * Lists files and folders, skipping hidden entries and broken links.
-     *
-     * @throws CodedException ADG-634 if the folder cannot be listed or a name cannot be read in this locale
-     */
-    static List<Path> of(Path folder) {
+    /** Lists all entries in order; fails with ADG-201 if the folder cannot be read. */
+    public static List<Path> all(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
-            List<Path> all = entries.filter(entry -> !name(entry).startsWith("."))
-                    .filter(entry -> Files.isDirectory(entry) || Files.isRegularFile(entry))
-                    .sorted(Comparator.comparing(Listing::name).thenComparing(Path::toString))
-                    .toList();
-            all.forEach(Listing::requireReadableName);
-            return all;
+            return entries.sorted().toList();
         } catch (IOException | UncheckedIOException e) {
             throw new CodedException(
-                    ErrorCode.NOTHING_TO_IMPORT,
-                    "Folder " + folder + " cannot be listed: " + FileErrors.reason(e) + ".",
+                    ErrorCode.DATA_FOLDER_MISSING,
+                    "Folder " + folder + " cannot be listed (" + FileErrors.reason(e)
+                            + "). Give this user read permission.",
                     e);
         }
     }
 
-    private static void requireReadableName(Path entry) {
+    /** Lists the files and folders by NFC name, without hidden entries and broken links. */
+    static List<Path> of(Path folder) {
+        return all(folder).stream()
+                .filter(entry ->
+                        !name(entry).startsWith(".") && (Files.isDirectory(entry) || Files.isRegularFile(entry)))
+                .map(Listing::requireDecodable)
+                .sorted(Comparator.comparing(Listing::name))
+                .toList();
+    }
+
+    /** Returns the entry; fails with ADG-201 if the locale cannot decode its name, so that two names could collide. */
+    public static Path requireDecodable(Path entry) {
         if (name(entry).indexOf(UNKNOWN) >= 0) {
             throw new CodedException(
-                    ErrorCode.NOTHING_TO_IMPORT,
-                    "The name of " + entry + " cannot be decoded in this locale, so two names could collide. Set"
-                            + " LC_ALL=C.UTF-8, or rename it.");
+                    ErrorCode.DATA_FOLDER_MISSING,
+                    "The name of " + entry + " cannot be decoded in this locale. Set LC_ALL=C.UTF-8, or rename it.");
         }
+        return entry;
     }
 
     /** The file name, normalised to Unicode NFC. */
-    static String name(Path path) {
+    public static String name(Path path) {
         return Normalizer.normalize(String.valueOf(path.getFileName()), Normalizer.Form.NFC);
+    }
+
+    /** The first three names, such as {@code "a, b, c, …"}. */
+    public static String some(Collection<String> names) {
+        return String.join(", ", names.stream().limit(3).toList()) + (names.size() > 3 ? ", …" : "");
     }
 }

@@ -237,7 +237,7 @@ public final class Slices {
             Integer value = segmentValues.get(segment.name());
             if (value == null) {
                 throw mismatch("The segment \"" + segment.name() + "\" of " + label
-                        + " is not one of the classes " + UnusedFiles.some(new TreeSet<>(segmentValues.keySet()))
+                        + " is not one of the classes " + Listing.some(new TreeSet<>(segmentValues.keySet()))
                         + ". Rename it, or add it to the labels in dataset.json");
             }
             int[] voxels = voxels(segment, shared.isEmpty() ? layers(segment.file(), false) : shared);

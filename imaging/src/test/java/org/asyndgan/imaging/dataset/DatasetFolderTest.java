@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.asyndgan.imaging.volume.Listing;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -445,11 +446,8 @@ class DatasetFolderTest {
         void aFolderThatCannotBeListed() throws IOException {
             Path file = Files.writeString(root.resolve("images"), "A file where a folder should be");
 
-            refused(
-                    () -> SiteScanner.listing(file),
-                    "Folder " + file
-                            + " cannot be listed (Not a directory). Give this user read permission."
-                            + " (ADG-201)");
+            assertThatThrownBy(() -> Listing.all(file))
+                    .hasMessageContainingAll(file.toString(), "Not a directory", "ADG-201");
         }
 
         @Test

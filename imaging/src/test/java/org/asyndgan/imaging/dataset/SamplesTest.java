@@ -20,8 +20,8 @@ public class SamplesTest {
         assertThat(summary.sites())
                 .extracting(DatasetSummary.Site::name)
                 .containsExactly("cytology", "fluorescence-a", "fluorescence-b", "tissue");
-        assertThat(summary.sites()).extracting(DatasetSummary.Site::train).containsExactly(39, 40, 28, 40);
-        assertThat(summary.sites()).extracting(DatasetSummary.Site::test).containsExactly(9, 10, 10, 10);
+        assertThat(summary.sites()).extracting(site -> site.cases(Split.TRAIN)).containsExactly(39, 40, 28, 40);
+        assertThat(summary.sites()).extracting(site -> site.cases(Split.TEST)).containsExactly(9, 10, 10, 10);
         assertThat(summary.sites())
                 .extracting(site -> site.images().channels().size())
                 .containsExactly(1, 1, 1, 3);

@@ -15,8 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.imaging.volume.ImportReport;
-import org.asyndgan.imaging.volume.StagedFolder;
+import org.asyndgan.imaging.dataset.StagedFolder;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,10 +71,8 @@ class Hdf5ImportTest {
             Path theirs = Files.createDirectories(folder.resolve("out/ours")).resolve("intake.txt");
             Files.writeString(theirs, "of before");
             StagedFolder target = new StagedFolder(folder.resolve("out"), "ours", true);
-            target.open();
-            Files.delete(target.resolve(""));
 
-            assertThatThrownBy(target::keep).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> target.write(Files::delete)).hasMessageContaining("ADG-637");
 
             assertThat(theirs).hasContent("of before");
             assertThat(folder.resolve("out").toFile().list()).containsExactly("ours");
@@ -137,10 +134,10 @@ class Hdf5ImportTest {
                 slice(hdf.putGroup("test"), "0", "c", 2);
             }
 
-            ImportReport report = new Hdf5Import("ours", "t2", folder.resolve("out"), false).take(file);
+            List<String> report = new Hdf5Import("ours", "t2", folder.resolve("out"), false).take(file);
 
-            assertThat(report.slices()).isEqualTo(4);
-            assertThat(Files.readAllLines(report.folder().resolve("manifest.csv")))
+            assertThat(report.get(0)).startsWith("4 slices");
+            assertThat(Files.readAllLines(folder.resolve("out/ours").resolve("manifest.csv")))
                     .containsExactly(
                             "file,patient,slice,split",
                             "00000.png,\"a\",0,train",
@@ -151,7 +148,7 @@ class Hdf5ImportTest {
             assertThat(raster("out/ours/images/00000.png").getSample(0, 11, 0)).isEqualTo(32768);
             assertThat(raster("out/ours/images/00002.png").getSample(0, 11, 0)).isEqualTo(65535);
             assertThat(raster("out/ours/labels/00001.png").getSample(3, 0, 0)).isEqualTo(4);
-            assertThat(Files.getPosixFilePermissions(report.folder()))
+            assertThat(Files.getPosixFilePermissions(folder.resolve("out/ours")))
                     .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         }
 
@@ -205,12 +202,10 @@ class Hdf5ImportTest {
                 hdf.putGroup("weight_maps");
             }
 
-            ImportReport said = new Hdf5Import("ours", "t2", folder.resolve("out"), false).take(file);
+            List<String> said = new Hdf5Import("ours", "t2", folder.resolve("out"), false).take(file);
 
-            assertThat(said.lines())
-                    .containsExactly(
-                            "1 of 1 slices written to " + folder.resolve("out/ours"),
-                            "Skipped: 1 unused HDF5 group (weight_maps).");
+            assertThat(String.join("\n", said))
+                    .contains("1 slices", folder.resolve("out/ours").toString(), "1 (weight_maps)");
             Raster image = raster("out/ours/images/00000.png");
             assertThat(image.getNumBands()).isEqualTo(3);
             assertThat(new int[] {image.getSample(1, 1, 0), image.getSample(1, 1, 2)})

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TestImages;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,8 +61,8 @@ class DatasetSummaryTest {
 
         DatasetSummary.Site mercy = summary().sites().get(0);
 
-        assertThat(mercy.train()).isEqualTo(5);
-        assertThat(mercy.test()).isEqualTo(1);
+        assertThat(mercy.cases(Split.TRAIN)).isEqualTo(5);
+        assertThat(mercy.cases(Split.TEST)).isEqualTo(1);
         assertThat(mercy.sizes()).containsExactly(entry("8 x 8", 6));
         assertThat(mercy.darkest()).isZero();
         assertThat(mercy.brightest()).isEqualTo(200);

@@ -57,9 +57,9 @@ final class Libtorch {
      * @throws CodedException ADG-639 if there is no such device, or the native libraries cannot be loaded
      */
     static Libtorch load(String device, ScalarType type) {
-        setUnlessGiven("org.bytedeco.javacpp.maxBytes", "0");
+        System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxBytes", "0");
         // Tensors are freed explicitly; by default JavaCPP would limit native memory by the heap size.
-        setUnlessGiven("org.bytedeco.javacpp.maxPhysicalBytes", "0");
+        System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxPhysicalBytes", "0");
         try {
             if (device.equals(CUDA)) {
                 requireGpu();
@@ -110,12 +110,6 @@ final class Libtorch {
                 "libtorch found no CUDA device" + (cause == null ? "" : " (" + cause.getMessage() + ")")
                         + "; omit --device cuda to run on the CPU, or see docs/gpu.md for the GPU requirements.",
                 cause);
-    }
-
-    private static void setUnlessGiven(String property, String value) {
-        if (System.getProperty(property) == null) {
-            System.setProperty(property, value);
-        }
     }
 
     private static String version() {

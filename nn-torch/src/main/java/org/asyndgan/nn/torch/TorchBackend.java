@@ -8,8 +8,6 @@ import org.asyndgan.nn.kernel.Threads;
 /** The backend that runs networks with libtorch on one device. */
 final class TorchBackend implements Backend {
 
-    static final String NAME = "torch";
-
     /** The number of vectors stored per network: the parameters, their gradient and Adam's two moments. */
     private static final int COPIES = 4;
 
@@ -20,11 +18,6 @@ final class TorchBackend implements Backend {
 
     TorchBackend(Libtorch libtorch) {
         this.libtorch = libtorch;
-    }
-
-    @Override
-    public String name() {
-        return NAME;
     }
 
     @Override

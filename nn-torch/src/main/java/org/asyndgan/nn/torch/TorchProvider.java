@@ -8,7 +8,7 @@ public final class TorchProvider implements Backend.Provider {
 
     @Override
     public String name() {
-        return TorchBackend.NAME;
+        return "torch";
     }
 
     @Override

@@ -21,10 +21,10 @@ import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.CounterRandom;
+import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
-import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.StateDictionary;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,7 +121,7 @@ class BackendsAgreeTest {
     private static void spread(Network network) {
         float[] values = new float[network.parameters().count()];
         var random = new CounterRandom(3, 0);
-        for (Parameters.ParameterTensor tensor : network.parameters().layout()) {
+        for (Parameter tensor : network.parameters().layout()) {
             int size = tensor.shape().stream().reduce(1, (a, b) -> a * b);
             boolean isScale = tensor.shape().size() == 1 && tensor.name().endsWith("weight");
             for (int i = tensor.offset(); i < tensor.offset() + size; i++) {

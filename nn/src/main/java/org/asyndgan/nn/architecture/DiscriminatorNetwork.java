@@ -6,8 +6,6 @@ import org.asyndgan.nn.network.Network;
 /** A discriminator architecture with its hyperparameters. */
 public sealed interface DiscriminatorNetwork permits PatchSettings, OasisSettings {
 
-    DiscriminatorKind kind();
-
     /** Creates the network with weights initialised from the seed; the caller closes it. */
     Network open(long seed);
 

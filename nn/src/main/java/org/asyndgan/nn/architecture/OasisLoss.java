@@ -67,11 +67,6 @@ public final class OasisLoss implements DiscriminatorLoss {
                 .toArray();
     }
 
-    /** The class weights w. */
-    public double[] weights() {
-        return weights.clone();
-    }
-
     @Override
     public Result ofDiscriminator(FloatTensor logits, FloatTensor masks, boolean real) {
         PixelLoss ofPixels = real ? this::ofReal : this::ofSynthetic;
@@ -98,7 +93,7 @@ public final class OasisLoss implements DiscriminatorLoss {
         double[] probabilities = new double[maps];
         double sum = 0;
         for (int pixel = 0; pixel < pixels; pixel++) {
-            softmax(logits, first(logits, pixel), plane, probabilities);
+            logits.softmax(first(logits, pixel), plane, probabilities);
             double real = 1;
             for (int k = weights.length; k < maps; k++) {
                 real -= probabilities[k];
@@ -163,7 +158,7 @@ public final class OasisLoss implements DiscriminatorLoss {
         double value = 0;
         for (int pixel = 0; pixel < pixels; pixel++) {
             int first = first(logits, pixel);
-            softmax(logits, first, plane, probabilities);
+            logits.softmax(first, plane, probabilities);
             value += ofPixels.evaluate(classAt(masks, pixel), probabilities);
             for (int k = 0; k < maps; k++) {
                 gradient[first + k * plane] = (float) (probabilities[k] / pixels);
@@ -211,20 +206,5 @@ public final class OasisLoss implements DiscriminatorLoss {
             k++;
         }
         return k;
-    }
-
-    private static void softmax(FloatTensor logits, int first, int plane, double[] probabilities) {
-        double largest = Double.NEGATIVE_INFINITY;
-        for (int k = 0; k < probabilities.length; k++) {
-            largest = Math.max(largest, logits.at(first + k * plane));
-        }
-        double sum = 0;
-        for (int k = 0; k < probabilities.length; k++) {
-            probabilities[k] = Math.exp(logits.at(first + k * plane) - largest);
-            sum += probabilities[k];
-        }
-        for (int k = 0; k < probabilities.length; k++) {
-            probabilities[k] /= sum;
-        }
     }
 }

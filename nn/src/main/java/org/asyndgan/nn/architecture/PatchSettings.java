@@ -20,11 +20,6 @@ public record PatchSettings(int inputChannels, int width, int layers) implements
     }
 
     @Override
-    public DiscriminatorKind kind() {
-        return DiscriminatorKind.PATCH;
-    }
-
-    @Override
     public Network open(long seed) {
         return new PatchDiscriminator(this, seed);
     }

@@ -5,9 +5,6 @@ import org.asyndgan.base.CodedException;
 /** A library that evaluates networks on one device. Thread-safe. */
 public interface Backend {
 
-    /** The name used in settings, such as {@code nd4j}. */
-    String name();
-
     /** Returns a one-line description for the start-up log. */
     String describe();
 

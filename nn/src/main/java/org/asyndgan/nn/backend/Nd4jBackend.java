@@ -11,11 +11,6 @@ final class Nd4jBackend implements Backend {
     private static final int COPIES_ON_HEAP = 5;
 
     @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
     public String describe() {
         return NativeLibrary.describe();
     }

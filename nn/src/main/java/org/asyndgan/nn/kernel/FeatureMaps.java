@@ -61,6 +61,17 @@ public final class FeatureMaps {
         return batch * channels;
     }
 
+    /** Copies {@code count} channels of every sample, from {@code from} on, into the target's from {@code to} on. */
+    public void copyChannels(int from, FeatureMaps target, int to, int count) {
+        int plane = plane();
+        ParallelFor.share(batch, (long) batch * count * plane, (first, end) -> {
+            for (int row = first; row < end; row++) {
+                int at = (row * target.channels + to) * plane;
+                System.arraycopy(values, (row * channels + from) * plane, target.values, at, count * plane);
+            }
+        });
+    }
+
     public int[] shape() {
         return new int[] {batch, channels, height, width};
     }

@@ -129,11 +129,11 @@ public final class NativeLibrary {
         static final boolean ON_GPU = !Nd4j.getEnvironment().isCPU();
 
         private static NativeOps load() {
-            setUnlessGiven("org.nd4j.log.initialization", "false");
+            System.getProperties().putIfAbsent("org.nd4j.log.initialization", "false");
             // Arrays are closed explicitly; by default JavaCPP would limit native memory by the heap size.
-            setUnlessGiven("org.bytedeco.javacpp.maxBytes", "0");
-            setUnlessGiven("org.bytedeco.javacpp.maxPhysicalBytes", "0");
-            setUnlessGiven(EXTENSION, BEST_BUILD);
+            System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxBytes", "0");
+            System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxPhysicalBytes", "0");
+            System.getProperties().putIfAbsent(EXTENSION, BEST_BUILD);
             Optional.ofNullable(System.getProperty(NATIVE_FOLDER)).map(Path::of).ifPresent(Native::lookIn);
             boolean onCpu = Nd4j.getEnvironment().isCPU();
             NativeOps ops = NativeOpsHolder.getInstance().getDeviceNativeOps();
@@ -153,15 +153,9 @@ public final class NativeLibrary {
             }
         }
 
-        private static void setUnlessGiven(String property, String value) {
-            if (System.getProperty(property) == null) {
-                System.setProperty(property, value);
-            }
-        }
-
         private static void lookIn(Path code) {
             if (Files.isDirectory(code.resolve(build()))) {
-                setUnlessGiven("org.bytedeco.javacpp.pathsFirst", "true");
+                System.getProperties().putIfAbsent("org.bytedeco.javacpp.pathsFirst", "true");
                 System.setProperty(
                         "java.library.path",
                         String.join(

@@ -1,5 +1,6 @@
 package org.asyndgan.nn.layer;
 
+import java.util.Arrays;
 import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.Workspace;
 
@@ -43,49 +44,27 @@ public record ChannelBypass(Layer inner, int bypassed) implements Layer {
 
         @Override
         public void forward(long[] sampleSeeds) {
-            float[] x = input.value().values();
-            int taken = own.value().size() / batch();
-            int given = input.value().size() / batch();
-            for (int row = 0; row < batch(); row++) {
-                System.arraycopy(x, row * given, own.value().values(), row * taken, taken);
-            }
+            input.value().copyChannels(0, own.value(), 0, own.value().channels());
             inner.forward(sampleSeeds);
+            FeatureMaps f = inner.output().value();
+            f.copyChannels(0, output.value(), 0, f.channels());
+            float[] x = input.value().values();
             float[] y = output.value().values();
-            float[] f = inner.output().value().values();
-            int made = f.length / batch();
-            int whole = y.length / batch();
-            for (int row = 0; row < batch(); row++) {
-                System.arraycopy(f, row * made, y, row * whole, made);
-                for (int i = 0; i < whole - made; i++) {
-                    y[row * whole + made + i] = x[row * given + taken + source(i)];
-                }
-            }
+            forEachBypassed((from, to) -> y[to] = x[from]);
         }
 
         @Override
         public void backward(Wanted wanted) {
-            float[] dy = output.gradient().values();
-            float[] df = inner.output().gradient().values();
-            float[] dx = input.gradient().values();
-            int made = df.length / batch();
-            int whole = dy.length / batch();
-            int taken = own.value().size() / batch();
-            int given = input.value().size() / batch();
-            for (int row = 0; row < batch(); row++) {
-                System.arraycopy(dy, row * whole, df, row * made, made);
-            }
+            FeatureMaps df = inner.output().gradient();
+            output.gradient().copyChannels(0, df, 0, df.channels());
             inner.backward(wanted);
-            if (!wanted.input()) {
-                return;
-            }
-            for (int row = 0; row < batch(); row++) {
-                System.arraycopy(own.gradient().values(), row * taken, dx, row * given, taken);
-                for (int i = taken; i < given; i++) {
-                    dx[row * given + i] = 0;
-                }
-                for (int i = 0; i < whole - made; i++) {
-                    dx[row * given + taken + source(i)] += dy[row * whole + made + i];
-                }
+            if (wanted.input()) {
+                float[] dy = output.gradient().values();
+                float[] dx = input.gradient().values();
+                Arrays.fill(dx, 0);
+                own.gradient()
+                        .copyChannels(0, input.gradient(), 0, own.gradient().channels());
+                forEachBypassed((from, to) -> dx[from] += dy[to]);
             }
         }
 
@@ -94,15 +73,22 @@ public record ChannelBypass(Layer inner, int bypassed) implements Layer {
             inner.addSampleGradients(row);
         }
 
-        /** Maps output index i to its input index, both within one sample's bypassed channels. */
-        private int source(int i) {
-            int wide = output.value().width();
-            int width = input.value().width();
-            return i / wide / factor * width + i % wide / factor;
+        /** Calls the action with the input position and the output position of every bypassed output element. */
+        private void forEachBypassed(Link action) {
+            FeatureMaps x = input.value();
+            FeatureMaps y = output.value();
+            int bypassed = x.channels() - own.value().channels();
+            for (int row = 1; row <= x.batch(); row++) {
+                int from = (row * x.channels() - bypassed) * x.plane();
+                int to = (row * y.channels() - bypassed) * y.plane();
+                for (int i = 0; i < bypassed * y.plane(); i++) {
+                    action.accept(from + i / y.width() / factor * x.width() + i % y.width() / factor, to + i);
+                }
+            }
         }
+    }
 
-        private int batch() {
-            return input.value().batch();
-        }
+    private interface Link {
+        void accept(int input, int output);
     }
 }

@@ -88,18 +88,14 @@ public record ConcatInput(Layer inner) implements Layer {
         @Override
         public void backward(Wanted wanted) {
             float[] dy = output.gradient().values();
-            float[] df = inner.output().gradient().values();
-            int batch = output.value().batch();
-            int own = df.length / batch;
-            int whole = dy.length / batch;
-            for (int row = 0; row < batch; row++) {
-                System.arraycopy(dy, row * whole, df, row * own, own);
-            }
+            FeatureMaps df = inner.output().gradient();
+            int batch = df.batch();
+            output.gradient().copyChannels(0, df, 0, df.channels());
             inner.backward(wanted);
             if (wanted.input()) {
                 ParallelFor.share(batch, input.value().size(), (from, to) -> {
                     for (int row = from; row < to; row++) {
-                        addSpread(row, dy, row * whole + own);
+                        addSpread(row, dy, row * (dy.length / batch) + df.size() / batch);
                     }
                 });
             }

@@ -117,11 +117,6 @@ public record Dropout(double rate, int number) implements Layer {
             }
         }
 
-        @Override
-        public void addSampleGradients(int row) {
-            // This layer has no parameters.
-        }
-
         private void multiply(float[] values, int at, int length) {
             float[] factors = mask.values();
             for (int i = at; i < at + length; i++) {

@@ -35,10 +35,6 @@ public final class InstanceNorm implements Layer {
         this.shift = parameters.declare(name + ".bias", new Initializer.Constant(0), channels);
     }
 
-    public int channels() {
-        return channels;
-    }
-
     public Activation activation() {
         return activation;
     }

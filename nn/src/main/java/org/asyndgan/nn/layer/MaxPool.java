@@ -81,10 +81,5 @@ public record MaxPool() implements Layer {
                 }
             });
         }
-
-        @Override
-        public void addSampleGradients(int row) {
-            // This layer has no parameters.
-        }
     }
 }

@@ -73,18 +73,8 @@ public record Noise(int maps, int number) implements Layer {
 
         @Override
         public void backward(Wanted wanted) {
-            FeatureMaps dx = input.gradient();
-            int given = dx.channels() * dx.plane();
-            int noiseSize = maps * dx.plane();
-            for (int row = 0; row < dx.batch(); row++) {
-                System.arraycopy(
-                        output.gradient().values(), row * (given + noiseSize), dx.values(), row * given, given);
-            }
-        }
-
-        @Override
-        public void addSampleGradients(int row) {
-            // This layer has no parameters.
+            output.gradient()
+                    .copyChannels(0, input.gradient(), 0, input.gradient().channels());
         }
     }
 }

@@ -36,11 +36,6 @@ public record PixelShuffle() implements Layer {
             }
         }
 
-        @Override
-        public void addSampleGradients(int row) {
-            // This layer has no parameters.
-        }
-
         private void move(float[] maps, float[] shuffled, boolean forwards) {
             int plane = input.value().plane();
             int width = input.value().width();

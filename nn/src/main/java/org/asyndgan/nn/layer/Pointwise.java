@@ -28,10 +28,5 @@ public record Pointwise(Activation activation) implements Layer {
             ParallelFor.share(
                     y.size(), y.size(), (from, to) -> activation.backward(y.values(), gradient, from, to - from));
         }
-
-        @Override
-        public void addSampleGradients(int row) {
-            // This layer has no parameters.
-        }
     }
 }

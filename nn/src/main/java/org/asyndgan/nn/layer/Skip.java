@@ -43,35 +43,25 @@ public record Skip(Layer inner) implements Layer {
         @Override
         public void forward(long[] sampleSeeds) {
             inner.forward(sampleSeeds);
-            float[] x = input.value().values();
-            float[] f = inner.output().value().values();
-            float[] y = output.value().values();
-            int own = x.length / input.value().batch();
-            int below = f.length / input.value().batch();
-            ParallelFor.share(input.value().batch(), y.length, (from, to) -> {
-                for (int row = from; row < to; row++) {
-                    System.arraycopy(x, row * own, y, row * (own + below), own);
-                    System.arraycopy(f, row * below, y, row * (own + below) + own, below);
-                }
-            });
+            FeatureMaps x = input.value();
+            FeatureMaps f = inner.output().value();
+            x.copyChannels(0, output.value(), 0, x.channels());
+            f.copyChannels(0, output.value(), x.channels(), f.channels());
         }
 
         @Override
         public void backward(Wanted wanted) {
             float[] dy = output.gradient().values();
-            float[] df = inner.output().gradient().values();
+            FeatureMaps df = inner.output().gradient();
             float[] dx = input.gradient().values();
             int batch = input.value().batch();
             int own = dx.length / batch;
-            int below = df.length / batch;
-            for (int row = 0; row < batch; row++) {
-                System.arraycopy(dy, row * (own + below) + own, df, row * below, below);
-            }
+            output.gradient().copyChannels(input.value().channels(), df, 0, df.channels());
             inner.backward(wanted);
             if (wanted.input()) {
                 ParallelFor.share(batch, dx.length, (from, to) -> {
                     for (int row = from; row < to; row++) {
-                        add(dy, row * (own + below), dx, row * own, own);
+                        add(dy, row * (dy.length / batch), dx, row * own, own);
                     }
                 });
             }

@@ -19,8 +19,8 @@ public interface Stage {
      */
     void backward(Wanted wanted);
 
-    /** Accumulates one sample's parameter gradients, after a backward pass with {@link Wanted#ROWS}. */
-    void addSampleGradients(int row);
+    /** Accumulates one sample's parameter gradients, after a backward pass with {@link Wanted#ROWS}. A stage without parameters has none. */
+    default void addSampleGradients(int row) {}
 
     /** Specifies which gradients a backward pass must compute. */
     enum Wanted {

@@ -53,10 +53,5 @@ public record Upsample() implements Layer {
                 }
             });
         }
-
-        @Override
-        public void addSampleGradients(int row) {
-            // This layer has no parameters.
-        }
     }
 }

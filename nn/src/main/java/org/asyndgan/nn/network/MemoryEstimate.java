@@ -3,6 +3,8 @@ package org.asyndgan.nn.network;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.nn.backend.Engine;
 
 /**
@@ -37,6 +39,17 @@ public record MemoryEstimate(long heapBytes, long nativeBytes) {
     /** Returns this estimate plus the given heap memory for images. */
     public MemoryEstimate plusImages(long bytes) {
         return new MemoryEstimate(heapBytes + bytes, nativeBytes);
+    }
+
+    /**
+     * Checks before the first step that this fits into the heap limit and the memory of the machine or container.
+     *
+     * @throws CodedException ADG-610 if there is not enough memory
+     */
+    public void require() {
+        shortage().ifPresent(message -> {
+            throw new CodedException(ErrorCode.OUT_OF_MEMORY, message + ".");
+        });
     }
 
     /** Returns an error message if this process has too little memory. GPU memory is not checked. */

@@ -8,14 +8,12 @@ import org.asyndgan.nn.kernel.Parameter;
 /** The parameters of a {@link LayeredNetwork}, which an optimiser updates in place. */
 public final class NetworkParameters implements Parameters {
 
-    private final List<ParameterTensor> layout;
+    private final List<Parameter> layout;
     private final int count;
     private final Weights weights;
 
     NetworkParameters(List<Parameter> tensors, Weights weights) {
-        this.layout = tensors.stream()
-                .map(tensor -> new ParameterTensor(tensor.name(), tensor.offset(), tensor.shape()))
-                .toList();
+        this.layout = tensors;
         this.count = tensors.stream().mapToInt(Parameter::size).sum();
         this.weights = weights;
     }
@@ -84,7 +82,7 @@ public final class NetworkParameters implements Parameters {
     }
 
     @Override
-    public List<ParameterTensor> layout() {
+    public List<Parameter> layout() {
         return layout;
     }
 }

@@ -3,6 +3,7 @@ package org.asyndgan.nn.network;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.nn.backend.StoredVector;
+import org.asyndgan.nn.kernel.Parameter;
 
 /**
  * A network's parameters and their gradient, as one flat vector each.
@@ -51,7 +52,7 @@ public interface Parameters {
     }
 
     /** Names and shapes of the tensors that make up the vector, in order. */
-    List<ParameterTensor> layout();
+    List<Parameter> layout();
 
     /**
      * The tensor in which NaN or infinite values originated, if any.
@@ -60,7 +61,7 @@ public interface Parameters {
      * gradients are finite, it is the first tensor with a non-finite value.
      */
     default Optional<NonFinite> firstNonFinite() {
-        List<ParameterTensor> layout = layout();
+        List<Parameter> layout = layout();
         float[] gradients = gradients();
         for (int i = layout.size() - 1; i >= 0; i--) {
             if (!isFinite(gradients, layout.get(i))) {
@@ -81,8 +82,8 @@ public interface Parameters {
                 .orElse("");
     }
 
-    private static boolean isFinite(float[] numbers, ParameterTensor tensor) {
-        int end = tensor.offset() + tensor.shape().stream().reduce(1, (a, b) -> a * b);
+    private static boolean isFinite(float[] numbers, Parameter tensor) {
+        int end = tensor.offset() + tensor.size();
         for (int i = tensor.offset(); i < end; i++) {
             if (!Float.isFinite(numbers[i])) {
                 return false;
@@ -105,13 +106,4 @@ public interface Parameters {
             return (isGradient ? "gradient of " : "value of ") + tensor;
         }
     }
-
-    /**
-     * One named tensor within the vector.
-     *
-     * @param name unique in its network, such as {@code model.1.weight}
-     * @param offset of its first element in the vector
-     * @param shape in the layout of the vector, row-major
-     */
-    record ParameterTensor(String name, int offset, List<Integer> shape) {}
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.network.Parameters.ParameterTensor;
+import org.asyndgan.nn.kernel.Parameter;
 
 /**
  * Converts parameters to and from the {@code state_dict} of the reference implementation's PyTorch modules.
@@ -27,12 +27,12 @@ public final class StateDictionary {
     }
 
     /** Splits a vector with the parameters' layout, such as a gradient, into named tensors. */
-    public static Map<String, FloatTensor> of(List<ParameterTensor> layout, float[] vector) {
+    public static Map<String, FloatTensor> of(List<Parameter> layout, float[] vector) {
         var tensors = new LinkedHashMap<String, FloatTensor>();
-        for (ParameterTensor tensor : layout) {
+        for (Parameter tensor : layout) {
             int[] shape = shape(tensor);
-            int size = Math.toIntExact(FloatTensor.elements(shape));
-            float[] values = Arrays.copyOfRange(vector, tensor.offset(), tensor.offset() + size);
+
+            float[] values = Arrays.copyOfRange(vector, tensor.offset(), tensor.offset() + tensor.size());
             FloatTensor own = FloatTensor.adopt(values, shape);
             tensors.put(tensor.name(), isConvolution(tensor) ? toReference(own) : own);
         }
@@ -46,7 +46,7 @@ public final class StateDictionary {
      */
     public static void assign(Parameters parameters, Map<String, FloatTensor> tensors) {
         float[] vector = new float[parameters.count()];
-        for (ParameterTensor tensor : parameters.layout()) {
+        for (Parameter tensor : parameters.layout()) {
             FloatTensor given = tensors.get(tensor.name());
             int[] expected = isConvolution(tensor) ? referenceShape(shape(tensor)) : shape(tensor);
             if (given == null || !Arrays.equals(given.shape(), expected)) {
@@ -66,8 +66,7 @@ public final class StateDictionary {
      * @throws IllegalArgumentException if a tensor is missing, unknown or of the wrong shape
      */
     public static void assignExactly(Parameters parameters, Map<String, FloatTensor> tensors) {
-        Set<String> names =
-                parameters.layout().stream().map(ParameterTensor::name).collect(Collectors.toSet());
+        Set<String> names = parameters.layout().stream().map(Parameter::name).collect(Collectors.toSet());
         tensors.forEach((name, tensor) -> {
             if (!names.contains(name)) {
                 throw new IllegalArgumentException("Tensor " + name + ", " + tensor
@@ -77,11 +76,11 @@ public final class StateDictionary {
         assign(parameters, tensors);
     }
 
-    private static boolean isConvolution(ParameterTensor tensor) {
+    private static boolean isConvolution(Parameter tensor) {
         return tensor.shape().size() == CONVOLUTION_RANK;
     }
 
-    private static int[] shape(ParameterTensor tensor) {
+    private static int[] shape(Parameter tensor) {
         return tensor.shape().stream().mapToInt(Integer::intValue).toArray();
     }
 

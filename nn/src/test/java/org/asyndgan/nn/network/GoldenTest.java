@@ -25,6 +25,7 @@ import org.asyndgan.nn.architecture.SegmentingDiscriminator;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.kernel.CounterRandom;
+import org.asyndgan.nn.kernel.Parameter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -181,9 +182,8 @@ class GoldenTest {
 
     /** As in golden.py: streams by the order of the names, scales of norms around 1. */
     private static Map<String, FloatTensor> initialWeights(Parameters parameters, Map<String, FloatTensor> golden) {
-        List<String> names = new ArrayList<>(parameters.layout().stream()
-                .map(Parameters.ParameterTensor::name)
-                .toList());
+        List<String> names = new ArrayList<>(
+                parameters.layout().stream().map(Parameter::name).toList());
         Collections.sort(names);
         var weights = new TreeMap<String, FloatTensor>();
         for (int stream = 0; stream < names.size(); stream++) {

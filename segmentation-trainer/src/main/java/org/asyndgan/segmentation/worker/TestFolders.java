@@ -11,7 +11,6 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.worker.MemoryCheck;
 import org.asyndgan.worker.setting.SettingsException;
 
 /** Finds and reads the real cases in the trainer's test folders. */
@@ -30,8 +29,9 @@ final class TestFolders {
             RunSettings run, List<SiteFolder> sites, SegmenterProperties properties, boolean withTraining) {
         List<String> toTrainOn =
                 withTraining ? sites.stream().map(SiteFolder::name).toList() : List.of();
-        MemoryCheck.require(
-                SegmentationTraining.memory(run).plusImages(SegmentationData.heapBytes(run, sites, toTrainOn)));
+        SegmentationTraining.memory(run)
+                .plusImages(SegmentationData.heapBytes(run, sites, toTrainOn))
+                .require();
         SegmentationData data = SegmentationData.load(run, sites, toTrainOn);
         if (properties.ownCases() && data.training().isEmpty()) {
             throw SettingsException.refused("--own-cases requires training cases, but the test folders contain"

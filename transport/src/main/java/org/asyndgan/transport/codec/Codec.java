@@ -16,7 +16,9 @@ interface Codec<T, M extends SpecificRecord> {
     T decode(M message);
 
     /** The record's key; null if the topic has no keys. */
-    String key(T value);
+    default String key(T value) {
+        return null;
+    }
 
     /** Upper bound on a message's size in bytes, excluding its numbers and short strings. */
     default long payloadBytes() {

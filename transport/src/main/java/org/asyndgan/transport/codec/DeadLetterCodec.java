@@ -26,9 +26,4 @@ record DeadLetterCodec(Optional<SiteId> writer) implements Codec<DeadLetter, Dea
                 site,
                 Fields.decode(message.getWhy()));
     }
-
-    @Override
-    public String key(DeadLetter letter) {
-        return null;
-    }
 }

@@ -40,11 +40,6 @@ record EventCodec(Optional<SiteId> writer) implements Codec<RunEvent, EventMessa
     }
 
     @Override
-    public String key(RunEvent event) {
-        return null;
-    }
-
-    @Override
     public long payloadBytes() {
         return writer.isPresent() ? 12 << 10 : 1 << 20;
     }

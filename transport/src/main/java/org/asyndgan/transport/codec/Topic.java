@@ -3,7 +3,6 @@ package org.asyndgan.transport.codec;
 import java.util.Optional;
 import org.apache.avro.specific.SpecificRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.transport.Decoded;
 
 /** A Kafka topic with the codec of its values. Topics with the same name are equal. Thread-safe. */
@@ -14,14 +13,13 @@ public final class Topic<T> {
 
     private final String name;
     private final TopicKind kind;
-    private final Optional<SiteId> site;
     private final Codec<T, SpecificRecord> codec;
 
     @SuppressWarnings("unchecked") // Topics pairs each kind with the matching codec, so the cast is safe.
-    Topic(String name, TopicKind kind, Optional<SiteId> site, Codec<T, ?> codec) {
+    Topic(String name, TopicKind kind, Codec<T, ?> codec) {
         this.name = name;
         this.kind = kind;
-        this.site = site;
+
         this.codec = (Codec<T, SpecificRecord>) codec;
     }
 
@@ -31,11 +29,6 @@ public final class Topic<T> {
 
     public TopicKind kind() {
         return kind;
-    }
-
-    /** The owning site; empty for topics of the centre and the federation. */
-    public Optional<SiteId> site() {
-        return site;
     }
 
     /** The topic's only partition; training depends on the order of records. */

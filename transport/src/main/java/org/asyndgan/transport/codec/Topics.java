@@ -42,13 +42,12 @@ public record Topics(String federation, RunSettings run) {
     }
 
     public static Topic<RunStatus> runs(String federation) {
-        return new Topic<>(TopicKind.RUNS.stem(federation), TopicKind.RUNS, Optional.empty(), new RunCodec());
+        return new Topic<>(TopicKind.RUNS.stem(federation), TopicKind.RUNS, new RunCodec());
     }
 
     /** Returns the revocation topic. A record revokes the site named by its key; a tombstone readmits that site. */
     public static Topic<SiteId> revoked(String federation) {
-        return new Topic<>(
-                TopicKind.REVOKED.stem(federation), TopicKind.REVOKED, Optional.empty(), new RevocationCodec());
+        return new Topic<>(TopicKind.REVOKED.stem(federation), TopicKind.REVOKED, new RevocationCodec());
     }
 
     public Topic<SiteManifest> sites(SiteId site) {
@@ -141,11 +140,11 @@ public record Topics(String federation, RunSettings run) {
     }
 
     private <T> Topic<T> of(TopicKind kind, Codec<T, ?> codec) {
-        return new Topic<>(kind.stem(federation) + "." + run.name(), kind, Optional.empty(), codec);
+        return new Topic<>(kind.stem(federation) + "." + run.name(), kind, codec);
     }
 
     private <T> Topic<T> of(TopicKind kind, Optional<SiteId> site, Codec<T, ?> codec) {
         String owner = site.map(SiteId::slug).orElse(CENTRE);
-        return new Topic<>(kind.stem(federation) + "." + owner + "." + run.name(), kind, site, codec);
+        return new Topic<>(kind.stem(federation) + "." + owner + "." + run.name(), kind, codec);
     }
 }

@@ -4,7 +4,6 @@ import io.micronaut.http.HttpResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /** Serves a page's own static files and the shared ones by name. No other file is accessible. Immutable. */
@@ -43,11 +42,6 @@ public final class PageFiles {
         return SHARED.contains(name)
                 ? response(name, read(PageFiles.class, SHARED_FOLDER + name))
                 : HttpResponse.notFound();
-    }
-
-    /** Returns the text of a shared file, for inlining into a self-contained page. */
-    public static String shared(String name) {
-        return new String(read(PageFiles.class, SHARED_FOLDER + name), StandardCharsets.UTF_8);
     }
 
     private static HttpResponse<byte[]> response(String name, byte[] content) {

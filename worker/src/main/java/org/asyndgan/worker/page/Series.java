@@ -24,7 +24,6 @@ public final class Series {
     private long width = 1;
     private long[] times;
     private int used;
-    private long ignored;
 
     /** Creates up to {@code maxNames} series of up to {@code buckets} points each; {@code buckets} must be even. */
     public Series(int buckets, int maxNames) {
@@ -36,7 +35,7 @@ public final class Series {
     /** Adds a value for a non-negative step, at a time in epoch milliseconds. */
     public void put(String name, long step, long at, double value) {
         if (!byName.containsKey(name) && byName.size() >= maxNames) {
-            ignored++;
+
             return;
         }
         while (step / width >= buckets) {
@@ -66,11 +65,6 @@ public final class Series {
         }
         times = wider;
         used = (used + 1) / 2;
-    }
-
-    /** Returns the number of values dropped because there were too many series. */
-    public long ignored() {
-        return ignored;
     }
 
     /** Returns a copy of the named series, or of all if the list is empty. Unknown names are skipped. */

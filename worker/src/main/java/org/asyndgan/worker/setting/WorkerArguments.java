@@ -1,6 +1,5 @@
 package org.asyndgan.worker.setting;
 
-import io.micronaut.core.cli.CommandLine;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -19,11 +18,6 @@ public record WorkerArguments(Map<String, Object> flags, Map<String, Object> kit
     /** Creates arguments without a kit or run settings. */
     public static WorkerArguments of(Map<String, Object> flags) {
         return new WorkerArguments(flags, Map.of(), UnaryOperator.identity());
-    }
-
-    /** Parses arguments such as {@code --asyndgan.run=nuclei}. */
-    public static WorkerArguments parse(String... arguments) {
-        return of(CommandLine.parse(arguments).getUndeclaredOptions());
     }
 
     /** Describes the first given run setting that the run does not match, if any. */

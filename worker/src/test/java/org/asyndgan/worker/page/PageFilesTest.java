@@ -2,7 +2,6 @@ package org.asyndgan.worker.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Set;
@@ -37,6 +36,8 @@ class PageFilesTest {
     private static String sha256(String name) throws Exception {
         return HexFormat.of()
                 .formatHex(MessageDigest.getInstance("SHA-256")
-                        .digest(PageFiles.shared(name).getBytes(StandardCharsets.UTF_8)));
+                        .digest(new PageFiles(PageFiles.class, "", Set.of())
+                                .of(name)
+                                .body()));
     }
 }

@@ -1,15 +1,15 @@
-package org.asyndgan.imaging.volume;
+package org.asyndgan.imaging.dataset;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
@@ -28,18 +28,25 @@ public final class StagedFolder {
     private final Path folder;
     private final String hidden;
     private final boolean overwrite;
-    private Path fresh;
 
     /** Prepares to write the folder {@code out/site}. */
     public StagedFolder(Path out, String site, boolean overwrite) {
+        if (!SiteName.isAllowed(site)) {
+            throw new IllegalArgumentException(SiteName.refusal(site));
+        }
         this.out = out;
         this.folder = out.resolve(site);
         this.hidden = "." + site + ".import-";
         this.overwrite = overwrite;
     }
 
-    /** Creates the staging folder; fails with ADG-633 if the target must not be replaced, or ADG-637 on I/O errors. */
-    public void open() {
+    /**
+     * Writes the content into a hidden folder and then moves it into place.
+     *
+     * @return warnings about leftover folders, without a full stop
+     * @throws CodedException ADG-633 if the folder exists and may not be replaced; ADG-637 if it cannot be written
+     */
+    public List<String> write(AtomicFile.Writing content) {
         if (Files.exists(folder) && !overwrite) {
             throw new CodedException(
                     ErrorCode.IMPORT_FOLDER_EXISTS,
@@ -53,15 +60,20 @@ public final class StagedFolder {
                             + " replaces only what an import wrote; remove it yourself, or choose another site or"
                             + " folder.");
         }
+        Path fresh = out.resolve(hidden + ProcessHandle.current().pid());
         try {
-            fresh = out.resolve(hidden + ProcessHandle.current().pid());
             FolderTree.remove(fresh);
-            Files.createDirectories(fresh);
-            if (fresh.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rwx------"));
-            }
-        } catch (IOException e) {
-            throw unwritable(e);
+            FolderTree.createPrivate(fresh);
+            content.to(fresh);
+            return keep(fresh);
+        } catch (IOException | UncheckedIOException e) {
+            throw new CodedException(
+                    ErrorCode.SLICES_NOT_WRITTEN,
+                    "The slices cannot be written to " + folder + ": " + FileErrors.reason(e)
+                            + ". Free up space or choose another folder with --out. No partial output was left behind.",
+                    e);
+        } finally {
+            discard(fresh);
         }
     }
 
@@ -70,17 +82,12 @@ public final class StagedFolder {
         return folder;
     }
 
-    /** Returns the path of a file in the staging folder. */
-    public Path resolve(String file) {
-        return fresh.resolve(file);
-    }
-
     /**
      * Renames the staged folder; on failure, restores the folder that it was to replace.
      *
      * @return warnings about leftover folders
      */
-    public List<String> keep() throws IOException {
+    private List<String> keep(Path fresh) throws IOException {
         Path former = fresh.resolveSibling(fresh.getFileName() + ".former");
         boolean isReplaced = Files.exists(folder);
         if (isReplaced) {
@@ -126,20 +133,11 @@ public final class StagedFolder {
     }
 
     /** Deletes the staged folder if it was not renamed. */
-    public void close() {
+    private static void discard(Path fresh) {
         try {
             FolderTree.remove(fresh);
         } catch (IOException e) {
             // Do not mask the import's own failure; nothing reads the hidden folder.
         }
-    }
-
-    /** Creates the ADG-637 error for a failed write. */
-    public CodedException unwritable(IOException e) {
-        return new CodedException(
-                ErrorCode.SLICES_NOT_WRITTEN,
-                "The slices cannot be written to " + folder + ": " + FileErrors.reason(e)
-                        + ". Free up space or choose another folder with --out. No partial output was left behind.",
-                e);
     }
 }

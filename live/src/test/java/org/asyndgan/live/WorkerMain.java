@@ -1,0 +1,16 @@
+package org.asyndgan.live;
+
+import io.micronaut.core.cli.CommandLine;
+import org.asyndgan.worker.Worker;
+import org.asyndgan.worker.setting.WorkerArguments;
+
+/** Runs the worker whose kind is the first argument; the others are properties, such as --asyndgan.run=NAME. */
+public final class WorkerMain {
+
+    private WorkerMain() {}
+
+    public static void main(String[] arguments) {
+        System.exit(Worker.run(
+                arguments[0], WorkerArguments.of(CommandLine.parse(arguments).getUndeclaredOptions())));
+    }
+}
