@@ -70,7 +70,7 @@ public final class LiveWorker implements WorkerRole {
         } else if (entry.value() instanceof FoldRecord record) {
             view.record(record, entry.at());
         } else if (entry.value() instanceof Preview preview) {
-            view.preview(preview, entry.at());
+            view.preview(preview);
             board.ifPresent(file -> file.preview(preview, view.isRgb(), entry.at()));
         }
     }

@@ -115,14 +115,12 @@ final class FilledRun {
     void previews(long step, int probes, long steps) {
         for (int probe = 0; probe < probes; probe++) {
             byte[] labels = labels(20 + 4 * probe, 32 - 3 * probe);
-            view.preview(
-                    new Preview(
-                            new GeneratorVersion(1, step),
-                            probe,
-                            new SiteId(sites.get(probe % sites.size())),
-                            LabelMap.of(SIZE, SIZE, 2, labels),
-                            EightBit.decode(pixels(labels, step, (double) step / steps), 1, SIZE, SIZE)),
-                    at(step));
+            view.preview(new Preview(
+                    new GeneratorVersion(1, step),
+                    probe,
+                    new SiteId(sites.get(probe % sites.size())),
+                    LabelMap.of(SIZE, SIZE, 2, labels),
+                    EightBit.decode(pixels(labels, step, (double) step / steps), 1, SIZE, SIZE)));
         }
     }
 

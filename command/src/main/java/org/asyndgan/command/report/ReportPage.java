@@ -3,12 +3,10 @@ package org.asyndgan.command.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.asyndgan.command.plan.RunForecast;
 import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.command.report.RunReport.GanSummary;
 import org.asyndgan.command.report.RunReport.SiteTraffic;
-import org.asyndgan.core.convergence.PreviewScore;
 import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.LineChart;
 import org.asyndgan.experiment.LineChart.Curve;
@@ -30,7 +28,7 @@ final class ReportPage {
         page.add(new ScoreTable(report.scores()).html());
         page.add(pictures);
         report.training().ifPresent(gan -> {
-            page.add(Html.heading("Previews and losses"));
+            page.add(Html.heading("Losses"));
             page.add(charts(gan));
             page.add(Html.heading("Shares of the sites"));
             page.add(DataCard.shares(
@@ -59,16 +57,8 @@ final class ReportPage {
     }
 
     private static String charts(GanSummary gan) {
-        Map<String, Map<Long, Double>> contrast = new TreeMap<>();
-        Map<Long, Double> change = new TreeMap<>();
-        for (PreviewScore score : gan.previews()) {
-            score.change().ifPresent(value -> change.put(score.step(), value));
-            score.contrast().forEach((site, value) -> contrast.computeIfAbsent(site, first -> new TreeMap<>())
-                    .put(score.step(), value));
-        }
+
         return Html.grid(List.of(
-                chart("class contrast in the previews", contrast),
-                chart("change between consecutive previews", Map.of("all sites", change)),
                 chart("generator’s loss at each site", gan.adversarialLoss()),
                 gan.discriminatorLoss().values().stream().allMatch(Map::isEmpty)
                         ? Html.note("The discriminators’ losses depend on real images and stay at the sites, unless"

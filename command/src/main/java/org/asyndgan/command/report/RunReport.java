@@ -14,8 +14,6 @@ import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.plan.RunMemory;
-import org.asyndgan.core.convergence.Convergence;
-import org.asyndgan.core.convergence.PreviewScore;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.segmentation.UNetScore;
@@ -73,13 +71,11 @@ public record RunReport(
         return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, flaws, Optional.of(gan));
     }
 
-    /** Summarises the result: Dice, image artefacts, convergence and the copy check. */
+    /** Summarises the result: Dice, image artefacts and the copy check. */
     public String verdict() {
-        String convergence = training.map(GanSummary::convergence)
-                .map(found -> found.sentence() + " " + found.advice())
-                .orElse("");
+
         return (new ScoreTable(scores).verdict() + " "
-                        + flaws.map(ImageArtifacts::text).orElse("") + convergence.strip() + " "
+                        + flaws.map(ImageArtifacts::text).orElse("")
                         + training.map(GanSummary::copyCheck).orElse(""))
                 .strip();
     }
@@ -125,9 +121,7 @@ public record RunReport(
     public record GanSummary(
             long steps,
             Map<String, Number> generator,
-            Convergence convergence,
             String copyCheck,
-            List<PreviewScore> previews,
             Map<String, Map<Long, Double>> adversarialLoss,
             Map<String, Map<Long, Double>> discriminatorLoss) {}
 }

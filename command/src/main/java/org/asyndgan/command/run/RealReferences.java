@@ -19,13 +19,11 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.metric.MaskContrast;
 
 /** The real samples, by site, that a report compares the synthetic ones with. */
 record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     private static final int SYMMETRIES = 8;
-    private static final int MAX_MEASURED = 32;
     private static final int PICTURES = 8;
 
     /** Loads the crops whose masks the sites of a local run have shared. */
@@ -46,17 +44,6 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     List<TrainingSample> samples() {
         return bySite.values().stream().flatMap(List::stream).toList();
-    }
-
-    /** Returns the mean {@link MaskContrast} of each site's images. */
-    Map<String, Double> contrast() {
-        Map<String, Double> means = new TreeMap<>();
-        bySite.forEach((site, samples) -> samples.stream()
-                .flatMapToDouble(sample -> MaskContrast.of(sample.image(), sample.labels()).stream())
-                .limit(MAX_MEASURED)
-                .average()
-                .ifPresent(mean -> means.put(site, mean)));
-        return means;
     }
 
     /** Renders a page section with synthetic samples, each above the real image with the most similar mask. */

@@ -18,8 +18,6 @@ import org.asyndgan.command.report.ImageArtifacts;
 import org.asyndgan.command.report.RunReport;
 import org.asyndgan.command.report.RunReport.GanSummary;
 import org.asyndgan.command.report.RunReport.SiteTraffic;
-import org.asyndgan.core.convergence.Convergence;
-import org.asyndgan.core.convergence.PreviewScores;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
@@ -46,7 +44,6 @@ final class RunRecorder {
     private final LocalData data;
     private final Instant start = Instant.now();
     private final TrainingWatch watch = new TrainingWatch();
-    private final PreviewScores previewScores = new PreviewScores();
     private final Consumer<String> notes;
 
     /** For each probe, the preview of step 1 and the last preview in each sixth of the run. */
@@ -64,7 +61,7 @@ final class RunRecorder {
         events.forEach(watch::see);
         events.forEach(event -> TrainingWatch.noteOf(event).ifPresent(notes));
         for (Preview preview : previews) {
-            previewScores.add(preview);
+
             long part = Math.floorDiv((preview.generatedBy().step() - 2) * PREVIEWS_SHOWN, run.steps());
             shown.computeIfAbsent(preview.probe(), first -> new TreeMap<>()).put(part, preview);
         }
@@ -79,16 +76,14 @@ final class RunRecorder {
         return count(ManagedWorkers.SEGMENTER, "segmentationStep");
     }
 
-    /** Returns a status line with each site's latest adversarial loss and whether the images have converged. */
+    /** Returns a status line with each site's latest adversarial loss. */
     String status() {
         StringBuilder line = new StringBuilder();
         for (String site : data.siteNames()) {
             Optional.ofNullable(watch.curve("adversarialLoss", site).lastEntry())
                     .ifPresent(loss -> line.append(String.format(Locale.ROOT, "%s %.2f ", site, loss.getValue())));
         }
-        return line + " images: "
-                + Convergence.of(previewScores.all(), Map.of(), false, run.steps())
-                        .brief();
+        return line.toString().strip();
     }
 
     RunReport writeReport(RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker) {
@@ -98,9 +93,7 @@ final class RunRecorder {
         GanSummary gan = new GanSummary(
                 run.steps(),
                 Map.of("parameters", count(GENERATOR, "parameters"), "stepsPerSecond", stepsPerSecond),
-                Convergence.of(previewScores.all(), real.contrast(), true, run.steps()),
                 samples.first().origin().copyCheck(),
-                previewScores.all(),
                 curves("adversarialLoss"),
                 curves("discriminatorLoss"));
         RunReport report = RunReport.of(

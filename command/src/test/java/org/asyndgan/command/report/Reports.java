@@ -1,14 +1,10 @@
 package org.asyndgan.command.report;
 
 import org.asyndgan.core.protocol.SiteShare;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.TreeMap;
-import org.asyndgan.core.convergence.Convergence;
-import org.asyndgan.core.convergence.PreviewScore;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
@@ -32,20 +28,11 @@ final class Reports {
     }
 
     static RunReport of(UNetScore... scores) {
-        return withContrast(2.5, scores);
-    }
 
-    static RunReport withContrast(double contrast, UNetScore... scores) {
-        List<PreviewScore> previews = new ArrayList<>();
-        for (long step = 40; step <= 400; step += 40) {
-            previews.add(new PreviewScore(step, OptionalDouble.of(0.01), Map.of("mercy", contrast)));
-        }
         var gan = new RunReport.GanSummary(
                 400,
                 Map.of("parameters", 1_960_257, "stepsPerSecond", 3.14),
-                Convergence.of(previews, Map.of(), true, 400),
                 "The copy check ran at 1 of 1 site and raised no alarm.",
-                previews,
                 Map.of("mercy", new TreeMap<>(Map.of(1L, 0.9, 2L, 0.8))),
                 Map.of("mercy", Map.of()));
         return new RunReport(

@@ -45,8 +45,6 @@ class RunReportTest {
                 .toIterable()
                 .contains("patients", "dice", "sensitivity", "specificity", "hd95", "classes");
         assertThat(json.at("/scores/0/score/classes/255/dice").asDouble()).isEqualTo(0.842);
-        assertThat(json.at("/training/convergence/state").asText()).isEqualTo("SETTLED");
-        assertThat(json.at("/training/previews")).hasSize(10);
         assertThat(json.get("scores"))
                 .extracting(uNet -> uNet.get("name").asText())
                 .containsExactly("asyndgan", "real-all", "real-mercy", "real-st-mary");

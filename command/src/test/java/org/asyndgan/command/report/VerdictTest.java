@@ -13,13 +13,12 @@ class VerdictTest {
 
     private static final String OURS_ALONE =
             "A U-Net trained on the synthetic images alone reaches Dice 0.84 on held-out real images of 2 sites";
-    private static final String SETTLED = " The images have settled.";
 
     @Test
     void beginsWithWhatTheImagesAreWorthBesideTheBestSiteAndAllTogether() {
         assertThat(Reports.of(OURS, POOLED, MERCY, OTHER).verdict())
-                .startsWith(OURS_ALONE + "; the best single site’s own images give 0.81, all real images together 0.88."
-                        + SETTLED);
+                .startsWith(
+                        OURS_ALONE + "; the best single site’s own images give 0.81, all real images together 0.88.");
     }
 
     @Test
@@ -34,15 +33,7 @@ class VerdictTest {
     @Test
     void makesDoWithoutBaselines() {
         assertThat(Reports.of(OURS).verdict())
-                .isEqualTo(OURS_ALONE + "." + SETTLED + " The copy check ran at 1 of 1 site and raised no alarm.");
-    }
-
-    @Test
-    void saysThatTheTrainingWasFarTooShort() {
-        assertThat(Reports.withContrast(0.4, OURS).verdict())
-                .startsWith(
-                        OURS_ALONE + ". The images of site mercy do not show their masks yet: the contrast is 0.40 and"
-                                + " should be above 1.00. Start a new run with --steps=1200 or more.");
+                .isEqualTo(OURS_ALONE + ". The copy check ran at 1 of 1 site and raised no alarm.");
     }
 
     @Test

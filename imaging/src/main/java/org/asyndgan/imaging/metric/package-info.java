@@ -3,6 +3,6 @@
  *
  * <p>{@code SegmentationScorer} computes Dice, sensitivity, specificity, HD95 and object-level metrics.
  * {@code KernelDistance} and {@code Variety} compare synthetic with real images by {@code RandomFeatures}.
- * {@code MaskContrast} and {@code GridPattern} detect images that ignore their mask or have checkerboard artefacts.
+ * {@code GridPattern} detects checkerboard artefacts.
  */
 package org.asyndgan.imaging.metric;

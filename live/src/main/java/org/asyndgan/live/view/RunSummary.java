@@ -2,7 +2,6 @@ package org.asyndgan.live.view;
 
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.core.convergence.Convergence;
 
 /**
  * The data shown on the page, except for series and images. In its JSON form, unknown numbers are null, and timestamps
@@ -27,7 +26,6 @@ public record RunSummary(
         List<Long> previewSteps,
         List<ProbeMask> probes,
         List<String> alerts,
-        Convergence convergence,
         List<Activity> activities,
         Map<String, String> provenance,
         List<String> seriesNames,

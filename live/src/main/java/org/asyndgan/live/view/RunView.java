@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.asyndgan.core.convergence.Convergence;
-import org.asyndgan.core.convergence.PreviewScores;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.Preview;
@@ -37,7 +35,6 @@ public final class RunView {
     private final Series series = new Series(POINTS, MAX_SERIES);
     private final Series segmentation = new Series(POINTS, MAX_SERIES);
     private final ProbeImages previews = new ProbeImages(MAX_PREVIEW_BYTES);
-    private final PreviewScores previewScores = new PreviewScores();
     private final WorkerMessages messages = new WorkerMessages();
     private final Map<String, SiteStatistics> sites = new TreeMap<>();
     private final Deque<Map<String, Double>> scores = new ArrayDeque<>();
@@ -133,13 +130,8 @@ public final class RunView {
     }
 
     /** Adds a preview generated at the given time. */
-    public synchronized void preview(Preview preview, Instant at) {
+    public synchronized void preview(Preview preview) {
         previews.put(preview);
-        previewScores.add(preview).ifPresent(score -> {
-            long millis = at.toEpochMilli();
-            score.change().ifPresent(change -> series.put("previewChange", score.step(), millis, change));
-            score.contrast().forEach((site, value) -> series.put("maskContrast." + site, score.step(), millis, value));
-        });
     }
 
     private SiteStatistics site(SiteId site) {
@@ -153,7 +145,7 @@ public final class RunView {
     public synchronized RunSummary summary(Instant now) {
         List<RunSummary.SiteRow> rows = new ArrayList<>();
         sites.forEach((name, site) -> rows.add(site.row(name, now, isFinished() ? lastStep : Optional.empty())));
-        Convergence convergence = Convergence.of(previewScores.all(), Map.of(), isFinished(), run.steps());
+
         Map<String, String> provenance = messages.provenance();
         run.values().forEach((name, value) -> provenance.put("run " + name, value.toString()));
         return new RunSummary(
@@ -170,8 +162,7 @@ public final class RunView {
                 rows,
                 previews.steps(),
                 previews.probes(isRgb()),
-                alerts(now, rows, convergence),
-                convergence,
+                alerts(now, rows),
                 messages.latest(),
                 provenance,
                 series.names(),
@@ -200,7 +191,7 @@ public final class RunView {
         return isStalled(now) ? "no step" : "training";
     }
 
-    private List<String> alerts(Instant now, List<RunSummary.SiteRow> rows, Convergence convergence) {
+    private List<String> alerts(Instant now, List<RunSummary.SiteRow> rows) {
         List<String> alerts = new ArrayList<>();
         String overdue = " for more than " + OVERDUE.toMinutes() + " minutes.";
         stall.filter(reason -> !isFinished()).ifPresent(alerts::add);
@@ -226,9 +217,7 @@ public final class RunView {
         if (!bottleneck.isEmpty() && state(now).equals("training")) {
             alerts.add(bottleneck);
         }
-        if (isFinished() && convergence.isUnfinished()) {
-            alerts.add(convergence.sentence() + " " + convergence.advice());
-        }
+
         return alerts;
     }
 

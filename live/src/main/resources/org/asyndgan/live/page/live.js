@@ -104,11 +104,6 @@ function showRun() {
   const alerts = find('alerts');
   alerts.hidden = run.alerts.length === 0;
   alerts.firstElementChild.replaceChildren(...run.alerts.slice(0, 20).map((text) => element('li', text)));
-  const tones = { NOT_DRAWN: 'warn', GETTING_BETTER: 'good', CHANGING: '', SETTLED: 'good' };
-  find('convergence-brief').textContent = run.convergence.brief;
-  find('convergence-brief').className = `badge ${tones[run.convergence.state] ?? ''}`;
-  find('convergence-text').textContent = [run.convergence.sentence, run.convergence.advice,
-    run.convergence.basis && `Based on ${run.convergence.basis}.`].filter((text) => text).join(' ');
   fill(find('provenance'), Object.entries(run.provenance), ([name, text]) => [element('dt', name), element('dd', text)]);
   find('no-feed').hidden = run.activities.length > 0;
   fill(find('feed'), run.activities, activityItem);

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.core.convergence.Convergence;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -334,26 +333,6 @@ class RunViewTest {
         }
     }
 
-    @Test
-    void saysThatARunEndedBeforeItsImagesShowedWhatTheMasksOutline() {
-        for (int step = 0; step < 6; step++) {
-            view.preview(blank(step), START);
-        }
-        view.record(finished(MERCY), START);
-
-        var summary = view.summary(START);
-        assertThat(summary.convergence().state()).isEqualTo(Convergence.State.NOT_DRAWN);
-        assertThat(summary.alerts())
-                .containsExactly(
-                        "The images of site mercy do not show their masks yet: the contrast is 0.00 and should be above"
-                                + " 1.00. Start a new run with --steps=300 or more.");
-        assertThat(view.series(List.of("maskContrast.mercy"))
-                        .series()
-                        .get("maskContrast.mercy")
-                        .last())
-                .contains(0f);
-    }
-
     private static FoldRecord changed(long step, FoldRecord.Status status) {
         return new FoldRecord(
                 new GeneratorVersion(1, step),
@@ -377,15 +356,6 @@ class RunViewTest {
                 List.of(),
                 Map.of(),
                 0);
-    }
-
-    @Test
-    void datesAScoreAtItsPreviews() {
-        view.preview(blank(1), START);
-        view.preview(blank(2), START.plusSeconds(60));
-
-        assertThat(view.series(List.of("maskContrast.mercy")).times())
-                .containsExactly(0L, START.toEpochMilli(), START.toEpochMilli() + 60_000);
     }
 
     /** Its left half is outlined by the mask, and black all over. */
