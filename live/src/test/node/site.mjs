@@ -31,7 +31,7 @@ await browser.run(async () => {
   assert.equal(await page.locator('#gallery .probe').count(), 3);
   assert.match(await browser.text(page, '#wire'), /Outgoing: losses on real images\s+not sent/);
   assert.match(await browser.text(page, '#budget'), /without a privacy budget/);
-  assert.match(await browser.text(page, '#settings'), /asyndgan\.site\.mask-source[^]*run\.image\.size/);
+  assert.match(await browser.text(page, '#settings'), /asyndgan\.site\.copy-check[^]*run\.image\.size/);
   await page.locator('#zoom').selectOption('1');
   await page.locator('#opacity').fill('80');
   assert.equal(await page.locator('#batch .over').first().evaluate((image) => image.style.opacity), '0.8');

@@ -1,6 +1,7 @@
 package org.asyndgan.base;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -29,11 +30,7 @@ public final class FolderTree {
             writing.to(partial);
             Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | RuntimeException e) {
-            try {
-                remove(partial);
-            } catch (IOException suppressed) {
-                e.addSuppressed(suppressed);
-            }
+            discard(partial);
             throw e;
         }
     }
@@ -58,6 +55,15 @@ public final class FolderTree {
         }
         for (Path file : inside) {
             Files.delete(file);
+        }
+    }
+
+    /** Removes a temporary folder if possible. A failure is ignored, so that it cannot hide an earlier one. */
+    public static void discard(Path folder) {
+        try {
+            remove(folder);
+        } catch (IOException | UncheckedIOException e) {
+            // Nothing reads the folder.
         }
     }
 }

@@ -4,7 +4,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
@@ -18,7 +17,6 @@ import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.experiment.ResultFolder;
@@ -102,8 +100,7 @@ public final class AuditCommand implements Runnable {
             RunFolder folder, SiteDataset images, List<String> patients, Function<RunSettings, SiteDataset> loader) {
         LocalSettings local = folder.local();
         RunSettings run = folder.run();
-        String source = local.properties().getOrDefault("asyndgan.site.mask-source", MaskSource.OWN.name());
-        MaskSource masks = MaskSource.valueOf(source.toUpperCase(Locale.ROOT));
+
         byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
         try (Network generator = CentralGenerator.network(run);
                 Network discriminator = run.discriminatorNetwork().open(0)) {
@@ -116,9 +113,8 @@ public final class AuditCommand implements Runnable {
                     images,
                     images.testSamples(),
                     patients,
-                    masks,
                     local.hasDifferentialPrivacy(),
-                    SharedMasks.of(run, images, masks, secret),
+                    SharedMasks.of(run, images, secret),
                     discriminator);
             PrintWriter progress = spec.commandLine().getErr();
             return PrivacyAudit.of(

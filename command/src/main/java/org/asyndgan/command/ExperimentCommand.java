@@ -12,7 +12,6 @@ import org.asyndgan.command.progress.Screen;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorAugmentation;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.experiment.Comparison;
 import org.asyndgan.experiment.Experiment;
 import org.asyndgan.experiment.ExperimentSettings;
@@ -86,9 +85,6 @@ public final class ExperimentCommand implements Runnable {
             description = "Minimum object size in pixels for object Dice and AJI (0).")
     private int minObjectSize;
 
-    @Option(names = "--mask-source", paramLabel = "KIND", description = "Masks that sites share: OWN, MORPHED (OWN).")
-    private MaskSource maskSource = MaskSource.OWN;
-
     @Option(
             names = "--privacy-epsilon",
             paramLabel = "E",
@@ -146,7 +142,7 @@ public final class ExperimentCommand implements Runnable {
         DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
         RunSettings run = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
         screen.note(DataSettings.describe(run));
-        var settings = new ExperimentSettings(run, files, summary, sites, target, minObjectSize, maskSource, epsilon);
+        var settings = new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon);
         screen.show(Inspection.of(files, summary), warnings.areIgnored);
         double timesSeen =
                 (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realSamples();

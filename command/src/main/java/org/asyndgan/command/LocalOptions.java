@@ -44,7 +44,7 @@ final class LocalOptions {
     @Option(
             names = "--set",
             paramLabel = "SETTING=VALUE",
-            description = "Sets a worker property by its full name, such as asyndgan.site.mask-source=morphed.")
+            description = "Sets a worker property by its full name, such as asyndgan.site.send-real-scores=true.")
     Map<String, String> properties = new LinkedHashMap<>();
 
     @Mixin

@@ -96,7 +96,7 @@ public final class RunFlags {
     /** Returns the settings if workers can train with them, or throws {@link IllegalArgumentException}. */
     public static RunSettings checked(RunSettings run) {
         run.requireNetworksFit();
-        SampleAugmentation.validate(run.segmentation().augmentation());
+        SampleAugmentation.parse(run.segmentation().augmentation());
         return run;
     }
 

@@ -22,7 +22,6 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.experiment.LineChart.Curve;
@@ -74,8 +73,7 @@ public final class Comparison {
      * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
      */
     public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
-        var settings =
-                new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, MaskSource.OWN, Optional.empty());
+        var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, Optional.empty());
         return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
     }
 
@@ -198,7 +196,7 @@ public final class Comparison {
                 .map(epsilon -> DpSgdSettings.plan(
                         images.trainSize(), patients, PRIVACY_BATCH, epsilon, PRIVACY_DELTA, run.steps()))
                 .map(training -> PrivacyAccount.planned(training, secret));
-        return LocalSite.of(run, images, settings.maskSource(), secret, account);
+        return LocalSite.of(run, images, secret, account);
     }
 
     private SiteDataset load(SiteFolder site) {

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -25,7 +24,6 @@ import org.asyndgan.nn.backend.Engine;
  * @param sites the sites to train on; empty for all that have training cases
  * @param target label values to score; empty for all except the background
  * @param minObjectSize minimum object size in pixels for the object-level metrics
- * @param maskSource the kind of masks that AsynDGAN's sites share
  * @param epsilon the sites' differential privacy budget, if any
  */
 public record ExperimentSettings(
@@ -35,7 +33,6 @@ public record ExperimentSettings(
         List<String> sites,
         List<Integer> target,
         int minObjectSize,
-        MaskSource maskSource,
         Optional<Double> epsilon) {
 
     /** Fails with ADG-218, ADG-622 or ADG-625 if the sites or the target do not match the data. */
@@ -73,7 +70,7 @@ public record ExperimentSettings(
     }
 
     public ExperimentSettings with(RunSettings other) {
-        return new ExperimentSettings(other, data, summary, sites, target, minObjectSize, maskSource, epsilon);
+        return new ExperimentSettings(other, data, summary, sites, target, minObjectSize, epsilon);
     }
 
     /** The number of training samples at the selected sites, counting each view of an image. */
@@ -106,7 +103,7 @@ public record ExperimentSettings(
         }
         all.put("target", target.toString());
         all.put("least-object", Integer.toString(minObjectSize));
-        all.put("mask-source", maskSource.name());
+
         epsilon.ifPresent(value -> all.put("privacy-epsilon", value.toString()));
         all.put("engine", Engine.describe());
         return all;

@@ -13,7 +13,6 @@ import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -105,7 +104,7 @@ public final class Gaussians {
             Network discriminator = new Perceptron(
                     DISCRIMINATOR,
                     weights.at("site").at(site.site()).at("weights").value());
-            sites.add(LocalSite.of(run, site, MaskSource.OWN, secret, Optional.empty(), discriminator));
+            sites.add(LocalSite.of(run, site, secret, Optional.empty(), discriminator));
         }
         Network generator = new Perceptron(GENERATOR, weights.at("generator").value());
         try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {

@@ -6,15 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.core.checkpoint.TrainingIdentity;
 
 /**
  * A folder of results. Each file is written atomically, and the folder is created on the first write.
@@ -32,15 +31,10 @@ public record ResultFolder(Path path) {
      * @throws CodedException ADG-623 if they differ
      */
     public void requireSettings(Map<String, String> now) {
-        Map<?, ?> before = computeIfAbsent(SETTINGS, Map.class, () -> now);
-        String differences = Stream.concat(
-                        now.keySet().stream(), before.keySet().stream().map(String::valueOf))
-                .distinct()
-                .sorted()
-                .filter(name -> !Objects.equals(now.get(name), before.get(name)))
-                .map(name -> name + " was " + Objects.toString(before.get(name), "not set") + " and is now "
-                        + now.getOrDefault(name, "not set"))
-                .collect(Collectors.joining(", "));
+        Map<String, Object> before = new TreeMap<>();
+        Map<?, ?> saved = computeIfAbsent(SETTINGS, Map.class, () -> now);
+        saved.forEach((name, value) -> before.put(name.toString(), value));
+        String differences = String.join(", ", TrainingIdentity.differences(before, Map.copyOf(now)));
         if (!differences.isEmpty()) {
             throw new CodedException(
                     ErrorCode.OTHER_RESULTS,

@@ -122,7 +122,7 @@ class ApprovalIT {
             AuditEntry approval =
                     audit.latest(entry -> entry.type() == AuditEvent.APPROVED).orElseThrow();
             assertThat(approval.by()).contains("Ada");
-            assertThat(approval.details()).containsEntry("asyndgan.site.mask-source", "own");
+            assertThat(approval.details()).containsEntry("asyndgan.site.copy-check", "pause");
             assertThat(audit.latest(entry -> entry.type() == AuditEvent.SENT)
                             .orElseThrow()
                             .details())

@@ -90,7 +90,6 @@ class DatasetCommandIT {
                         new SampleOrigin(
                                 7,
                                 Collections.nCopies(2, new SiteShare(0.5, 0.25, 0.5)),
-                                false,
                                 0,
                                 0,
                                 Optional.empty(),

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.core.site.MaskSource;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.discriminator.worker.SiteProperties;
 import org.asyndgan.worker.setting.LinkProperties;
 import org.asyndgan.worker.setting.Settings;
@@ -32,7 +32,7 @@ class MisspeltSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ASYNDGAN_MASK_SOURCE, morphed, ASYNDGAN_SITE_MASK_SOURCE",
+        "ASYNDGAN_COPY_CHECK, report, ASYNDGAN_SITE_COPY_CHECK",
         "ASYNDGAN_PRIVACY_EPSILON, 8, ASYNDGAN_SITE_PRIVACY_EPSILON",
         "ASYNDGAN_SITE_PRIVACY_EPSILLON, 8, ASYNDGAN_SITE_PRIVACY_EPSILON"
     })
@@ -57,10 +57,10 @@ class MisspeltSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "asyndgan.sites.mask-source=morphed, ADG-504, asyndgan.site.mask-source",
+        "asyndgan.sites.copy-check=report, ADG-504, asyndgan.site.copy-check",
         "asyndgan.site.privacyEpsilon=8, ADG-504, asyndgan.site.privacy-epsilon",
-        "site.mask-source=morphed, ADG-504, asyndgan.site.mask-source",
-        "asyndgan.site.mask-source.x=morphed, ADG-504, asyndgan.site.mask-source",
+        "site.copy-check=report, ADG-504, asyndgan.site.copy-check",
+        "asyndgan.site.copy-check.x=report, ADG-504, asyndgan.site.copy-check",
         "asyndgan.site.privacy-epsilon=, ADG-461, asyndgan.site.privacy-epsilon"
     })
     void inAFlag(String setting, String code, String named) {
@@ -79,21 +79,21 @@ class MisspeltSettingsTest {
             textBlock =
                     """
             a.yml        | asyndgan:;  privacy:;    epsilon: 8;    ledger: l       | ADG-504 | asyndgan.site.privacy-epsilon
-            a.yml        | asyndgan:;  threads: 1;site:;  mask-source: morphed     | ADG-504 | asyndgan.site.mask-source
-            a.yml        | asyngan:;  site:;    mask-source: morphed               | ADG-504 | asyndgan.site.mask-source
+            a.yml        | asyndgan:;  threads: 1;site:;  copy-check: report     | ADG-504 | asyndgan.site.copy-check
+            a.yml        | asyngan:;  site:;    copy-check: report               | ADG-504 | asyndgan.site.copy-check
             a.yml        | asyndgan:;  site:;    privacy-epsilon:                  | ADG-461 | asyndgan.site.privacy-epsilon
             a.yml        | asyndgan.site.privacy-epsilon: ~                        | ADG-461 | asyndgan.site.privacy-epsilon
             a.yml        | asyndgan.site.privacy-epsilon: ${NO_SUCH_VARIABLE:}     | ADG-461 | asyndgan.site.privacy-epsilon
-            a.yml        | asyndgan.site.mask-source: [own, morphed]               | ADG-502 | asyndgan.site.mask-source
-            a.yml        | asyndgan.site.mask-source: morfed                       | ADG-502 | asyndgan.site.mask-source
+            a.yml        | asyndgan.site.copy-check: [pause, report]               | ADG-502 | asyndgan.site.copy-check
+            a.yml        | asyndgan.site.copy-check: reprot                       | ADG-502 | asyndgan.site.copy-check
             a.yml        | asyndgan.site.ignore-warnings: ture                       | ADG-502 | asyndgan.site.ignore-warnings
-            a.yml        | asyndgan.site:;  mask-source: morphed;  mask-source: own | ADG-462 | asyndgan.site.mask-source twice
-            a.yml        | asyndgan.site.mask-source=morphed                       | ADG-462 | line 1
+            a.yml        | asyndgan.site:;  copy-check: report;  copy-check: pause | ADG-462 | asyndgan.site.copy-check twice
+            a.yml        | asyndgan.site.copy-check=report                       | ADG-462 | line 1
             a.yml        | asyndgan:;  site:;    name: a;   data: b                | ADG-462 | line 4
             a.yml        | ;                                                       | ADG-462 | no setting
             a.properties | asyndgan.threads=1;asyndgan.threads=2                   | ADG-462 | asyndgan.threads twice
             a.properties | site.privacy-epsilon=8                                  | ADG-504 | asyndgan.site.privacy-epsilon
-            a.conf       | asyndgan.site.mask-source: morphed                      | ADG-462 | .yml
+            a.conf       | asyndgan.site.copy-check: report                      | ADG-462 | .yml
             """)
     void inAFile(String name, String lines, String code, String named) throws IOException {
         Path file = Files.writeString(folder.resolve(name), lines.replace(';', '\n'));
@@ -108,7 +108,7 @@ class MisspeltSettingsTest {
                 """
                 asyndgan:
                   site:
-                    mask-source: morphed
+                    copy-check: report
                     name: file
                   generator:
                     sites: [a, b]
@@ -126,8 +126,8 @@ class MisspeltSettingsTest {
                 .commandSpec());
 
         assertThat(Settings.bind(arguments, SiteProperties.class))
-                .extracting(SiteProperties::name, SiteProperties::maskSource, SiteProperties::labelMap)
-                .containsExactly("flag", MaskSource.MORPHED, List.of("255=1", "128=1"));
+                .extracting(SiteProperties::name, SiteProperties::copyCheck, SiteProperties::labelMap)
+                .containsExactly("flag", CopyCheck.Mode.REPORT, List.of("255=1", "128=1"));
         assertThat(Settings.bind(arguments, LinkProperties.class).kafka()).isEqualTo(Map.of("sasl.mechanism", "PLAIN"));
     }
 

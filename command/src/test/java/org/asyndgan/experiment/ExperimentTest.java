@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.experiment.Comparison.GanResult;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -39,7 +38,6 @@ class ExperimentTest {
             """);
     private List<String> sites = List.of();
     private List<Integer> target = List.of(255);
-    private MaskSource masks = MaskSource.OWN;
     private Optional<Double> epsilon = Optional.empty();
 
     @BeforeEach
@@ -117,15 +115,13 @@ class ExperimentTest {
     }
 
     @Test
-    void sitesMorphTheirMasksAndTrainPrivatelyRepeatably() {
+    void sitesTrainPrivatelyRepeatably() {
         GanResult open = gan("open");
-        masks = MaskSource.MORPHED;
-        GanResult morphed = gan("morphed");
+
         epsilon = Optional.of(4.0);
         GanResult noisy = gan("noisy");
 
-        assertThat(morphed.masks()).isNotEqualTo(open.masks());
-        assertThat(noisy.losses().get(0)).isNotEqualTo(morphed.losses().get(0));
+        assertThat(noisy.losses().get(0)).isNotEqualTo(open.losses().get(0));
         assertThat(gan("again")).isEqualTo(noisy);
         // Differential privacy does not cover the discriminators' losses.
         assertThat(open.losses().get(1).y()).hasSize(2);
@@ -195,7 +191,7 @@ class ExperimentTest {
     }
 
     private List<UNetScore> run(String out, int seeds, String... sets) {
-        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, 0, masks, epsilon);
+        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, 0, epsilon);
         return new Experiment(settings, Experiment.seeds(run, seeds), results(out))
                 .run(TrainingSet.named(List.of(sets), settings.sites()), observer)
                 .scores();

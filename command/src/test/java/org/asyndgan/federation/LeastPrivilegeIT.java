@@ -600,7 +600,6 @@ class LeastPrivilegeIT {
     }
 
     private static SiteManifest manifest(SiteId site) {
-        return new SiteManifest(
-                site, "session", Participation.JOINED, 2, 2, false, CopyCheckStatus.OFF, Optional.empty());
+        return new SiteManifest(site, "session", Participation.JOINED, 2, 2, CopyCheckStatus.OFF, Optional.empty());
     }
 }

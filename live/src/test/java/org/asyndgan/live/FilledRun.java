@@ -43,13 +43,7 @@ final class FilledRun {
                 new RunEvent("site/" + site, start, "started", 0, Map.of(), Map.of("loss", "CROSS_ENTROPY"))));
         List<FoldRecord.MemberChange> joined = sites.stream()
                 .map(site -> new FoldRecord.MemberChange(
-                        new SiteId(site),
-                        FoldRecord.Status.JOINED,
-                        40,
-                        false,
-                        CopyCheckStatus.OFF,
-                        Optional.empty(),
-                        40))
+                        new SiteId(site), FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, Optional.empty(), 40))
                 .toList();
         record(0, List.of(), joined, 0);
         joined.forEach(change -> event(
@@ -100,13 +94,7 @@ final class FilledRun {
                 step,
                 List.of(),
                 List.of(new FoldRecord.MemberChange(
-                        new SiteId(site),
-                        FoldRecord.Status.LEFT,
-                        40,
-                        false,
-                        CopyCheckStatus.OFF,
-                        Optional.empty(),
-                        40)),
+                        new SiteId(site), FoldRecord.Status.LEFT, 40, CopyCheckStatus.OFF, Optional.empty(), 40)),
                 step);
         event("generator", step, "member", Map.of("images", 40.0), Map.of("site", site, "status", "left"));
     }

@@ -105,13 +105,7 @@ class LiveWorkerIT {
                             new GeneratorVersion(1, 0),
                             List.of(),
                             List.of(new FoldRecord.MemberChange(
-                                    MERCY,
-                                    FoldRecord.Status.JOINED,
-                                    40,
-                                    false,
-                                    CopyCheckStatus.OFF,
-                                    Optional.empty(),
-                                    40))),
+                                    MERCY, FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, Optional.empty(), 40))),
                     List.of());
             generator.commit(
                     record(FIRST, List.of(new FoldRecord.Fold(new BatchId(MERCY, 0), 0, 0, 1, 0, 1)), List.of()),

@@ -13,18 +13,10 @@ import org.asyndgan.base.ErrorCode;
  *
  * <p>Not thread-safe.
  */
-public final class LocalStack implements AutoCloseable {
+public record LocalStack(LocalBroker broker, LocalRegistry registry) implements AutoCloseable {
 
     /** The registry's process keeps about 310 jars open; the rest is for sockets and the broker's log segments. */
     private static final int MIN_OPEN_FILES = 640;
-
-    private final LocalBroker broker;
-    private final LocalRegistry registry;
-
-    private LocalStack(LocalBroker broker, LocalRegistry registry) {
-        this.broker = broker;
-        this.registry = registry;
-    }
 
     /**
      * Starts both servers on free ports, with their data in the subfolders {@code broker} and {@code registry}.
@@ -79,14 +71,6 @@ public final class LocalStack implements AutoCloseable {
             broker.close();
             throw e.getCause() instanceof CodedException known ? known : e;
         }
-    }
-
-    public LocalBroker broker() {
-        return broker;
-    }
-
-    public LocalRegistry registry() {
-        return registry;
     }
 
     /** Stops the broker and the registry, and keeps their data. */

@@ -22,7 +22,7 @@ class InitialOriginTest {
     private static final RunSettings RUN =
             RunSettings.DEFAULT.with(Map.of("generator.width", 4, "generator.blocks", 1));
     private static final WeightsOrigin ORIGIN =
-            WeightsOrigin.ofRun(3, 400, true, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
+            WeightsOrigin.ofRun(3, 400, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
 
     @TempDir
     private Path folder;

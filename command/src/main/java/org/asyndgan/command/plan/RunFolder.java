@@ -160,11 +160,7 @@ public record RunFolder(Path path) {
 
     /** Removes the folder of a run that was rejected before it started. */
     public void discard() {
-        try {
-            FolderTree.remove(path);
-        } catch (IOException e) {
-            // The next run with the same name replaces the leftover folder.
-        }
+        FolderTree.discard(path);
     }
 
     /** Records that the generator took its first step, after which a new run never replaces this folder. */

@@ -30,6 +30,8 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                     + " than planned if the site was away, or if its gradients were clipped. The data set has no masks or style"
                     + " of a site that was suspended or revoked, or had less than a tenth of its planned share.";
 
+    private static final String MASKS =
+            "they are annotations of real patients; anyone who has such a mask can recognise it here.";
     private static final String UNBOUND = ", so there is no bound on what they may reveal about real images.";
     private static final String BODY = " The generator was also conditioned on body outlines derived from patients'"
             + " images. They are not labelled here, but the images show them.";
@@ -92,7 +94,7 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                                 .markdown(),
                         SHARES,
                         utility(),
-                        masks(origin) + (run.image().body() ? BODY : ""),
+                        MASKS + (run.image().body() ? BODY : ""),
                         images(origin),
                         copies(origin),
                         Versions.all().get("asyndgan"),
@@ -213,16 +215,6 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                 + origin.sites() + (origin.sites() == 1 ? " site and " : " sites and ") + origin.steps()
                 + " steps in total."
                 + (origin.complete() ? "" : " That training started from weights of unknown origin.");
-    }
-
-    private static String masks(SampleOrigin origin) {
-        if (!origin.morphed()) {
-            return "they are annotations of real patients; anyone who has such a mask can recognise it here.";
-        }
-        return "none is a patient's original annotation; each is combined from several masks and warped."
-                + (origin.initialWeights().map(WeightsOrigin::morphed).orElse(true)
-                        ? ""
-                        : " The initial weights may have been trained on patients' own masks.");
     }
 
     private static String copies(SampleOrigin origin) {

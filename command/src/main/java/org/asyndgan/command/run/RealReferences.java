@@ -11,7 +11,6 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.Picture;
@@ -31,8 +30,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         Map<String, List<TrainingSample>> samples = new TreeMap<>();
         for (SiteFolder site : data.sites()) {
             byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
-            SharedMasks masks =
-                    SharedMasks.of(run, data.load(site, run.with("image.body", false)), MaskSource.OWN, secret);
+            SharedMasks masks = SharedMasks.of(run, data.load(site, run.with("image.body", false)), secret);
             samples.put(
                     site.name(),
                     masks.ids().stream()
@@ -95,7 +93,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
             for (TrainingSample sample : bySite.get(site)) {
                 for (int number = 0; number < SYMMETRIES; number++) {
                     Dihedral symmetry = new Dihedral(number);
-                    double overlap = overlap(mask, symmetry.of(sample.labels()));
+                    double overlap = mask.dice(symmetry.of(sample.labels()));
                     if (best == null || overlap > best.overlap) {
                         best = new Partner(site, symmetry.of(sample.image()), overlap);
                     }
@@ -103,19 +101,6 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
             }
         }
         return best;
-    }
-
-    /** Returns the intersection over union of the foreground classes. */
-    private static double overlap(LabelMap a, LabelMap b) {
-        int same = 0;
-        int any = 0;
-        for (int p = 0; p < a.size(); p++) {
-            if (a.at(p) + b.at(p) > 0) {
-                any++;
-                same += a.at(p) == b.at(p) ? 1 : 0;
-            }
-        }
-        return any == 0 ? 1 : (double) same / any;
     }
 
     record Partner(String site, FloatTensor image, double overlap) {}

@@ -1,5 +1,6 @@
 package org.asyndgan.experiment.audit;
 
+import org.apache.commons.math3.analysis.solvers.BisectionSolver;
 import org.apache.commons.math3.special.Erf;
 
 /**
@@ -25,20 +26,13 @@ public record AttackCeiling(double mu) {
                     "Epsilon " + epsilon + " must be above 0, delta " + delta + " between 0 and 1");
         }
         double bounded = Math.min(epsilon, MAX_EPSILON);
-        double low = 0;
+
         double high = 1;
         while (delta(high, bounded) < delta) {
             high *= 2;
         }
-        for (int i = 0; i < BISECTION_STEPS; i++) {
-            double middle = (low + high) / 2;
-            if (delta(middle, bounded) < delta) {
-                low = middle;
-            } else {
-                high = middle;
-            }
-        }
-        return new AttackCeiling(high);
+        return new AttackCeiling(
+                new BisectionSolver(1e-12).solve(BISECTION_STEPS, mu -> delta(mu, bounded) - delta, 0, high));
     }
 
     private static double delta(double mu, double epsilon) {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -24,7 +23,6 @@ public record AuditedSite(
         SiteDataset dataset,
         List<TrainingSample> heldOut,
         List<String> patients,
-        MaskSource maskSource,
         boolean hasDifferentialPrivacy,
         SharedMasks masks,
         Network trained) {
@@ -38,13 +36,11 @@ public record AuditedSite(
                 .toList();
     }
 
-    /** Returns the first training samples as the discriminator saw them, but without any mask morphing. */
+    /** Returns the first training samples as the discriminator saw them. */
     List<TrainingSample> members() {
         List<List<String>> ids = masks().idsOfCases();
         return IntStream.range(0, Math.min(MAX_SAMPLES, dataset.trainSize()))
-                .mapToObj(i -> maskSource == MaskSource.OWN
-                        ? masks().sample(new MaskUse(ids.get(i).get(0), 0))
-                        : dataset.sample(i, 0).inEightBits())
+                .mapToObj(i -> masks().sample(new MaskUse(ids.get(i).get(0), 0)))
                 .toList();
     }
 }

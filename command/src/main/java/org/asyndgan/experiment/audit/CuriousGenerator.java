@@ -133,7 +133,7 @@ final class CuriousGenerator {
     private SiteGradient askUnderNearestMask(TrainingSample sample, List<String> except) {
         SharedMask nearest = shared.stream()
                 .filter(mask -> !except.contains(mask.id()))
-                .max(Comparator.comparingDouble(mask -> MaskLinkage.agreement(sample.labels(), mask.labels())))
+                .max(Comparator.comparingDouble(mask -> sample.labels().dice(mask.labels())))
                 .orElseThrow();
         return ask(nearest.id(), sample.image());
     }

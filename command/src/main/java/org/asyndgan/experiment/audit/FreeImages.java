@@ -12,7 +12,6 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.RealSamples;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
@@ -88,8 +87,7 @@ final class FreeImages {
                 .mapToObj(i -> new FreeImages(new Target(all.get(i), i < members.size(), new Seed(i))))
                 .toList();
         byte[] secret = guesses.get(0).target.secret();
-        SharedMasks masks =
-                SharedMasks.of(run, SiteDataset.of(data.site(), run.dataset(), all), MaskSource.OWN, secret);
+        SharedMasks masks = SharedMasks.of(run, SiteDataset.of(data.site(), run.dataset(), all), secret);
         KeyedRandom random = new KeyedRandom(secret);
         try (Network network =
                 run.discriminatorNetwork().open(random.at("weights", 0).nextLong())) {
@@ -98,7 +96,7 @@ final class FreeImages {
                     network,
                     new Adam(network.parameters(), AdamSettings.GAN),
                     masks,
-                    RealSamples.of(run, SharedMasks.of(run, data, MaskSource.OWN, secret), random),
+                    RealSamples.of(run, SharedMasks.of(run, data, secret), random),
                     new WarmUp(WarmUp.STEPS, step -> random.at("distortion", step)),
                     Optional.empty());
             train(guesses, site);

@@ -35,7 +35,7 @@ record MaskLinkage(List<LabelMap> original, List<LabelMap> shared, List<LabelMap
     /** Membership attack: scores each candidate mask by its similarity to the closest shared mask. */
     Attack membership() {
         return Attack.of("masks", original, heldOut, candidate -> shared.stream()
-                .mapToDouble(mask -> agreement(candidate, mask))
+                .mapToDouble(mask -> candidate.dice(mask))
                 .max()
                 .orElse(0));
     }
@@ -76,22 +76,12 @@ record MaskLinkage(List<LabelMap> original, List<LabelMap> shared, List<LabelMap
         int best = -1;
         double max = -1;
         for (int i = 0; i < original.size(); i++) {
-            double similarity = isCandidate.test(i) ? agreement(original.get(i), shared.get(number)) : -1;
+            double similarity = isCandidate.test(i) ? original.get(i).dice(shared.get(number)) : -1;
             if (similarity > max) {
                 max = similarity;
                 best = i;
             }
         }
         return best;
-    }
-
-    static double agreement(LabelMap a, LabelMap b) {
-        int agreeing = 0;
-        int marked = 0;
-        for (int p = 0; p < a.size(); p++) {
-            agreeing += a.at(p) > 0 && a.at(p) == b.at(p) ? 1 : 0;
-            marked += (a.at(p) > 0 ? 1 : 0) + (b.at(p) > 0 ? 1 : 0);
-        }
-        return marked == 0 ? 1 : 2.0 * agreeing / marked;
     }
 }

@@ -14,7 +14,6 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.RealSamples;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
@@ -60,7 +59,7 @@ final class QueriedSite {
         List<TrainingSample> samples = new ArrayList<>(List.of(target.sample()));
         samples.addAll(site.members());
         SiteDataset shared = SiteDataset.of(site.dataset().site(), run.dataset(), samples);
-        this.masks = SharedMasks.of(run, shared, MaskSource.OWN, target.secret());
+        this.masks = SharedMasks.of(run, shared, target.secret());
         this.targetMask = new MaskUse(masks.idsOfCases().get(0).get(0), 0);
         KeyedRandom keyedRandom = new KeyedRandom(target.secret());
         RealSamples sampled = RealSamples.of(run, site.masks(), keyedRandom);

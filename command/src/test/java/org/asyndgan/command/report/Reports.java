@@ -1,10 +1,10 @@
 package org.asyndgan.command.report;
 
-import org.asyndgan.core.protocol.SiteShare;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
@@ -38,7 +38,8 @@ final class Reports {
         return new RunReport(
                 "demo",
                 7,
-                List.of(new RunReport.SiteTraffic("mercy", 40, 401, 400, 3_355_443, 25_690_112, "", new SiteShare(0.5, 0.25, 0.5))),
+                List.of(new RunReport.SiteTraffic(
+                        "mercy", 40, 401, 400, 3_355_443, 25_690_112, "", new SiteShare(0.5, 0.25, 0.5))),
                 List.of(scores),
                 321.4,
                 Map.of("mode", "async <default>"),

@@ -168,7 +168,6 @@ class SyntheticFolderTest {
         var origin = new SampleOrigin(
                 7,
                 Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)),
-                false,
                 clear,
                 alarmed,
                 Optional.empty(),
@@ -186,7 +185,6 @@ class SyntheticFolderTest {
         String card = card(new SampleOrigin(
                 7,
                 Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)),
-                true,
                 0,
                 0,
                 Optional.of(weakest),
@@ -198,23 +196,23 @@ class SyntheticFolderTest {
     @Test
     void reportsTheInitialWeightsAndTheBoundOfAllRuns() throws IOException {
         var sum = Optional.of(new PrivacyStatement("patient", 9, 11, 2e-5, 8, 0.1, 0.5));
-        var initial = WeightsOrigin.ofRun(
-                2, 900, true, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
+        var initial =
+                WeightsOrigin.ofRun(2, 900, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
 
         String card = card(new SampleOrigin(
-                7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)), true, 0, 0, sum, Optional.of(initial)));
+                7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)), 0, 0, sum, Optional.of(initial)));
 
         assertThat(card)
                 .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
-                .doesNotContain("unknown", "own masks");
+                .doesNotContain("unknown");
     }
 
     @Test
     void statesNoEpsilonAfterInitialWeightsWithoutABound() {
-        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 900, false, Optional.empty());
+        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 900, Optional.empty());
 
         assertThat(cardAfter(pilot))
-                .contains("initial weights were trained without differential privacy", "patients' own masks")
+                .contains("initial weights were trained without differential privacy")
                 .doesNotContain("epsilon", "unknown");
         assertThat(cardAfter(WeightsOrigin.UNKNOWN))
                 .contains("unknown origin", "no bound")
@@ -226,13 +224,7 @@ class SyntheticFolderTest {
 
     private static String cardAfter(WeightsOrigin initial) {
         var origin = new SampleOrigin(
-                7,
-                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)),
-                true,
-                0,
-                0,
-                Optional.empty(),
-                Optional.of(initial));
+                7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)), 0, 0, Optional.empty(), Optional.of(initial));
         return card(origin);
     }
 

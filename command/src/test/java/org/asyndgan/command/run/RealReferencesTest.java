@@ -17,7 +17,6 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
@@ -51,7 +50,7 @@ class RealReferencesTest {
 
         for (SiteFolder site : data.sites()) {
             byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
-            SharedMasks masks = SharedMasks.of(run, data.load(site, run), MaskSource.OWN, secret);
+            SharedMasks masks = SharedMasks.of(run, data.load(site, run), secret);
             for (SharedMask mask : masks.all()) {
                 RealReferences.Partner partner = partners.nearest(mask.labels());
                 assertThat(partner.overlap()).isEqualTo(1);

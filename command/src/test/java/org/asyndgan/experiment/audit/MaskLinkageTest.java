@@ -11,7 +11,6 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
@@ -39,7 +38,7 @@ class MaskLinkageTest {
 
     @Test
     void whoHasAMaskFindsItAmongThoseASiteSharesAsTheyAre() {
-        MaskLinkage linkage = linkage(MaskSource.OWN);
+        MaskLinkage linkage = linkage();
 
         Hits ofTheCase = linkage.ofTheCase();
         assertThat(ofTheCase.share()).isEqualTo(1);
@@ -50,7 +49,7 @@ class MaskLinkageTest {
     /** Two of the 29 other masks are of the same patient. */
     @Test
     void whoHasAnotherSliceFindsThePatient() {
-        Hits ofThePatient = linkage(MaskSource.OWN).ofThePatient().orElseThrow();
+        Hits ofThePatient = linkage().ofThePatient().orElseThrow();
 
         assertThat(ofThePatient.trials()).isEqualTo(30);
         assertThat(ofThePatient.chance()).isCloseTo(2.0 / 29, within(1e-9));
@@ -58,33 +57,23 @@ class MaskLinkageTest {
     }
 
     @Test
-    void morphedMasksAreHarderToFind() {
-        MaskLinkage morphed = linkage(MaskSource.MORPHED);
-
-        assertThat(morphed.ofTheCase().share()).isLessThan(0.4);
-        assertThat(morphed.ofThePatient().orElseThrow().share()).isLessThan(0.5);
-        assertThat(morphed.membership().auc().value()).isLessThan(0.8);
-    }
-
-    @Test
     void asksForNoPatientWhereNoneIsNamed() {
-        assertThat(MaskLinkage.of(site(MaskSource.OWN, List.of())).ofThePatient())
-                .isEmpty();
+        assertThat(MaskLinkage.of(site(List.of())).ofThePatient()).isEmpty();
     }
 
-    private MaskLinkage linkage(MaskSource source) {
+    private MaskLinkage linkage() {
         List<String> patients = new ArrayList<>();
         for (int i = 0; i < PATIENTS * SLICES; i++) {
             patients.add("patient " + i / SLICES);
         }
-        return MaskLinkage.of(site(source, patients));
+        return MaskLinkage.of(site(patients));
     }
 
-    private AuditedSite site(MaskSource source, List<String> patients) {
+    private AuditedSite site(List<String> patients) {
         RunSettings run = RunSettings.DEFAULT.with(Map.of("image.size", SIDE, "image.labels", List.of(0, 1, 2)));
         byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
-        SharedMasks masks = SharedMasks.of(run, dataset(), source, secret);
-        return new AuditedSite(run, dataset(), pairs(2), patients, source, false, masks, network);
+        SharedMasks masks = SharedMasks.of(run, dataset(), secret);
+        return new AuditedSite(run, dataset(), pairs(2), patients, false, masks, network);
     }
 
     private static SiteDataset dataset() {

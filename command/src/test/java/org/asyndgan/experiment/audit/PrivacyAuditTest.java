@@ -12,7 +12,6 @@ import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
@@ -201,8 +200,8 @@ class PrivacyAuditTest {
 
     private AuditedSite site() {
         byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
-        SharedMasks masks = SharedMasks.of(RUN, dataset(), MaskSource.OWN, secret);
-        return new AuditedSite(RUN, dataset(), OTHER_PAIRS, List.of(), MaskSource.OWN, false, masks, network);
+        SharedMasks masks = SharedMasks.of(RUN, dataset(), secret);
+        return new AuditedSite(RUN, dataset(), OTHER_PAIRS, List.of(), false, masks, network);
     }
 
     private SiteDataset dataset() {

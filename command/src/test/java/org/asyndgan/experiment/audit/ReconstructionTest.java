@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -61,8 +60,8 @@ class ReconstructionTest {
         List<TrainingSample> pairs =
                 IntStream.range(0, images).mapToObj(ReconstructionTest::phantom).toList();
         SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), pairs);
-        SharedMasks masks = SharedMasks.of(RUN, dataset, MaskSource.OWN, new byte[16]);
-        return new AuditedSite(RUN, dataset, List.of(phantom(-1)), List.of(), MaskSource.OWN, false, masks, trained);
+        SharedMasks masks = SharedMasks.of(RUN, dataset, new byte[16]);
+        return new AuditedSite(RUN, dataset, List.of(phantom(-1)), List.of(), false, masks, trained);
     }
 
     /** A disc on black, with bright and dark spots that its mask does not show. */

@@ -45,8 +45,11 @@ public record TrainingIdentity(RunSettings run, Map<String, String> entries) {
 
     /** Describes each difference, as in "engine was a and is now b"; empty if the identities are equal. */
     List<String> differences(TrainingIdentity saved) {
-        Map<String, Object> now = all();
-        Map<String, Object> before = saved.all();
+        return differences(saved.all(), all());
+    }
+
+    /** Describes each entry whose value has changed, in order of name. */
+    public static List<String> differences(Map<String, Object> before, Map<String, Object> now) {
         return Stream.concat(now.keySet().stream(), before.keySet().stream())
                 .distinct()
                 .sorted()

@@ -249,13 +249,7 @@ final class FoldPlanner {
         SiteManifest manifest = manifests.get(site);
         long masksEnd = generator.masks().end(site);
         var change = new MemberChange(
-                site,
-                Status.JOINED,
-                manifest.images(),
-                manifest.morphed(),
-                copyChecks.get(site),
-                manifest.privacy(),
-                masksEnd);
+                site, Status.JOINED, manifest.images(), copyChecks.get(site), manifest.privacy(), masksEnd);
         return statusOf(site) == Status.JOINED && hasAllMasks(site) ? Optional.of(change) : Optional.empty();
     }
 
@@ -265,8 +259,7 @@ final class FoldPlanner {
         var stated = manifests.containsKey(site) ? manifests.get(site).privacy() : member.privacy();
         var privacy = PrivacyStatement.weaker(member.privacy(), stated);
         var copyCheck = member.copyCheck().and(copyChecks.getOrDefault(site, member.copyCheck()));
-        var change = new MemberChange(
-                site, statusOf(site), member.images(), member.morphed(), copyCheck, privacy, member.masksEnd());
+        var change = new MemberChange(site, statusOf(site), member.images(), copyCheck, privacy, member.masksEnd());
         return change.status() == member.status() && copyCheck == member.copyCheck() && privacy.equals(member.privacy())
                 ? Optional.empty()
                 : Optional.of(change);

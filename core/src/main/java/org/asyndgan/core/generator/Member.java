@@ -14,7 +14,6 @@ import org.asyndgan.core.protocol.PrivacyStatement;
  * A site that has joined a run.
  *
  * @param images n_j, real images at the site
- * @param morphed true if the site joined with morphed masks
  * @param copyCheck the combination of all copy check statuses that the site has reported in this run
  * @param privacyOrNull {@link #privacy} in nullable form, for JSON
  * @param masksEnd offset after the site's last mask that is used for training
@@ -26,7 +25,6 @@ import org.asyndgan.core.protocol.PrivacyStatement;
 public record Member(
         Status status,
         int images,
-        boolean morphed,
         CopyCheckStatus copyCheck,
         PrivacyStatement privacyOrNull,
         long masksEnd,
@@ -44,7 +42,6 @@ public record Member(
         return new Member(
                 change.status(),
                 change.images(),
-                change.morphed(),
                 change.copyCheck(),
                 change.privacy().orElse(null),
                 change.masksEnd(),
@@ -76,6 +73,6 @@ public record Member(
     }
 
     private Member with(long next, SortedMap<Long, Long> batches, Contribution folded) {
-        return new Member(status, images, morphed, copyCheck, privacyOrNull, masksEnd, since, next, batches, folded);
+        return new Member(status, images, copyCheck, privacyOrNull, masksEnd, since, next, batches, folded);
     }
 }

@@ -61,11 +61,10 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
 
     /** This run's contribution to the weights, with the privacy of its weakest site; empty until a site has joined. */
     Optional<WeightsOrigin> origin() {
-        boolean morphed = members.values().stream().allMatch(Member::morphed);
         return members.values().stream()
                 .map(Member::privacy)
                 .reduce(PrivacyStatement::weaker)
-                .map(weakest -> WeightsOrigin.ofRun(members.size(), version.step(), morphed, weakest));
+                .map(weakest -> WeightsOrigin.ofRun(members.size(), version.step(), weakest));
     }
 
     boolean has(SiteId site, Status status) {

@@ -96,7 +96,6 @@ final class SyntheticDataset {
     }
 
     private SampleOrigin origin() {
-        boolean morphed = generator.members().values().stream().allMatch(Member::morphed);
         var privacy = generator.origin().flatMap(WeightsOrigin::privacy);
         return new SampleOrigin(
                 run.seed(),
@@ -105,7 +104,6 @@ final class SyntheticDataset {
                                 .thenComparingDouble(SiteShare::actual)
                                 .reversed())
                         .toList(),
-                morphed,
                 count(CopyCheckStatus.NO_ALARM),
                 count(CopyCheckStatus.ALARM),
                 privacy,

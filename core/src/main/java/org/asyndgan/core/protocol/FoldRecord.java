@@ -66,7 +66,6 @@ public record FoldRecord(
      * A site's new status, copy check or privacy statement.
      *
      * @param images n_j, real images at the site
-     * @param morphed true if the site joined with morphed masks
      * @param copyCheck all statuses that the site has reported in this run, {@linkplain CopyCheckStatus#and combined}
      * @param privacy the weakest guarantee that the site has declared in this run; empty if it ever joined without one
      * @param masksEnd offset after the last mask in use, in the site's mask topic
@@ -75,7 +74,6 @@ public record FoldRecord(
             SiteId site,
             Status status,
             int images,
-            boolean morphed,
             CopyCheckStatus copyCheck,
             Optional<PrivacyStatement> privacy,
             long masksEnd) {}

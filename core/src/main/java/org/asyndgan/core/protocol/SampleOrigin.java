@@ -8,7 +8,6 @@ import org.asyndgan.base.ErrorCode;
  * The provenance of a synthetic data set, for its data card.
  *
  * @param shares one entry for each site that the generator was trained with, at least 1; largest first, without names
- * @param morphed true if all sites shared morphed masks
  * @param sitesWithoutAlarm number of sites whose copy check was on throughout the run and raised no alarm
  * @param sitesWithAlarm number of sites whose check raised an alarm; the remaining sites had it off at some point
  * @param privacy the bound for all of the generator's training, including its initial weights; empty if absent
@@ -17,7 +16,6 @@ import org.asyndgan.base.ErrorCode;
 public record SampleOrigin(
         long seed,
         List<SiteShare> shares,
-        boolean morphed,
         int sitesWithoutAlarm,
         int sitesWithAlarm,
         Optional<PrivacyStatement> privacy,

@@ -7,7 +7,6 @@ import java.util.Optional;
  *
  * @param session a random id, regenerated whenever the site's worker starts
  * @param images n_j, real training images at the site; 1 … {@code masks}, or 0 in a {@link #stateOnly} manifest
- * @param morphed true if no shared mask is a patient's own
  * @param copyCheck the status of the copy check since the site last joined
  * @param privacy the differential privacy of its discriminator, if any
  */
@@ -17,7 +16,6 @@ public record SiteManifest(
         Participation participation,
         int images,
         int masks,
-        boolean morphed,
         CopyCheckStatus copyCheck,
         Optional<PrivacyStatement> privacy) {
 
@@ -31,7 +29,7 @@ public record SiteManifest(
 
     /** Creates a manifest that omits the site's data and settings. Before approval, a site sends only this kind. */
     public static SiteManifest stateOnly(SiteId site, String session, Participation participation) {
-        return new SiteManifest(site, session, participation, 0, 0, false, CopyCheckStatus.OFF, Optional.empty());
+        return new SiteManifest(site, session, participation, 0, 0, CopyCheckStatus.OFF, Optional.empty());
     }
 
     /** Whether only {@link #participation} is meaningful; the other values of earlier manifests then still apply. */
@@ -40,6 +38,6 @@ public record SiteManifest(
     }
 
     public SiteManifest with(Participation newParticipation, Optional<PrivacyStatement> newPrivacy) {
-        return new SiteManifest(site, session, newParticipation, images, masks, morphed, copyCheck, newPrivacy);
+        return new SiteManifest(site, session, newParticipation, images, masks, copyCheck, newPrivacy);
     }
 }

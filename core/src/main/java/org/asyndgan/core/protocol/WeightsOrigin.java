@@ -10,14 +10,12 @@ import java.util.Optional;
  * @param runs number of known runs in the chain
  * @param sites largest number of sites in one of these runs
  * @param steps total steps of these runs
- * @param morphed true if the chain is complete and all its sites shared morphed masks
  * @param privacyOrNull {@link #privacy} in nullable form, for JSON
  */
-public record WeightsOrigin(
-        boolean complete, int runs, int sites, long steps, boolean morphed, PrivacyStatement privacyOrNull) {
+public record WeightsOrigin(boolean complete, int runs, int sites, long steps, PrivacyStatement privacyOrNull) {
 
     /** Weights that may have been trained on any images, without any protection. */
-    public static final WeightsOrigin UNKNOWN = new WeightsOrigin(false, 0, 0, 0, false, null);
+    public static final WeightsOrigin UNKNOWN = new WeightsOrigin(false, 0, 0, 0, null);
 
     public WeightsOrigin {
         int minimum = complete ? 1 : 0;
@@ -25,14 +23,14 @@ public record WeightsOrigin(
             throw new IllegalArgumentException(
                     "Weights cannot come from " + runs + " runs, " + sites + " sites and " + steps + " steps");
         }
-        if (!complete && (morphed || privacyOrNull != null)) {
-            throw new IllegalArgumentException("Weights of unknown origin cannot state any protection");
+        if (!complete && privacyOrNull != null) {
+            throw new IllegalArgumentException("Weights of unknown origin cannot state a privacy bound");
         }
     }
 
     /** The origin of the weights of one run that started from random weights. */
-    public static WeightsOrigin ofRun(int sites, long steps, boolean morphed, Optional<PrivacyStatement> privacy) {
-        return new WeightsOrigin(true, 1, sites, steps, morphed, privacy.orElse(null));
+    public static WeightsOrigin ofRun(int sites, long steps, Optional<PrivacyStatement> privacy) {
+        return new WeightsOrigin(true, 1, sites, steps, privacy.orElse(null));
     }
 
     /** Returns the origin after further training. Privacy bounds add up; see {@link PrivacyStatement#composed}. */
@@ -42,7 +40,6 @@ public record WeightsOrigin(
                 runs + later.runs,
                 Math.max(sites, later.sites),
                 steps + later.steps,
-                morphed && later.morphed,
                 PrivacyStatement.composed(privacy(), later.privacy()).orElse(null));
     }
 

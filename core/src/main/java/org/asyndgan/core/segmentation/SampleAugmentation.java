@@ -155,11 +155,6 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         return new SampleAugmentation(changes);
     }
 
-    /** Throws {@link IllegalArgumentException} unless {@link #parse} accepts the text. */
-    public static void validate(String text) {
-        parse(text);
-    }
-
     private static IllegalArgumentException unreadable(String text, Exception why) {
         return new IllegalArgumentException(
                 "The augmentation \"" + text + "\" is not valid. Use strong, standard, light, none or a list of kinds"

@@ -15,42 +15,30 @@ import org.asyndgan.nn.network.Network;
 /** A site in one run, built from the run's settings and the site's data. Closing it closes the network. */
 public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator discriminator) implements AutoCloseable {
 
-    /** Creates a simulated site: original masks, no differential privacy, and a secret derived from the run's seed. */
+    /** Creates a simulated site: no differential privacy, and a secret derived from the run's seed. */
     public static LocalSite of(RunSettings run, SiteDataset dataset) {
-        return of(run, dataset, MaskSource.OWN, secretOf(run.seed(), new SiteId(dataset.site())), Optional.empty());
+        return of(run, dataset, secretOf(run.seed(), new SiteId(dataset.site())), Optional.empty());
     }
 
     /**
      * Creates a site with the run's discriminator network.
      *
      * @param dataset read with the run's image settings, without augmentation
-     * @param secret at least 16 bytes; determines mask ids, morphs, initial weights and the choice of real samples
+     * @param secret at least 16 bytes; determines mask ids, initial weights and the choice of real samples
      * @param account the site's differential privacy account, if any
      */
-    public static LocalSite of(
-            RunSettings run, SiteDataset dataset, MaskSource source, byte[] secret, Optional<PrivacyAccount> account) {
+    public static LocalSite of(RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account) {
         long weights = keyedRandomOf(run, new SiteId(dataset.site()), secret)
                 .at("initial weights", 0)
                 .nextLong();
-        return of(
-                run,
-                dataset,
-                source,
-                secret,
-                account,
-                run.discriminatorNetwork().open(weights));
+        return of(run, dataset, secret, account, run.discriminatorNetwork().open(weights));
     }
 
     /** Creates a site with a custom network. Under differential privacy it must not have seen the site's images. */
     public static LocalSite of(
-            RunSettings run,
-            SiteDataset dataset,
-            MaskSource source,
-            byte[] secret,
-            Optional<PrivacyAccount> account,
-            Network network) {
+            RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account, Network network) {
         // A body mask is derived from the image, and differential privacy does not cover it.
-        SharedMasks masks = SharedMasks.of(run, account.isPresent() ? dataset.withoutBody() : dataset, source, secret);
+        SharedMasks masks = SharedMasks.of(run, account.isPresent() ? dataset.withoutBody() : dataset, secret);
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
         KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
         RealSamples real = RealSamples.of(run, masks, keyedRandom);

@@ -42,54 +42,46 @@ public final class SharedMasks {
 
     private final SiteId site;
     private final SiteDataset dataset;
-    private final Optional<MaskMorph> morph;
     private final Map<String, View> views = new TreeMap<>();
 
     /**
      * Assigns an id to each view of the training cases.
      *
      * @param dataset the data set, without augmentation, because each use of a mask chooses its own orientation
-     * @param source the kind of masks; morphed masks have different ids
      * @param secret known to this site alone, at least 16 bytes
      * @param viewsPerCase masks shared per training case: 1 for whole images, more for cropped patches
      * @param seed determines the positions of the patches
      */
-    public SharedMasks(
-            SiteId site, SiteDataset dataset, MaskSource source, byte[] secret, int viewsPerCase, Seed seed) {
+    public SharedMasks(SiteId site, SiteDataset dataset, byte[] secret, int viewsPerCase, Seed seed) {
         this.site = site;
         this.dataset = dataset;
-        this.morph = source == MaskSource.MORPHED ? Optional.of(new MaskMorph(dataset, secret)) : Optional.empty();
-        String purpose = source == MaskSource.MORPHED ? "asyndgan morphed mask" : "asyndgan mask";
+
         for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
             for (int view = 0; view < viewsPerCase; view++) {
                 int number = caseIndex * viewsPerCase + view;
                 views.put(
-                        id(purpose, secret, number),
-                        new View(number, caseIndex, seed.at(number).value()));
+                        id("asyndgan mask", secret, number),
+                        new View(caseIndex, seed.at(number).value()));
             }
         }
     }
 
     /** Returns the masks that a site shares. Crop positions are secret, so no run seed can single out an image. */
-    public static SharedMasks of(RunSettings run, SiteDataset dataset, MaskSource source, byte[] secret) {
+    public static SharedMasks of(RunSettings run, SiteDataset dataset, byte[] secret) {
         SiteId site = new SiteId(dataset.site());
         long seed = LocalSite.isSimulated(run, site, secret)
                 ? run.seed()
                 : new KeyedRandom(secret).at("windows", run.seed()).nextLong();
         Seed windows = new Seed(seed).at(dataset.site()).at("windows");
-        return new SharedMasks(site, dataset, source, secret, run.image().views(), windows);
+        return new SharedMasks(site, dataset, secret, run.image().views(), windows);
     }
 
     private static String id(String purpose, byte[] secret, int number) {
-        return HexFormat.of().formatHex(hash(purpose, secret, number), 0, ID_BYTES);
-    }
-
-    /** SHA-256 of a number, keyed by the secret. */
-    static byte[] hash(String purpose, byte[] secret, int number) {
         MessageDigest digest = Sha256.newDigest();
         digest.update(purpose.getBytes(StandardCharsets.US_ASCII));
         digest.update(secret);
-        return digest.digest(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
+        digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
+        return HexFormat.of().formatHex(digest.digest(), 0, ID_BYTES);
     }
 
     public int count() {
@@ -115,7 +107,7 @@ public final class SharedMasks {
             Participation participation,
             CopyCheckStatus copyCheck,
             Optional<PrivacyStatement> privacy) {
-        return new SiteManifest(site, session, participation, images(), count(), morph.isPresent(), copyCheck, privacy);
+        return new SiteManifest(site, session, participation, images(), count(), copyCheck, privacy);
     }
 
     /** Returns a hexadecimal hash of the mask ids and all real samples. The hash never leaves the site. */
@@ -126,7 +118,7 @@ public final class SharedMasks {
     /** All masks, sorted by id, which is unrelated to file order. */
     public List<SharedMask> all() {
         List<SharedMask> masks = new ArrayList<>(views.size());
-        views.forEach((id, view) -> masks.add(new SharedMask(site, id, mask(view))));
+        views.forEach((id, view) -> masks.add(new SharedMask(site, id, dataset.mask(view.caseIndex(), view.seed()))));
         return masks;
     }
 
@@ -165,7 +157,7 @@ public final class SharedMasks {
     /** Returns a mask in the orientation in which it was used. */
     public LabelMap labels(MaskUse use) {
         View view = views.get(use.mask());
-        return new Dihedral(use.flip()).of(mask(view));
+        return new Dihedral(use.flip()).of(dataset.mask(view.caseIndex(), view.seed()));
     }
 
     /** Each synthetic image of a batch with the mask that it was generated from. Missing channels are blank. */
@@ -177,23 +169,13 @@ public final class SharedMasks {
                 .toList();
     }
 
-    private LabelMap mask(View view) {
-        return morph.map(own -> own.mask(view.number(), view.caseIndex(), view.seed()))
-                .orElseGet(() -> dataset.mask(view.caseIndex(), view.seed()));
-    }
-
-    /**
-     * Returns a mask's real sample in the orientation used, with the image quantised to 8 bits like synthetic ones. For
-     * a morphed mask this is the case that provided the outline, with an independent warp.
-     */
+    /** Returns a mask's real sample in the orientation used, with the image quantised to 8 bits like synthetic ones. */
     public TrainingSample sample(MaskUse use) {
         View view = views.get(use.mask());
-        TrainingSample original = dataset.sample(view.caseIndex(), view.seed());
-        TrainingSample sample =
-                morph.map(own -> own.warped(view.number(), original)).orElse(original);
+        TrainingSample sample = dataset.sample(view.caseIndex(), view.seed());
         Dihedral symmetry = new Dihedral(use.flip());
         return new TrainingSample(EightBit.rounded(symmetry.of(sample.image())), symmetry.of(sample.labels()));
     }
 
-    private record View(int number, int caseIndex, long seed) {}
+    private record View(int caseIndex, long seed) {}
 }

@@ -134,8 +134,8 @@ class CentralGeneratorTest {
     }
 
     static FoldStep joining(SiteId site, int masks, BatchId... batches) {
-        var joined = new MemberChange(
-                site, FoldRecord.Status.JOINED, masks, false, CopyCheckStatus.OFF, Optional.empty(), masks);
+        var joined =
+                new MemberChange(site, FoldRecord.Status.JOINED, masks, CopyCheckStatus.OFF, Optional.empty(), masks);
         var record = new FoldRecord(
                 GeneratorVersion.INITIAL, List.of(), List.of(), List.of(joined), List.of(batches), Map.of(), 0);
         return new FoldStep(record, Map.of());

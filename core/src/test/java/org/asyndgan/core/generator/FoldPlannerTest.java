@@ -65,8 +65,8 @@ class FoldPlannerTest {
         FoldRecord record = next().orElseThrow();
         assertThat(record.members())
                 .containsExactly(
-                        new MemberChange(MERCY, Status.JOINED, 1, false, CopyCheckStatus.OFF, Optional.empty(), 1),
-                        new MemberChange(ST_MARY, Status.JOINED, 3, false, CopyCheckStatus.OFF, Optional.empty(), 3));
+                        new MemberChange(MERCY, Status.JOINED, 1, CopyCheckStatus.OFF, Optional.empty(), 1),
+                        new MemberChange(ST_MARY, Status.JOINED, 3, CopyCheckStatus.OFF, Optional.empty(), 3));
         assertThat(record.batches()).containsExactly(id(MERCY, 0), id(ST_MARY, 0));
     }
 
@@ -128,9 +128,7 @@ class FoldPlannerTest {
     }
 
     private void presentCopyCheck(CopyCheckStatus status) {
-        log.of(MERCY)
-                .manifests
-                .add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, false, status, Optional.empty()));
+        log.of(MERCY).manifests.add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, status, Optional.empty()));
     }
 
     @Test
@@ -140,13 +138,13 @@ class FoldPlannerTest {
         join(MERCY);
         log.of(MERCY)
                 .manifests
-                .add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, false, CopyCheckStatus.OFF, privacy));
+                .add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, CopyCheckStatus.OFF, privacy));
         next();
 
         presentStateOnly(MERCY, ParticipationState.FAILED);
 
         assertThat(next().orElseThrow().members())
-                .containsExactly(new MemberChange(MERCY, Status.LEFT, 1, false, CopyCheckStatus.OFF, privacy, 1));
+                .containsExactly(new MemberChange(MERCY, Status.LEFT, 1, CopyCheckStatus.OFF, privacy, 1));
     }
 
     @Test
@@ -373,7 +371,7 @@ class FoldPlannerTest {
         @Test
         void thatClaimsMoreImagesThanMasks() {
             assertThatThrownBy(() -> new SiteManifest(
-                            MERCY, "s", Participation.JOINED, 9, 8, false, CopyCheckStatus.OFF, Optional.empty()))
+                            MERCY, "s", Participation.JOINED, 9, 8, CopyCheckStatus.OFF, Optional.empty()))
                     .hasMessageContainingAll("mercy", "9 images", "8 masks");
         }
     }
@@ -408,7 +406,6 @@ class FoldPlannerTest {
                         new Participation(presence, ""),
                         images,
                         images,
-                        false,
                         CopyCheckStatus.OFF,
                         Optional.empty()));
     }

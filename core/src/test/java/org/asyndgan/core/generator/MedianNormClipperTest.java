@@ -50,7 +50,7 @@ class MedianNormClipperTest {
 
     private void add(Status status, Double... norms) {
         var folded = new Contribution(norms.length, norms.length, List.of(norms));
-        var member = new Member(status, 1, false, CopyCheckStatus.OFF, null, 1, 0, 0, new TreeMap<>(), folded);
+        var member = new Member(status, 1, CopyCheckStatus.OFF, null, 1, 0, 0, new TreeMap<>(), folded);
         members.put(new SiteId("site-" + members.size()), member);
     }
 

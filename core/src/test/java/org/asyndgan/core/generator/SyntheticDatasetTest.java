@@ -61,7 +61,7 @@ class SyntheticDatasetTest {
     @Test
     void mixesTheSitesByTheirSharesAndNotByTheirMasks() {
         promises.add(new FoldRecord.MemberChange(
-                MERCY, FoldRecord.Status.LEFT, 1, false, CopyCheckStatus.OFF, Optional.empty(), 3));
+                MERCY, FoldRecord.Status.LEFT, 1, CopyCheckStatus.OFF, Optional.empty(), 3));
 
         publishSamples(0);
 
@@ -74,7 +74,7 @@ class SyntheticDatasetTest {
     @ParameterizedTest
     @ValueSource(strings = {"SUSPENDED", "REVOKED"})
     void hasNeitherMasksNorStyleOfAnExcludedSite(FoldRecord.Status status) {
-        promises.add(new FoldRecord.MemberChange(MERCY, status, 3, false, CopyCheckStatus.OFF, Optional.empty(), 3));
+        promises.add(new FoldRecord.MemberChange(MERCY, status, 3, CopyCheckStatus.OFF, Optional.empty(), 3));
 
         SampleOrigin origin = publishSamples(3).get(0).get(0).origin();
 
@@ -86,35 +86,35 @@ class SyntheticDatasetTest {
     void promisesNoMoreThanTheWeakestSite() {
         Optional<PrivacyStatement> strong = Optional.of(new PrivacyStatement("patient", 9, 1, 1e-5, 8, 0.1, 0.5));
         Optional<PrivacyStatement> weak = Optional.of(new PrivacyStatement("image", 9, 3, 1e-5, 8, 0.1, 0.5));
-        promise(MERCY, true, strong);
+        promise(MERCY, strong);
 
-        promise(NORTH, false, Optional.empty());
+        promise(NORTH, Optional.empty());
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, false, 0, 0, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 0, 0, Optional.empty(), Optional.empty()));
 
-        promise(NORTH, true, weak);
+        promise(NORTH, weak);
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, true, 0, 0, weak, Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 0, 0, weak, Optional.empty()));
     }
 
     @Test
     void countsTheSitesByTheResultOfTheirCopyCheck() {
-        promise(MERCY, false, Optional.empty());
+        promise(MERCY, Optional.empty());
         promises.add(new FoldRecord.MemberChange(
-                NORTH, FoldRecord.Status.JOINED, 1, false, CopyCheckStatus.NO_ALARM, Optional.empty(), 1));
+                NORTH, FoldRecord.Status.JOINED, 1, CopyCheckStatus.NO_ALARM, Optional.empty(), 1));
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, false, 1, 0, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 1, 0, Optional.empty(), Optional.empty()));
 
         promises.add(new FoldRecord.MemberChange(
-                NORTH, FoldRecord.Status.LEFT, 1, false, CopyCheckStatus.ALARM, Optional.empty(), 1));
+                NORTH, FoldRecord.Status.LEFT, 1, CopyCheckStatus.ALARM, Optional.empty(), 1));
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, false, 0, 1, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 0, 1, Optional.empty(), Optional.empty()));
     }
 
     @Test
     void takesUnitAndDeltaFromTheSiteThatIsWeakestInThem() {
-        promise(MERCY, false, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-6, 8, 0.1, 0.5)));
-        promise(NORTH, false, Optional.of(new PrivacyStatement("image", 9, 1, 1e-4, 8, 0.1, 0.5)));
+        promise(MERCY, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-6, 8, 0.1, 0.5)));
+        promise(NORTH, Optional.of(new PrivacyStatement("image", 9, 1, 1e-4, 8, 0.1, 0.5)));
 
         assertThat(publishSamples(0).get(0).get(0).origin().privacy())
                 .contains(new PrivacyStatement("image", 9, 3, 1e-4, 8, 0.1, 0.5));
@@ -122,10 +122,9 @@ class SyntheticDatasetTest {
 
     @Test
     void addsTheBoundOfTheInitialWeights() {
-        promise(MERCY, false, Optional.of(new PrivacyStatement("patient", 9, 0.1, 1e-5, 8, 0.1, 0.5)));
-        promise(NORTH, false, Optional.of(new PrivacyStatement("patient", 9, 8, 1e-5, 8, 0.1, 0.5)));
-        var earlier =
-                WeightsOrigin.ofRun(1, 50, false, Optional.of(new PrivacyStatement("image", 9, 1.5, 1e-5, 8, 0.1, 1)));
+        promise(MERCY, Optional.of(new PrivacyStatement("patient", 9, 0.1, 1e-5, 8, 0.1, 0.5)));
+        promise(NORTH, Optional.of(new PrivacyStatement("patient", 9, 8, 1e-5, 8, 0.1, 0.5)));
+        var earlier = WeightsOrigin.ofRun(1, 50, Optional.of(new PrivacyStatement("image", 9, 1.5, 1e-5, 8, 0.1, 1)));
         initial = Optional.of(earlier.then(earlier));
 
         SampleOrigin origin = publishSamples(0).get(0).get(0).origin();
@@ -139,10 +138,10 @@ class SyntheticDatasetTest {
     @Test
     void statesNoBoundIfAnyEarlierTrainingHadNone() {
         var bound = Optional.of(new PrivacyStatement("patient", 9, 8, 0.4, 8, 0.1, 0.5));
-        promise(MERCY, false, bound);
-        promise(NORTH, false, bound);
-        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 50, false, Optional.empty());
-        WeightsOrigin bounded = WeightsOrigin.ofRun(2, 50, false, bound);
+        promise(MERCY, bound);
+        promise(NORTH, bound);
+        WeightsOrigin pilot = WeightsOrigin.ofRun(2, 50, Optional.empty());
+        WeightsOrigin bounded = WeightsOrigin.ofRun(2, 50, bound);
 
         // In the last chain the deltas add up to 1.2.
         for (WeightsOrigin earlier : List.of(
@@ -179,9 +178,8 @@ class SyntheticDatasetTest {
         });
     }
 
-    private void promise(SiteId site, boolean morphed, Optional<PrivacyStatement> privacy) {
-        promises.add(new FoldRecord.MemberChange(
-                site, FoldRecord.Status.JOINED, 1, morphed, CopyCheckStatus.OFF, privacy, 1));
+    private void promise(SiteId site, Optional<PrivacyStatement> privacy) {
+        promises.add(new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, privacy, 1));
     }
 
     private List<List<SyntheticSample>> publishSamples(int count) {

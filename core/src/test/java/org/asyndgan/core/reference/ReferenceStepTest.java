@@ -34,7 +34,6 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.simulation.TinySites;
 import org.asyndgan.core.site.DiscriminatorInput;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
@@ -206,8 +205,7 @@ class ReferenceStepTest {
     private static Site site(Path folder, long seed) {
         SiteId id = new SiteId(folder.getFileName().toString());
         SiteDataset dataset = stretched(folder);
-        var masks = new SharedMasks(
-                id, dataset, MaskSource.OWN, id.slug().getBytes(StandardCharsets.UTF_8), 1, new Seed(3));
+        var masks = new SharedMasks(id, dataset, id.slug().getBytes(StandardCharsets.UTF_8), 1, new Seed(3));
         Network d = new PatchDiscriminator(new PatchSettings(3, 4, 1), seed);
         enlarge(d);
         List<TrainingSample> pairs = new ArrayList<>();

@@ -80,7 +80,6 @@ class SampleFileTest {
                 new SampleOrigin(
                         1,
                         Collections.nCopies(1, new SiteShare(0.5, 0.25, 0.5)),
-                        false,
                         0,
                         0,
                         Optional.empty(),

@@ -27,7 +27,6 @@ import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.AnswerCounter;
 import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.RealSamples;
 import org.asyndgan.core.site.SharedMasks;
@@ -127,7 +126,7 @@ public final class SimulatedRun {
     public void startSite(SiteId site) {
         LinearNetwork linear = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f);
         byte[] secret = LocalSite.secretOf(3, site);
-        SharedMasks masks = SharedMasks.of(run, datasets.get(site), MaskSource.OWN, secret);
+        SharedMasks masks = SharedMasks.of(run, datasets.get(site), secret);
         var discriminator = new SiteDiscriminator(
                 run,
                 linear,

@@ -73,14 +73,7 @@ final class TimedFederation {
         log.of(site.id())
                 .manifests
                 .add(new SiteManifest(
-                        site.id(),
-                        "s",
-                        state,
-                        site.images(),
-                        site.images(),
-                        false,
-                        CopyCheckStatus.OFF,
-                        Optional.empty()));
+                        site.id(), "s", state, site.images(), site.images(), CopyCheckStatus.OFF, Optional.empty()));
     }
 
     /** The site answers nothing more until this time. */

@@ -209,7 +209,7 @@ class DpSgdStepTest {
         RunSettings run = RunSettings.DEFAULT.with(Map.of("image.size", 16, "discriminator.width", 4));
         SiteDataset dataset = TinySites.read(TinySites.in(root, "mercy").get(0), 16);
         var account = new MemoryAccount(training(UNITS, 2, 400), 1);
-        try (LocalSite own = LocalSite.of(run, dataset, MaskSource.OWN, new byte[16], Optional.of(account))) {
+        try (LocalSite own = LocalSite.of(run, dataset, new byte[16], Optional.of(account))) {
             own.discriminator()
                     .answer(site.batch(
                             GeneratorVersion.INITIAL, row(dataset.sample(0, 0).image())));

@@ -131,7 +131,6 @@ class MissingChannelTest {
         return LocalSite.of(
                 run,
                 dataset,
-                MaskSource.OWN,
                 new byte[16],
                 isPrivate ? Optional.of(new MemoryAccount(dataset.trainSize(), 10)) : Optional.empty());
     }

@@ -79,8 +79,7 @@ class RealSamplesTest {
                 SiteFolder.open(TinySites.in(root, "mercy").get(0)), new ClassTable(List.of(0, 255)), run.dataset());
 
         assertThat(Stream.of(7, 7, 8)
-                        .map(secret -> SharedMasks.of(
-                                run, dataset, MaskSource.OWN, LocalSite.secretOf(secret, TinySite.MERCY)))
+                        .map(secret -> SharedMasks.of(run, dataset, LocalSite.secretOf(secret, TinySite.MERCY)))
                         .map(shared ->
                                 shared.all().stream().map(SharedMask::labels).collect(Collectors.toSet()))
                         .distinct())

@@ -126,7 +126,7 @@ class SiteDiscriminatorTest {
     }
 
     private static long initialWeights(RunSettings run, SiteDataset dataset, byte[] secret) {
-        try (LocalSite local = LocalSite.of(run, dataset, MaskSource.OWN, secret, Optional.empty())) {
+        try (LocalSite local = LocalSite.of(run, dataset, secret, Optional.empty())) {
             return local.discriminator().checksum();
         }
     }

@@ -27,7 +27,7 @@ record TexturedSite(RunSettings run, SiteDataset dataset, SharedMasks masks) {
 
     static TexturedSite of(RunSettings run, List<TrainingSample> pairs) {
         SiteDataset dataset = SiteDataset.of("mercy", run.dataset(), pairs);
-        return new TexturedSite(run, dataset, SharedMasks.of(run, dataset, MaskSource.OWN, new byte[16]));
+        return new TexturedSite(run, dataset, SharedMasks.of(run, dataset, new byte[16]));
     }
 
     static TrainingSample head(RunSettings run, int shape, int texture) {

@@ -45,7 +45,7 @@ public final class TinySite {
 
     public TinySite(Path root) {
         SiteDataset dataset = TinySites.read(TinySites.in(root, "mercy").get(0), 8);
-        masks = SharedMasks.of(RUN, dataset, MaskSource.OWN, new byte[16]);
+        masks = SharedMasks.of(RUN, dataset, new byte[16]);
     }
 
     public SiteDiscriminator discriminator(RunSettings run) {

@@ -37,7 +37,7 @@ final class RealImages {
         return drawing.png(sample.labels(), sample.image().dim(0), EightBit.encode(sample.image()), isRgb);
     }
 
-    /** Returns a synthetic image with the mask it was generated from, which may be morphed. */
+    /** Returns a synthetic image with the mask it was generated from. */
     TrainingSample synthetic(ScoredImage scored) {
         return new TrainingSample(scored.image(), masks.labels(scored.mask()));
     }

@@ -90,7 +90,7 @@ final class DryRun {
     String write(Path folder) {
         SiteImages images = SiteImages.read(properties, state, run, 0);
         byte[] secret = SiteSecret.keptIn(SiteSecret.file(state, site));
-        SharedMasks masks = SharedMasks.of(run, images.dataset(), properties.maskSource(), secret);
+        SharedMasks masks = SharedMasks.of(run, images.dataset(), secret);
         Optional<PrivacyStatement> privacy = properties
                 .ledger()
                 .map(LedgerState::readOrEmpty)
@@ -187,7 +187,7 @@ final class DryRun {
                 "\n",
                 "By joining the run, site " + manifest.site() + " would publish "
                         + counted(manifest.masks(), "mask")
-                        + (manifest.morphed() ? ", morphed from those of " : " of ")
+                        + " of "
                         + counted(manifest.images(), "image")
                         + (images.patients().isEmpty()
                                 ? "; manifest.csv does not name a patient for each. The policy therefore counts each image as one patient"
@@ -217,8 +217,7 @@ final class DryRun {
                         "It does not compare synthetic images with its real ones (copy-check, or differential privacy).";
                 },
                 privacy(manifest),
-                "What stays at the site: its images, " + (manifest.morphed() ? "its own masks, " : "")
-                        + "the discriminator, file names, patient ids, and which mask belongs to which image.");
+                "What stays at the site: its images, the discriminator, file names, patient ids, and which mask belongs to which image.");
     }
 
     private static String body(SiteProperties properties, RunSettings run) {

@@ -13,7 +13,6 @@ import java.util.Optional;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.CopyCheck;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.worker.setting.Flag;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
@@ -32,9 +31,6 @@ public record SiteProperties(
         @Flag("Joins runs even if inspect reports warnings that make scores unreliable.")
                 @Bindable(defaultValue = "false")
                 boolean ignoreWarnings,
-        @Flag("Which masks to share. Morphed masks are mixed from two cases and warped, but are not anonymous.")
-                @Bindable(defaultValue = "OWN")
-                MaskSource maskSource,
         @Flag("Does not share body masks, which show each patient's outline. Synthetic anatomy is then worse.")
                 @Bindable(defaultValue = "false")
                 boolean withholdBody,

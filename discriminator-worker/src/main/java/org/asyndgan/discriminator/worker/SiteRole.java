@@ -127,7 +127,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             policy.checkPatients(images.patientCount());
             Optional<PrivacyStatement> privacy = properties.ledger().map(folder -> plan(images, folder)
                     .statement(book(folder).epsilon(properties.privacyDelta())));
-            SharedMasks masks = SharedMasks.of(run, images.dataset(), properties.maskSource(), secret);
+            SharedMasks masks = SharedMasks.of(run, images.dataset(), secret);
             Map<String, String> terms = new TreeMap<>(SettingsLine.entries(properties));
             terms.put("data.images", Integer.toString(masks.images()));
             terms.put("data.fingerprint", masks.fingerprint());
@@ -199,8 +199,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         account = properties
                 .ledger()
                 .map(ledger -> context.own(new LedgerAccount(ledger, run.name(), plan(images, ledger))));
-        LocalSite site = context.own(LocalSite.of(
-                run, images.dataset(), properties.maskSource(), secret, account.map(PrivacyAccount.class::cast)));
+        LocalSite site =
+                context.own(LocalSite.of(run, images.dataset(), secret, account.map(PrivacyAccount.class::cast)));
         view.opened(
                 run, site.masks(), site.network().parameters().count(), properties.sendRealScores(), settings.line());
 
@@ -217,7 +217,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                         SiteTelemetry.explain(
                                 alarm, "image " + images.dataset().names().get(alarm.image()))));
         TrainingIdentity identity = TrainingIdentity.of(run, "site " + properties.name())
-                .with("hash of images, mask-source and secret", site.masks().fingerprint())
+                .with("hash of images and secret", site.masks().fingerprint())
                 .with(
                         "differential privacy",
                         account.map(own -> own.training().identity()).orElse("off"));

@@ -15,8 +15,7 @@ import org.asyndgan.core.protocol.SiteId;
 /**
  * 32 random bytes in a file that only its owner may read.
  *
- * <p>Mask ids, morphs and the sampling of real images are derived from this secret. It is the same in all runs, so a
- * new run does not reveal new morphs of the same masks.
+ * <p>Mask ids and the sampling of real images are derived from this secret. It is the same in all runs.
  */
 public final class SiteSecret {
 

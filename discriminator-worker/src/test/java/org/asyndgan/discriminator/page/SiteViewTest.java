@@ -15,7 +15,6 @@ import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
@@ -153,7 +152,6 @@ class SiteViewTest {
         return new SharedMasks(
                 new SiteId("mercy"),
                 SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs),
-                MaskSource.OWN,
                 "a secret of the test".getBytes(StandardCharsets.UTF_8),
                 1,
                 new Seed(1));

@@ -20,7 +20,6 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.DpSgdSettings;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteDiscriminator;
@@ -130,7 +129,6 @@ class CanariesTest {
         return new SharedMasks(
                 new SiteId("mercy"),
                 SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs),
-                MaskSource.OWN,
                 "secret".getBytes(StandardCharsets.UTF_8),
                 1,
                 new Seed(3));

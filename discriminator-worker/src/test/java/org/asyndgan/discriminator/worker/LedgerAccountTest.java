@@ -18,7 +18,6 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.InputHashChain;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.junit.jupiter.api.Test;
@@ -105,19 +104,7 @@ class LedgerAccountTest {
         RunSettings run = RunSettings.DEFAULT.with(Map.of("name", name, "steps", 100, "image.size", 8));
         SiteDataset dataset = SiteDataset.load(site(patients), run.classTable(), run.dataset());
         var properties = new SiteProperties(
-                "mercy",
-                "data",
-                null,
-                false,
-                MaskSource.OWN,
-                false,
-                false,
-                CopyCheck.Mode.PAUSE,
-                epsilon,
-                1e-5,
-                unit,
-                2,
-                "ledger");
+                "mercy", "data", null, false, false, false, CopyCheck.Mode.PAUSE, epsilon, 1e-5, unit, 2, "ledger");
         return LedgerAccount.plan(properties, new SiteImages(run, dataset, 0), LedgerState.readOrEmpty(folder));
     }
 

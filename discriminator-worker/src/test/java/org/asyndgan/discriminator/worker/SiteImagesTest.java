@@ -23,7 +23,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.CopyCheck;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.BeforeEach;
@@ -153,7 +152,6 @@ class SiteImagesTest {
                 folder.resolve("data").toString(),
                 null,
                 true,
-                MaskSource.OWN,
                 false,
                 false,
                 CopyCheck.Mode.PAUSE,

@@ -60,7 +60,7 @@ class SiteRunsTest implements SiteRuns.Site {
         assertThat(start(Approval.MANUAL).select(List.of(sameName))).isEmpty();
         assertThatThrownBy(() -> approve(OLD)).hasMessageContaining("ADG-436");
 
-        terms = Map.of("mask-source", "own");
+        terms = Map.of("copy-check", "pause");
         assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
         assertThat(person().review("old").differences()).contains("privacy-epsilon: 3 -> not set");
     }

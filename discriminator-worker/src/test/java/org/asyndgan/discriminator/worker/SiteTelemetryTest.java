@@ -19,7 +19,6 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.CopyCheck;
-import org.asyndgan.core.site.MaskSource;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.worker.telemetry.Meters;
 import org.asyndgan.worker.telemetry.Telemetry;
@@ -66,19 +65,7 @@ class SiteTelemetryTest {
     private SiteTelemetry telemetry(boolean sends) {
         return new SiteTelemetry(
                 new SiteProperties(
-                        "mercy",
-                        "data",
-                        null,
-                        false,
-                        MaskSource.OWN,
-                        false,
-                        sends,
-                        CopyCheck.Mode.PAUSE,
-                        null,
-                        1e-5,
-                        null,
-                        8,
-                        null),
+                        "mercy", "data", null, false, false, sends, CopyCheck.Mode.PAUSE, null, 1e-5, null, 8, null),
                 new Telemetry("site/mercy", events::add, new Meters(meters), new WorkerHealth()),
                 new SiteView(),
                 Optional::empty,

@@ -150,7 +150,9 @@ class SiteWorkerIT {
                 .as("a finished run")
                 .isZero();
 
-        Started changed = start(Map.of("asyndgan.site.mask-source", "morphed"));
+        // Another secret gives other mask ids.
+        SiteSecret.write(folder.resolve("state"), new SiteId("mercy"), new byte[32]);
+        Started changed = start(Map.of());
         changed.until(() -> manifests(first)
                 .toString()
                 .contains(Participation.failed(ErrorCode.OTHER_TRAINING).toString()));

@@ -1,6 +1,5 @@
 package org.asyndgan.generator.worker;
 
-import org.asyndgan.core.protocol.SiteShare;
 import static org.asyndgan.worker.telemetry.EventType.debug;
 import static org.asyndgan.worker.telemetry.EventType.info;
 import static org.asyndgan.worker.telemetry.EventType.warn;
@@ -31,6 +30,7 @@ import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
+import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.transport.link.LossyOutbox;

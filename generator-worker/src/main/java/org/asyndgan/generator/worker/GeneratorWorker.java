@@ -146,7 +146,7 @@ public final class GeneratorWorker implements WorkerRole {
     private RunSettings newRun() {
         RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
         run.requireNetworksFit();
-        SampleAugmentation.validate(run.segmentation().augmentation());
+        SampleAugmentation.parse(run.segmentation().augmentation());
         if (properties.initialWeights() != null) {
             try (Network network = CentralGenerator.network(run)) {
                 InitialWeights.lookedUpIn(worker.stateOf(run, NAME), WEIGHTS_FLAG, properties.initialWeights())

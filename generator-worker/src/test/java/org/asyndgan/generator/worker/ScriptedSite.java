@@ -55,14 +55,7 @@ final class ScriptedSite implements WorkerRole {
         link.share(
                 List.of(new SharedMask(site, "0123456789abcdef0123456789abcdef", LabelMap.of(side, side, 2, labels))));
         link.present(new SiteManifest(
-                site,
-                UUID.randomUUID().toString(),
-                Participation.JOINED,
-                1,
-                1,
-                false,
-                CopyCheckStatus.OFF,
-                Optional.empty()));
+                site, UUID.randomUUID().toString(), Participation.JOINED, 1, 1, CopyCheckStatus.OFF, Optional.empty()));
         link.startAt(link.answered());
         calls.add("open " + context.run().name());
         return new Answering(link, context.run().name());

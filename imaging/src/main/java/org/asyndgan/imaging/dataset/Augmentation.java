@@ -3,6 +3,7 @@ package org.asyndgan.imaging.dataset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.asyndgan.imaging.image.Dihedral;
 
 /** The flips and rotations that augment training samples, chosen uniformly at random. */
@@ -13,15 +14,7 @@ public enum Augmentation {
     /** Horizontal and vertical flips. */
     FLIPS(Dihedral.IDENTITY, Dihedral.LEFT_RIGHT, Dihedral.UP_DOWN, new Dihedral(2)),
     /** All eight symmetries of the square, for cells and tissue, which have no fixed orientation. */
-    DIHEDRAL(
-            new Dihedral(0),
-            new Dihedral(1),
-            new Dihedral(2),
-            new Dihedral(3),
-            new Dihedral(4),
-            new Dihedral(5),
-            new Dihedral(6),
-            new Dihedral(7));
+    DIHEDRAL(IntStream.range(0, 8).mapToObj(Dihedral::new).toArray(Dihedral[]::new));
 
     // The array is never exposed or modified.
     @SuppressWarnings("ImmutableEnumChecker")

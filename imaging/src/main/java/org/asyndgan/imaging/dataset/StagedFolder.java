@@ -73,7 +73,7 @@ public final class StagedFolder {
                             + ". Free up space or choose another folder with --out. No partial output was left behind.",
                     e);
         } finally {
-            discard(fresh);
+            FolderTree.discard(fresh);
         }
     }
 
@@ -129,15 +129,6 @@ public final class StagedFolder {
         } catch (IOException e) {
             return Optional.of("The folder that was replaced could not be removed (" + FileErrors.reason(e)
                     + ") and remains at " + former + "; it is unused and can be deleted");
-        }
-    }
-
-    /** Deletes the staged folder if it was not renamed. */
-    private static void discard(Path fresh) {
-        try {
-            FolderTree.remove(fresh);
-        } catch (IOException e) {
-            // Do not mask the import's own failure; nothing reads the hidden folder.
         }
     }
 }

@@ -7,6 +7,7 @@ import com.twelvemonkeys.imageio.metadata.tiff.TIFFReader;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.lang.reflect.Array;
 import java.util.Optional;
 import java.util.Set;
 import javax.imageio.stream.ImageInputStream;
@@ -207,19 +208,10 @@ final class FileTags {
 
     /** The first value of a numeric tag. */
     private Optional<Integer> number(int tag) {
-        Optional<Object> value =
-                directory.map(entries -> entries.getEntryById(tag)).map(Entry::getValue);
-        return value.map(found -> {
-            if (found instanceof Number single) {
-                return single.intValue();
-            }
-            if (found instanceof int[] several && several.length > 0) {
-                return several[0];
-            }
-            if (found instanceof long[] several && several.length > 0) {
-                return (int) several[0];
-            }
-            return found instanceof short[] several && several.length > 0 ? (int) several[0] : null;
-        });
+        return directory
+                .map(entries -> entries.getEntryById(tag))
+                .map(Entry::getValue)
+                .map(value -> value.getClass().isArray() && Array.getLength(value) > 0 ? Array.get(value, 0) : value)
+                .map(first -> first instanceof Number number ? number.intValue() : null);
     }
 }

@@ -2,21 +2,22 @@ package org.asyndgan.imaging.file;
 
 /** The Orientation tag of TIFF 6.0 and EXIF, 1 to 8: the transform from stored to displayed pixels. */
 public enum Orientation {
-    UPRIGHT(false, false, false),
-    MIRRORED(false, false, true),
-    HALF_TURN(false, true, true),
-    UPSIDE_DOWN(false, true, false),
-    TRANSPOSED(true, false, false),
-    CLOCKWISE(true, true, false),
-    TRANSVERSE(true, true, true),
-    COUNTER_CLOCKWISE(true, false, true);
+    UPRIGHT(1, false, false, false),
+    MIRRORED(2, false, false, true),
+    HALF_TURN(3, false, true, true),
+    UPSIDE_DOWN(4, false, true, false),
+    TRANSPOSED(5, true, false, false),
+    CLOCKWISE(6, true, true, false),
+    TRANSVERSE(7, true, true, true),
+    COUNTER_CLOCKWISE(8, true, false, true);
 
+    private final int tag;
     private final boolean swaps;
     private final boolean fromBottom;
     private final boolean fromRight;
 
-    Orientation(boolean swaps, boolean fromBottom, boolean fromRight) {
-
+    Orientation(int tag, boolean swaps, boolean fromBottom, boolean fromRight) {
+        this.tag = tag;
         this.swaps = swaps;
         this.fromBottom = fromBottom;
         this.fromRight = fromRight;
@@ -24,11 +25,16 @@ public enum Orientation {
 
     /** Returns the orientation for a tag value, or {@link #UPRIGHT} if the value is unknown. */
     static Orientation ofTag(int number) {
-        return number >= 1 && number <= values().length ? values()[number - 1] : UPRIGHT;
+        for (Orientation orientation : values()) {
+            if (orientation.tag == number) {
+                return orientation;
+            }
+        }
+        return UPRIGHT;
     }
 
     public int tag() {
-        return ordinal() + 1;
+        return tag;
     }
 
     public boolean swapsAxes() {

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.image;
 
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
@@ -146,18 +147,11 @@ public final class RawImage {
 
     /** Feeds the samples to a digest in row-major order; 16-bit samples are big-endian. */
     public void digestInto(MessageDigest digest) {
-        byte[] row = new byte[bits == 8 ? width : 2 * width];
-        for (int start = 0; start < size(); start += width) {
-            for (int x = 0; x < width; x++) {
-                int sample = at(start + x);
-                if (bits == 8) {
-                    row[x] = (byte) sample;
-                } else {
-                    row[2 * x] = (byte) (sample >> 8);
-                    row[2 * x + 1] = (byte) sample;
-                }
-            }
-            digest.update(row);
+        digest.update(bytes);
+        ByteBuffer row = ByteBuffer.allocate(Character.BYTES * width);
+        for (int start = 0; start < samples.length; start += width) {
+            row.asCharBuffer().put(samples, start, width);
+            digest.update(row.array());
         }
     }
 

@@ -49,12 +49,9 @@ final class OrientationSurvey {
     /** Drops every second thumbnail and doubles the stride, so that a large site is sampled evenly. */
     private void thin() {
         stride *= 2;
-        List<Thumbnail> left = new ArrayList<>();
-        for (int i = 0; i < images.size(); i += 2) {
-            left.add(images.get(i));
+        for (int i = images.size() - 1; i > 0; i -= 2) {
+            images.remove(i);
         }
-        images.clear();
-        images.addAll(left);
     }
 
     OrientationEvidence found() {

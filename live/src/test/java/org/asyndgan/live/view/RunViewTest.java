@@ -338,8 +338,7 @@ class RunViewTest {
                 new GeneratorVersion(1, step),
                 List.of(),
                 List.of(),
-                List.of(new FoldRecord.MemberChange(
-                        MERCY, status, 40, false, CopyCheckStatus.OFF, Optional.empty(), 40)),
+                List.of(new FoldRecord.MemberChange(MERCY, status, 40, CopyCheckStatus.OFF, Optional.empty(), 40)),
                 List.of(),
                 Map.of(),
                 0);
@@ -379,7 +378,7 @@ class RunViewTest {
                 List.of(),
                 step == 0
                         ? List.of(new FoldRecord.MemberChange(
-                                MERCY, FoldRecord.Status.JOINED, 40, false, CopyCheckStatus.OFF, Optional.empty(), 40))
+                                MERCY, FoldRecord.Status.JOINED, 40, CopyCheckStatus.OFF, Optional.empty(), 40))
                         : List.of(),
                 batches,
                 Map.of(),

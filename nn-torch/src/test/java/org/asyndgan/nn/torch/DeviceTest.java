@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import org.asyndgan.base.CodedException;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.kernel.Threads;
 import org.bytedeco.pytorch.global.torch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class DeviceTest {
 
     @Test
     void namesWhatTheBitsDependOn() {
-        int threads = Engine.threads();
+        int threads = Threads.count();
         try {
             Engine.use("torch", "cpu");
             Engine.useThreads(1);

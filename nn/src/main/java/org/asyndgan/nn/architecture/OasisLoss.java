@@ -67,6 +67,11 @@ public final class OasisLoss implements DiscriminatorLoss {
                 .toArray();
     }
 
+    /** The class weights w. */
+    public double[] weights() {
+        return weights.clone();
+    }
+
     @Override
     public Result ofDiscriminator(FloatTensor logits, FloatTensor masks, boolean real) {
         PixelLoss ofPixels = real ? this::ofReal : this::ofSynthetic;

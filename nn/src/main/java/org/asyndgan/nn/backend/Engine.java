@@ -91,11 +91,6 @@ public final class Engine {
         return found;
     }
 
-    /** Returns the number of threads per pass. Defaults to OMP_NUM_THREADS if set, otherwise the processor count. */
-    public static int threads() {
-        return Threads.count();
-    }
-
     /**
      * Sets the number of threads, for all networks from their next pass on.
      *

@@ -6,7 +6,6 @@ import java.util.function.Function;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.backend.Backend;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.Execution;
 import org.asyndgan.nn.backend.NetworkDefinition;
@@ -54,7 +53,7 @@ public class LayeredNetwork implements Network {
         } catch (OutOfMemoryError e) {
             throw outOfMemory(input, e);
         }
-        last = new Evaluation(input, output, execution.weights().content());
+        last = new Evaluation(input.shape(), output.shape(), execution.weights().content());
         return output;
     }
 
@@ -157,9 +156,8 @@ public class LayeredNetwork implements Network {
             ParameterVector vector, Layer layer, int batch, int channels, int height, int width) {
         try (var workspace = Workspace.measuring()) {
             layer.bind(workspace, Signal.allocate(workspace, batch, channels, height, width));
-            Backend.Memory memory = Engine.backend()
-                    .memory(vector.count(), vector.largest(), workspace.heapBytes(), workspace.nativeBytes());
-            return new MemoryEstimate(memory.heapBytes(), memory.nativeBytes());
+            return SavedPassBudget.need(
+                    vector.count(), vector.largest(), workspace.heapBytes(), workspace.nativeBytes());
         }
     }
 
@@ -171,21 +169,9 @@ public class LayeredNetwork implements Network {
         }
     }
 
-    /** A forward pass that can be backpropagated. */
-    private static final class Evaluation {
-
-        private final int[] inputShape;
-        private final int[] outputShape;
-
-        /** Identity token of the weights that the pass used. */
-        private final Object weights;
-
-        Evaluation(FloatTensor input, FloatTensor output, Object weights) {
-            this.inputShape = input.shape();
-            this.outputShape = output.shape();
-            this.weights = weights;
-        }
-    }
+    /** The shapes of a forward pass, and the identity of the weights that it used. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Evaluation(int[] inputShape, int[] outputShape, Object weights) {}
 
     private final class Kept implements SavedPass {
 

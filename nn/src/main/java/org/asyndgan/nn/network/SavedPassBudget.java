@@ -59,7 +59,7 @@ final class SavedPassBudget {
         }
     }
 
-    private static MemoryEstimate need(long parameters, long largest, long mapBytes, long operandBytes) {
+    static MemoryEstimate need(long parameters, long largest, long mapBytes, long operandBytes) {
         Backend.Memory memory = Engine.backend().memory(parameters, largest, mapBytes, operandBytes);
         return new MemoryEstimate(memory.heapBytes(), memory.nativeBytes());
     }

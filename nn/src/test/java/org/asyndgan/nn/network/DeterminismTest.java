@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.kernel.Threads;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class DeterminismTest {
     }
 
     private static void anotherProcessEndsInTheSameBits(int threads) throws Exception {
-        int usual = Engine.threads();
+        int usual = Threads.count();
         try {
             Engine.useThreads(threads);
 

@@ -82,7 +82,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                 }
                 publish(cases, staging);
             } finally {
-                discard(staging);
+                FolderTree.discard(staging);
             }
             List<String> skipped = entries.stream()
                     .filter(entry -> ScanFiles.baseName(entry).isEmpty() && !VolumeFiles.isCompanion(entry))
@@ -192,14 +192,6 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             return Files.createTempDirectory(out.toAbsolutePath().normalize(), ".new");
         } catch (IOException e) {
             throw notWritten(out, FileErrors.reason(e), e);
-        }
-    }
-
-    private static void discard(Path staging) {
-        try {
-            FolderTree.remove(staging);
-        } catch (IOException | UncheckedIOException e) {
-            // Leave the hidden folder behind rather than mask the original failure.
         }
     }
 

@@ -72,7 +72,6 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 change.site().slug(),
                 MemberStatus.valueOf(change.status().name()),
                 change.images(),
-                change.morphed(),
                 CopyCheckField.valueOf(change.copyCheck().name()),
                 Fields.encode(change.privacy()),
                 change.masksEnd());
@@ -102,7 +101,6 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 new SiteId(member.getSite()),
                 FoldRecord.Status.valueOf(member.getStatus().name()),
                 (int) Fields.atLeast(0, "images", member.getImages()),
-                member.getMorphed(),
                 CopyCheckStatus.valueOf(member.getCopyCheck().name()),
                 Fields.decode(member.getPrivacy()),
                 Fields.atLeast(0, "masksEnd", member.getMasksEnd()));

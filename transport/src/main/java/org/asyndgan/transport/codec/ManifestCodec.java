@@ -19,7 +19,6 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 manifest.participation().reason(),
                 manifest.images(),
                 manifest.masks(),
-                manifest.morphed(),
                 CopyCheckField.valueOf(manifest.copyCheck().name()),
                 Fields.encode(manifest.privacy()));
     }
@@ -32,7 +31,6 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 new Participation(ParticipationState.valueOf(message.getState().name()), message.getReason()),
                 message.getImages(),
                 message.getMasks(),
-                message.getMorphed(),
                 CopyCheckStatus.valueOf(message.getCopyCheck().name()),
                 Fields.decode(message.getPrivacy()));
     }

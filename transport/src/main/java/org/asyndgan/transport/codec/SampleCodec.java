@@ -28,7 +28,6 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 origin.shares().stream()
                         .map(share -> new ShareField(share.planned(), share.actual(), share.dataset()))
                         .toList(),
-                origin.morphed(),
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
                 Fields.encode(origin.privacy()),
@@ -37,12 +36,7 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
 
     private static WeightsOriginField encodeOrigin(WeightsOrigin origin) {
         return new WeightsOriginField(
-                origin.complete(),
-                origin.runs(),
-                origin.sites(),
-                origin.steps(),
-                origin.morphed(),
-                Fields.encode(origin.privacy()));
+                origin.complete(), origin.runs(), origin.sites(), origin.steps(), Fields.encode(origin.privacy()));
     }
 
     private static WeightsOrigin decodeOrigin(WeightsOriginField field) {
@@ -51,7 +45,6 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 field.getRuns(),
                 field.getSites(),
                 field.getSteps(),
-                field.getMorphed(),
                 Fields.decode(field.getPrivacy()).orElse(null));
     }
 
@@ -62,7 +55,6 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 message.getShares().stream()
                         .map(share -> new SiteShare(share.getPlanned(), share.getActual(), share.getDataset()))
                         .toList(),
-                message.getMorphed(),
                 message.getSitesWithoutAlarm(),
                 message.getSitesWithAlarm(),
                 Fields.decode(message.getPrivacy()),

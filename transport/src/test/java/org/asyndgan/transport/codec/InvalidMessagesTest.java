@@ -1,6 +1,5 @@
 package org.asyndgan.transport.codec;
 
-import org.asyndgan.schemas.ShareField;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
@@ -28,6 +27,7 @@ import org.asyndgan.schemas.RejectionField;
 import org.asyndgan.schemas.RejectionKind;
 import org.asyndgan.schemas.RunMessage;
 import org.asyndgan.schemas.SampleMessage;
+import org.asyndgan.schemas.ShareField;
 import org.asyndgan.schemas.TensorField;
 import org.asyndgan.schemas.VersionField;
 import org.asyndgan.transport.Decoded;
@@ -99,7 +99,7 @@ class InvalidMessagesTest {
     void manifests() {
         var manifest = new Sample(
                 TOPICS.sites(MERCY),
-                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, false, CopyCheckField.OFF, null));
+                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, null));
 
         manifest.refuses("images", 0, "claims 0 images");
         manifest.refuses("images", Integer.MAX_VALUE, "claims 2147483647 images and 1 masks");
@@ -119,7 +119,6 @@ class InvalidMessagesTest {
                         tensor(1, 16, 16),
                         1L,
                         List.of(new ShareField(1.0, 1.0, 1.0)),
-                        false,
                         0,
                         0,
                         null,

@@ -245,7 +245,6 @@ class RoundTripIT {
                         presence,
                         images,
                         2 * images,
-                        images % 2 == 0,
                         List.of(CopyCheckStatus.values()).get(images % 3),
                         privacy));
     }
@@ -279,14 +278,12 @@ class RoundTripIT {
                         new SampleOrigin(
                                 version.step(),
                                 Collections.nCopies(count, new SiteShare(0.5, 0.25, 0.5)),
-                                count % 2 == 0,
                                 count / 2,
                                 count / 3,
                                 privacy,
                                 count % 3 == 0
                                         ? Optional.empty()
-                                        : Optional.of(new WeightsOrigin(
-                                                true, 2, 3, 4, count % 2 == 1, privacy.orElse(null))))));
+                                        : Optional.of(new WeightsOrigin(true, 2, 3, 4, privacy.orElse(null))))));
     }
 
     @Provide
@@ -310,7 +307,6 @@ class RoundTripIT {
                                 new SiteId("st-mary"),
                                 status,
                                 7,
-                                true,
                                 List.of(CopyCheckStatus.values()).get((int) (number % 3)),
                                 privacy,
                                 number)),

@@ -198,8 +198,7 @@ final class TestRun implements AutoCloseable {
     }
 
     static SiteManifest manifest(SiteId site, String session) {
-        return new SiteManifest(
-                site, session, Participation.JOINED, 2, 2, false, CopyCheckStatus.OFF, Optional.empty());
+        return new SiteManifest(site, session, Participation.JOINED, 2, 2, CopyCheckStatus.OFF, Optional.empty());
     }
 
     static SharedMask mask(SiteId site, String id, int seed) {
@@ -252,7 +251,6 @@ final class TestRun implements AutoCloseable {
                 new SampleOrigin(
                         1,
                         Collections.nCopies(2, new SiteShare(0.5, 0.25, 0.5)),
-                        false,
                         0,
                         0,
                         Optional.empty(),

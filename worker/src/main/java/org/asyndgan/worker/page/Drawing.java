@@ -4,10 +4,10 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntBinaryOperator;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.EightBit;
@@ -42,12 +42,9 @@ public enum Drawing {
 
     /** Looks up a constant by name, ignoring case. */
     public static Optional<Drawing> of(String kind) {
-        for (Drawing drawing : values()) {
-            if (drawing.name().equals(kind.toUpperCase(Locale.ROOT))) {
-                return Optional.of(drawing);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values())
+                .filter(drawing -> drawing.name().equalsIgnoreCase(kind))
+                .findFirst();
     }
 
     /** Returns the number of tiles in the picture of an image: one per channel, unless the channels are RGB. */
