@@ -125,7 +125,7 @@ final class Trial {
                     replays.getCount(),
                     replays.getSum(),
                     RunAudit.of(run.settings(), log),
-                    LocalReplay.of(run.runs(), run.settings().name()).isEqual(stack),
+                    new LocalReplay(run.folder()).isEqual(stack),
                     networkChecksum(),
                     memory.leaks());
         }

@@ -2,6 +2,11 @@ package org.asyndgan.command;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.JvmErrors;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.report.Versions;
 import org.slf4j.LoggerFactory;
@@ -68,7 +73,7 @@ public final class Asyndgan implements Runnable {
         } catch (LinkageError | OutOfMemoryError e) {
             LogFile.anywhere();
             LoggerFactory.getLogger(Asyndgan.class).error("{}", e.getMessage(), e);
-            System.err.println(Failures.message(e));
+            System.err.println(message(e));
             return CommandLine.ExitCode.SOFTWARE;
         }
     }
@@ -130,7 +135,32 @@ public final class Asyndgan implements Runnable {
     private static int reportFailure(Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
         LogFile.anywhere();
         LoggerFactory.getLogger(Asyndgan.class).error("{}", failure.getMessage(), failure);
-        command.getErr().println(Failures.message(failure));
+        command.getErr().println(message(failure));
         return CommandLine.ExitCode.SOFTWARE;
+    }
+
+    /**
+     * Returns the message of the first cause that has an error code, or else of the outermost exception. The message
+     * for an unexpected exception includes its class.
+     */
+    private static String message(Throwable failure) {
+        return JvmErrors.message(failure)
+                .or(() -> CodedException.in(failure).map(Throwable::getMessage))
+                .orElseGet(() -> uncoded(failure));
+    }
+
+    private static String uncoded(Throwable failure) {
+        Throwable cause = failure;
+        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+                && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        String message = Objects.requireNonNullElse(cause.getMessage(), "");
+        boolean isExpected = cause instanceof IllegalArgumentException || cause instanceof IllegalStateException;
+        if (isExpected && !message.isBlank()) {
+            return message;
+        }
+        return "Unexpected error: " + cause.getClass().getSimpleName() + (message.isBlank() ? "" : ": " + message)
+                + ". The log has the details.";
     }
 }

@@ -79,7 +79,7 @@ public final class DatasetCommand implements Callable<Integer> {
         LogFile.anywhere();
         Path target = out.toAbsolutePath().normalize();
         if (own == null) {
-            if (from != null || !labels.rules().isEmpty()) {
+            if (from != null || !labels.rules.isEmpty()) {
                 throw new ParameterException(spec.commandLine(), "--from and --label-map need --own");
             }
             download(target);

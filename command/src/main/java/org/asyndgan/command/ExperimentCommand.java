@@ -120,7 +120,7 @@ public final class ExperimentCommand implements Runnable {
             ResultFolder folder = new ResultFolder(out);
             Experiment experiment = new Experiment(settings, allSeeds, folder);
             Map<String, String> described = settings.describe();
-            described.put("label-map", labels.rules().toString());
+            described.put("label-map", labels.rules.toString());
             described.put("tuning", Boolean.toString(tuning));
             folder.requireSettings(described);
             screen.note(settings.realSamples() + " training samples from " + String.join(", ", settings.sites()));
@@ -146,8 +146,8 @@ public final class ExperimentCommand implements Runnable {
         screen.show(Inspection.of(files, summary), warnings.areIgnored);
         double timesSeen =
                 (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realSamples();
-        return settings.with(
-                withDefault(run, AUGMENTED, epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen)));
+        boolean helps = epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen);
+        return flags.isGiven(AUGMENTED) ? settings : settings.with(run.with(AUGMENTED, helps));
     }
 
     private static String forecast(ExperimentSettings settings) {
@@ -156,9 +156,5 @@ public final class ExperimentCommand implements Runnable {
                 new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1);
         return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run))
                 + " per GAN and " + RunForecast.time(forecast.segmentation(run)) + " per U-Net";
-    }
-
-    private RunSettings withDefault(RunSettings run, String path, Object value) {
-        return flags.isGiven(path) ? run : run.with(path, value);
     }
 }

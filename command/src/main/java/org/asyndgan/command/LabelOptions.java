@@ -12,11 +12,7 @@ public final class LabelOptions {
             paramLabel = "RULE",
             split = ",",
             description = "Maps label values, such as 255=1 or 1-65535=1 (a range); SITE:255=1 for one site.")
-    private List<String> rules = List.of();
-
-    public List<String> rules() {
-        return rules;
-    }
+    List<String> rules = List.of();
 
     public LabelMapping mapping() {
         return LabelMapping.parse(rules);

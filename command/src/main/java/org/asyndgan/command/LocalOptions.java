@@ -125,6 +125,6 @@ final class LocalOptions {
                         + " synthetic images, which makes the comparison unfair; add --no-baselines");
             }
         }
-        return new LocalSettings(data.toString(), labels.rules(), !noBaselines, properties);
+        return new LocalSettings(data.toString(), labels.rules, !noBaselines, properties);
     }
 }

@@ -3,6 +3,7 @@ package org.asyndgan.command;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.run.LocalReplay;
 import org.asyndgan.generator.worker.GeneratorReplay;
@@ -62,7 +63,8 @@ public final class ReplayCommand implements Callable<Integer> {
                             + " is a local run and uses its saved settings; remove all flags except --runs and "
                             + FROM_SNAPSHOT + ".");
         }
-        return LocalReplay.of(local.runs, local.name).execute(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
+        return new LocalReplay(RunFolder.existing(local.runs, local.name))
+                .execute(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
     }
 
     static final class ReplayFlags extends WorkerFlags {

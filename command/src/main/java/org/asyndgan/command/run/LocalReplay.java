@@ -1,6 +1,5 @@
 package org.asyndgan.command.run;
 
-import java.nio.file.Path;
 import java.util.List;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.localstack.LocalStack;
@@ -8,11 +7,6 @@ import org.asyndgan.worker.StopSignal;
 
 /** Replays a local run's generator in a child process that is configured like the original one. */
 public record LocalReplay(RunFolder folder) {
-
-    /** Opens a local run for replay, or fails with ADG-322 if it does not exist. */
-    public static LocalReplay of(Path runs, String name) {
-        return new LocalReplay(RunFolder.existing(runs, name));
-    }
 
     /**
      * Starts the run's broker and registry, replays, and prints the result.

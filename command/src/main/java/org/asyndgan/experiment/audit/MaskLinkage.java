@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 
@@ -21,13 +20,10 @@ record MaskLinkage(List<LabelMap> original, List<LabelMap> shared, List<LabelMap
     static MaskLinkage of(AuditedSite site) {
         List<LabelMap> original =
                 site.members().stream().map(TrainingSample::labels).toList();
-        List<LabelMap> shared = site.masks().idsOfCases().stream()
-                .limit(original.size())
-                .map(views -> site.masks().labels(new MaskUse(views.get(0), 0)))
-                .toList();
+        // A site shares its masks as they are.
         return new MaskLinkage(
                 original,
-                shared,
+                original,
                 site.heldOut().stream().map(TrainingSample::labels).toList(),
                 site.patients());
     }

@@ -39,7 +39,7 @@ class RunReportTest {
         assertThat(json.at("/training/generator/stepsPerSecond").asDouble()).isEqualTo(3.14);
         assertThat(json.at("/sites/0").fieldNames())
                 .toIterable()
-                .containsExactly("name", "images", "batches", "gradients", "bytesIn", "bytesOut");
+                .containsExactly("name", "images", "batches", "gradients", "bytesIn", "bytesOut", "share");
         assertThat(json.at("/scores/0").fieldNames()).toIterable().containsExactly("name", "samples", "score", "sites");
         assertThat(json.at("/scores/0/score").fieldNames())
                 .toIterable()

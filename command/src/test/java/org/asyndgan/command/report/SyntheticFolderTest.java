@@ -190,7 +190,7 @@ class SyntheticFolderTest {
                 Optional.of(weakest),
                 Optional.empty()));
 
-        assertThat(card).contains("several masks and warped", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
+        assertThat(card).contains("of real patients", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
     }
 
     @Test

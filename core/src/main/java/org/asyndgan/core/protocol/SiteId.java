@@ -15,10 +15,6 @@ public record SiteId(String slug) implements Comparable<SiteId> {
         }
     }
 
-    public static boolean isSlug(String text) {
-        return SiteName.isAllowed(text);
-    }
-
     @Override
     public int compareTo(SiteId other) {
         return slug.compareTo(other.slug);

@@ -36,8 +36,4 @@ public record SiteManifest(
     public boolean isStateOnly() {
         return images == 0;
     }
-
-    public SiteManifest with(Participation newParticipation, Optional<PrivacyStatement> newPrivacy) {
-        return new SiteManifest(site, session, newParticipation, images, masks, copyCheck, newPrivacy);
-    }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.core.segmentation;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.asyndgan.imaging.image.Resize;
 
@@ -64,7 +65,7 @@ final class Intensities {
 
     /** Separable Gaussian blur with replicated borders. */
     static void blur(float[] values, int height, int width, double deviation) {
-        float[] kernel = kernel(deviation);
+        double[] kernel = kernel(deviation);
         for (int plane = 0; plane < values.length; plane += height * width) {
             for (int y = 0; y < height; y++) {
                 blurLine(values, plane + y * width, 1, width, kernel);
@@ -75,30 +76,21 @@ final class Intensities {
         }
     }
 
-    private static float[] kernel(double deviation) {
+    private static double[] kernel(double deviation) {
         int radius = (int) Math.ceil(3 * deviation);
-        float[] kernel = new float[2 * radius + 1];
-        double sum = 0;
-        for (int i = -radius; i <= radius; i++) {
-            sum += weight(i, deviation);
-        }
-        for (int i = -radius; i <= radius; i++) {
-            kernel[i + radius] = (float) (weight(i, deviation) / sum);
-        }
-        return kernel;
+        double[] weights = new double[2 * radius + 1];
+        Arrays.setAll(weights, i -> i == radius ? 1 : Math.exp(-Math.pow((i - radius) / deviation, 2) / 2));
+        double sum = Arrays.stream(weights).sum();
+        return Arrays.stream(weights).map(weight -> weight / sum).toArray();
     }
 
-    private static double weight(int distance, double deviation) {
-        return distance == 0 ? 1 : Math.exp(-distance * distance / (2 * deviation * deviation));
-    }
-
-    private static void blurLine(float[] values, int begin, int stride, int length, float[] kernel) {
+    private static void blurLine(float[] values, int begin, int stride, int length, double[] kernel) {
         int radius = kernel.length / 2;
         float[] line = new float[length];
         for (int at = 0; at < length; at++) {
             for (int k = 0; k < kernel.length; k++) {
                 int from = Math.max(0, Math.min(length - 1, at + k - radius));
-                line[at] += kernel[k] * values[begin + from * stride];
+                line[at] += (float) kernel[k] * values[begin + from * stride];
             }
         }
         for (int at = 0; at < length; at++) {

@@ -15,6 +15,7 @@ import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,7 +116,15 @@ class AbsenceSimulation {
         var stated = Optional.of(new PrivacyStatement("image", 4, 1, 1e-5, 8, 0.5, 0));
         for (SiteId site : simulated.siteIds()) {
             var manifests = simulated.log.of(site).manifests;
-            manifests.add(manifests.all().get(0).with(Participation.JOINED, stated));
+            SiteManifest first = manifests.all().get(0);
+            manifests.add(new SiteManifest(
+                    first.site(),
+                    first.session(),
+                    Participation.JOINED,
+                    first.images(),
+                    first.masks(),
+                    first.copyCheck(),
+                    stated));
         }
         simulated.runTo(STEPS);
         simulated.loop().publishSamples();

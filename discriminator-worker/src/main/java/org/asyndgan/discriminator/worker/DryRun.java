@@ -33,7 +33,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.discriminator.page.SiteView;
-import org.asyndgan.imaging.dataset.LabelFile;
+import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.page.Drawing;
@@ -134,7 +134,7 @@ final class DryRun {
         for (SharedMask mask : masks.all()) {
             String file = "masks/" + mask.id() + ".png";
             try {
-                LabelFile.writeColoured(folder.resolve(file), mask.labels(), Drawing.colours(run.classes()));
+                PngFile.writeColoured(folder.resolve(file), mask.labels(), Drawing.colours(run.classes()));
             } catch (UncheckedIOException e) {
                 throw e.getCause();
             }

@@ -126,8 +126,7 @@ record ColourTable(Map<Integer, Integer> values, Map<String, Integer> names) {
 
     /** Converts a grey or RGB image to label values; fails with ADG-215 if a colour is not in the table. */
     RawImage apply(RawImage pixels, Path file) {
-        RawImage.Builder numbers = RawImage.builder(1, pixels.height(), pixels.width(), 8);
-        for (int p = 0; p < pixels.height() * pixels.width(); p++) {
+        return RawImage.grey(pixels.height(), pixels.width(), 8, p -> {
             int colour = colourAt(pixels, p);
             Integer value = values.get(colour);
             if (value == null) {
@@ -138,9 +137,8 @@ record ColourTable(Map<Integer, Integer> values, Map<String, Integer> names) {
                                         : " has the colour " + hex(colour)
                                                 + ", which labelmap.txt does not list. Add its class, or export the labels again without anti-aliasing."));
             }
-            numbers.set(0, p / pixels.width(), p % pixels.width(), value);
-        }
-        return numbers.build();
+            return value;
+        });
     }
 
     /** The colours of the values from 1 on; empty if the classes have names. */

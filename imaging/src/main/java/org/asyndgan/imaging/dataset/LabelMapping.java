@@ -76,13 +76,7 @@ public record LabelMapping(List<Rule> rules) {
             becomes[value] = becomes(value);
             largest = Math.max(largest, becomes[value]);
         }
-        RawImage.Builder mapped = RawImage.builder(1, label.height(), label.width(), largest > 255 ? 16 : 8);
-        for (int y = 0; y < label.height(); y++) {
-            for (int x = 0; x < label.width(); x++) {
-                mapped.set(0, y, x, becomes[label.at(y * label.width() + x)]);
-            }
-        }
-        return mapped.build();
+        return RawImage.grey(label.height(), label.width(), largest > 255 ? 16 : 8, p -> becomes[label.at(p)]);
     }
 
     /** Returns the mapped value. */

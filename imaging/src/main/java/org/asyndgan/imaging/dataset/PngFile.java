@@ -5,6 +5,7 @@ import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
 import java.awt.image.ComponentColorModel;
 import java.awt.image.DataBuffer;
+import java.awt.image.IndexColorModel;
 import java.awt.image.Raster;
 import java.awt.image.WritableRaster;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.image.LabelMap;
 
 /** Writes images and label maps as PNG files that {@link SiteDataset} reads. */
 public final class PngFile {
@@ -46,6 +48,20 @@ public final class PngFile {
         ColorSpace space = ColorSpace.getInstance(channels == 3 ? ColorSpace.CS_sRGB : ColorSpace.CS_GRAY);
         var model = new ComponentColorModel(space, false, false, ComponentColorModel.OPAQUE, type);
         write(file, new BufferedImage(model, raster, false, null));
+    }
+
+    /** Writes the original label values, with 16 bits if a class needs them. */
+    public static void write(Path file, LabelMap labels, ClassTable classes) {
+        boolean isWide = classes.values().get(classes.classes() - 1) > MAX_BYTE;
+        write(file, classes.valuesOf(labels), 1, labels.height(), labels.width(), isWide);
+    }
+
+    /** Writes the class indices with a palette of one colour 0xRRGGBB per class, so that a viewer shows them. */
+    public static void writeColoured(Path file, LabelMap labels, int[] colours) {
+        var palette = new IndexColorModel(Byte.SIZE, colours.length, colours, 0, false, -1, DataBuffer.TYPE_BYTE);
+        var image = new BufferedImage(labels.width(), labels.height(), BufferedImage.TYPE_BYTE_INDEXED, palette);
+        image.getRaster().setDataElements(0, 0, labels.width(), labels.height(), labels.toArray());
+        write(file, image);
     }
 
     public static void write(Path file, BufferedImage image) {

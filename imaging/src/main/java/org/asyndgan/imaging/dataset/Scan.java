@@ -278,17 +278,14 @@ public final class Scan {
             return pictures.get(0);
         }
         Channel first = channels.get(channels.firstKey());
-        int height = height();
-        int width = width();
-        RawImage.Builder tall = RawImage.builder(1, slices() * height, width, 8);
-        for (int z = 0; z < slices(); z++) {
-            IntToDoubleFunction slice = first.slices().apply(z);
-            for (int p = 0; p < height * width; p++) {
-                float value = first.window().of(slice.applyAsDouble(p));
-                tall.set(0, z * height + p / width, p % width, EightBit.level(value));
-            }
-        }
-        return tall.build();
+        int area = height() * width();
+        List<IntToDoubleFunction> slices =
+                IntStream.range(0, slices()).mapToObj(first.slices()).toList();
+        return RawImage.grey(
+                slices() * height(),
+                width(),
+                8,
+                p -> EightBit.level(first.window().of(slices.get(p / area).applyAsDouble(p % area))));
     }
 
     /** Whether an EXIF orientation was applied. */

@@ -3,6 +3,7 @@ package org.asyndgan.imaging.image;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 
 /**
  * A decoded image: unsigned 8-bit or 16-bit samples in one or three channels.
@@ -28,36 +29,26 @@ public final class RawImage {
         this.samples = samples;
     }
 
-    /**
-     * Takes ownership of the samples; the caller must not modify them afterwards.
-     *
-     * @param channels 1 (grey) or 3 (red, green, blue)
-     * @param bits 8 or 16; a sample lies in 0 … 2^bits - 1
-     * @param samples row-major, [C, H, W]
-     */
-    public static RawImage adopt(int channels, int height, int width, int bits, char[] samples) {
-        requireShape(channels, height, width, bits, samples.length);
-        if (bits == 16) {
-            return new RawImage(channels, height, width, bits, new byte[0], samples);
-        }
-        byte[] bytes = new byte[samples.length];
-        for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = (byte) samples[i];
-        }
-        return new RawImage(channels, height, width, bits, bytes, new char[0]);
-    }
-
-    private static void requireShape(int channels, int height, int width, int bits, int samples) {
+    private static void requireShape(int channels, int height, int width, int bits) {
         if (channels != 1 && channels != 3) {
             throw new IllegalArgumentException("An image must have 1 or 3 channels, not " + channels);
         }
         if (bits != 8 && bits != 16) {
             throw new IllegalArgumentException("An image must have 8 or 16 bits per sample, not " + bits);
         }
-        if (height < 1 || width < 1 || samples != (long) channels * height * width) {
-            throw new IllegalArgumentException("An image of shape [" + channels + ", " + height + ", " + width
-                    + "] cannot have " + samples + " samples");
+        if (height < 1 || width < 1) {
+            throw new IllegalArgumentException(
+                    "An image of shape [" + channels + ", " + height + ", " + width + "] has no pixels");
         }
+    }
+
+    /** Creates a grey image from its samples in row-major order. */
+    public static RawImage grey(int height, int width, int bits, IntUnaryOperator sampleAt) {
+        Builder image = builder(1, height, width, bits);
+        for (int p = 0; p < height * width; p++) {
+            image.set(0, p / width, p % width, sampleAt.applyAsInt(p));
+        }
+        return image.build();
     }
 
     /**
@@ -168,7 +159,7 @@ public final class RawImage {
 
         private Builder(int channels, int height, int width, int bits) {
             int size = Math.multiplyExact(Math.multiplyExact(channels, height), width);
-            requireShape(channels, height, width, bits, size);
+            requireShape(channels, height, width, bits);
             this.image = new RawImage(
                     channels, height, width, bits, new byte[bits == 8 ? size : 0], new char[bits == 8 ? 0 : size]);
         }

@@ -1,7 +1,10 @@
 package org.asyndgan.imaging.image;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -142,15 +145,9 @@ public record Resize(int height, int width) {
         return y * width + x;
     }
 
+    /** The pixel that an object covers most; the first of equals. */
     private static int mostCovered(Map<Integer, Integer> cover) {
-        int best = -1;
-        for (Map.Entry<Integer, Integer> pixel : cover.entrySet()) {
-            int count = pixel.getValue();
-            if (best < 0 || count > cover.get(best) || (count == cover.get(best) && pixel.getKey() < best)) {
-                best = pixel.getKey();
-            }
-        }
-        return best;
+        return Collections.max(new TreeSet<>(cover.keySet()), Comparator.comparing(cover::get));
     }
 
     /** The resampling weights along one axis, with the first source pixel of each output pixel. */

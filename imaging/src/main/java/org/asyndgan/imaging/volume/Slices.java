@@ -179,7 +179,7 @@ public final class Slices {
             List<Segment> segments = VolumeFiles.segments(label);
             char[] values = segments.isEmpty() ? layers(label, false).get(0) : merge(label, segments, segmentValues);
             boolean isWide = IntStream.range(0, values.length).anyMatch(p -> values[p] > 255);
-            return RawImage.adopt(1, count() * height(), width(), isWide ? 16 : 8, values);
+            return RawImage.grey(count() * height(), width(), isWide ? 16 : 8, p -> values[p]);
         } catch (OutOfMemoryError e) {
             throw VolumeFiles.tooLarge(label, e);
         }

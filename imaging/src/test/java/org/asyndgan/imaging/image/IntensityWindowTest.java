@@ -27,7 +27,7 @@ class IntensityWindowTest {
         for (int i = 0; i < 1000; i++) {
             samples[i] = (char) (i < 4 ? 0 : i < 499 ? 10 : i < 995 ? 30 : 250);
         }
-        FloatTensor image = stretched(RawImage.adopt(1, 10, 100, 8, samples));
+        FloatTensor image = stretched(RawImage.grey(10, 100, 8, p -> samples[p]));
 
         assertThat(image.at(0)).isEqualTo(-1);
         assertThat(image.at(4)).isEqualTo(-1);
@@ -41,7 +41,7 @@ class IntensityWindowTest {
         samples[0] = 100;
         samples[1] = 200;
 
-        FloatTensor image = stretched(RawImage.adopt(1, 10, 100, 8, samples));
+        FloatTensor image = stretched(RawImage.grey(10, 100, 8, p -> samples[p]));
 
         assertThat(image.at(0)).isEqualTo(0);
         assertThat(image.at(1)).isEqualTo(1);
@@ -58,7 +58,7 @@ class IntensityWindowTest {
         for (int i = 0; i < values.length; i++) {
             values[i] = (char) samples[i];
         }
-        return RawImage.adopt(1, 1, samples.length, bits, values);
+        return RawImage.grey(1, samples.length, bits, p -> values[p]);
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.imaging.dataset.SiteName;
 import org.asyndgan.worker.page.Series;
 
 /** The state of a run shown on the live page. A single thread adds each record once; any thread may read. */
@@ -85,7 +86,7 @@ public final class RunView {
             case "scored" -> scored(new TreeMap<>(event.values()));
             case "participation" ->
                 Optional.ofNullable(event.texts().get("site"))
-                        .filter(SiteId::isSlug)
+                        .filter(SiteName::isAllowed)
                         .ifPresent(name -> site(new SiteId(name))
                                 .participates(
                                         event.texts().getOrDefault("state", ""),

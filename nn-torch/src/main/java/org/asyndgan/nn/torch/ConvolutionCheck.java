@@ -1,5 +1,6 @@
 package org.asyndgan.nn.torch;
 
+import java.util.Arrays;
 import org.bytedeco.javacpp.BoolPointer;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.pytorch.Context;
@@ -85,10 +86,7 @@ final class ConvolutionCheck {
 
     /** Returns a tensor of deterministic test values in [-1, 1], without using libtorch's random generator. */
     private static Tensor wave(long... shape) {
-        long size = 1;
-        for (long length : shape) {
-            size *= length;
-        }
+        long size = Arrays.stream(shape).reduce(1, Math::multiplyExact);
         return torch.arange(new Scalar(size), new TensorOptions(ScalarType.Float))
                 .mul(new Scalar(1.7))
                 .sin()

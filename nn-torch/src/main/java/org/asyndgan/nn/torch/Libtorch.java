@@ -1,5 +1,6 @@
 package org.asyndgan.nn.torch;
 
+import java.util.Arrays;
 import java.util.function.Supplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -184,12 +185,8 @@ final class Libtorch {
     }
 
     Tensor upload(FloatTensor values) {
-        int[] shape = values.shape();
-        long[] sizes = new long[shape.length];
-        for (int axis = 0; axis < shape.length; axis++) {
-            sizes[axis] = shape[axis];
-        }
-        return upload(values.toArray(), sizes);
+        return upload(
+                values.toArray(), Arrays.stream(values.shape()).asLongStream().toArray());
     }
 
     /** Copies integers to the device. */
@@ -207,13 +204,10 @@ final class Libtorch {
 
     /** Uploads values as float32. A GPU copy is asynchronous; libtorch retains the host buffer until it ends. */
     private Tensor transfer(float[] values, long... shape) {
-        int size = 1;
-        for (long length : shape) {
-            size = Math.multiplyExact(size, Math.toIntExact(length));
-        }
+
         Tensor host = torch.empty(shape, hostMemory, null);
         try (FloatPointer data = host.data_ptr_float()) {
-            data.put(values, 0, size);
+            data.put(values, 0, Math.toIntExact(host.numel()));
         }
         return host.to(device, ScalarType.Float, true, false, null);
     }

@@ -1,6 +1,7 @@
 package org.asyndgan.nn.torch;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.asyndgan.nn.backend.PositionFactor;
 import org.asyndgan.nn.kernel.Parameter;
 import org.bytedeco.pytorch.Tensor;
@@ -84,7 +85,8 @@ final class VectorLayout {
     /** Returns the {@link PositionFactor} of each element as an int64 tensor in the device's layout. */
     Tensor factors() {
         if (factors == null) {
-            Tensor own = libtorch.upload(PositionFactor.ofFirst(count), count);
+            Tensor own = libtorch.upload(
+                    IntStream.range(0, count).mapToLong(PositionFactor::at).toArray(), count);
             factors = retained.keep(torch.empty_like(own));
             place(own, factors);
         }

@@ -16,13 +16,4 @@ public final class PositionFactor {
         long mixed = position * 0x9E3779B97F4A7C15L;
         return (mixed ^ (mixed >>> 32)) * 0xBF58476D1CE4E5B9L | 1;
     }
-
-    /** Returns the factors of the first {@code count} positions. */
-    public static long[] ofFirst(int count) {
-        long[] factors = new long[count];
-        for (int position = 0; position < count; position++) {
-            factors[position] = at(position);
-        }
-        return factors;
-    }
 }

@@ -2,6 +2,7 @@ package org.asyndgan.nn.kernel;
 
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
+import java.util.Arrays;
 import org.nd4j.linalg.api.buffer.DataType;
 import org.nd4j.linalg.api.concurrency.AffinityManager;
 import org.nd4j.linalg.api.ndarray.INDArray;
@@ -44,10 +45,7 @@ final class NativeArray implements AutoCloseable {
 
     /** A reshaped view that starts at {@code offset} and shares the memory. */
     INDArray view(long offset, long... shape) {
-        long length = 1;
-        for (long size : shape) {
-            length *= size;
-        }
+        long length = Arrays.stream(shape).reduce(1, Math::multiplyExact);
         return array.reshape(array.length())
                 .get(NDArrayIndex.interval(offset, offset + length))
                 .reshape(shape);

@@ -17,7 +17,8 @@ class PositionFactorTest {
 
     @Test
     void isOdd() {
-        for (long factor : PositionFactor.ofFirst(10_000)) {
+        for (int position = 0; position < 10_000; position++) {
+            long factor = PositionFactor.at(position);
             assertThat(factor & 1).isOne();
         }
     }

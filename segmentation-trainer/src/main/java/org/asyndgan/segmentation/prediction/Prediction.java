@@ -25,8 +25,8 @@ import org.asyndgan.core.segmentation.Segmenter;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.Fit;
-import org.asyndgan.imaging.dataset.LabelFile;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.ScanFiles;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -201,7 +201,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
             if (scan.volume().isPresent()) {
                 scan.volume().get().writeLabels(file, classes.valuesOf(mask));
             } else {
-                LabelFile.write(file, mask, classes);
+                PngFile.write(file, mask, classes);
             }
         } catch (IOException | UncheckedIOException e) {
             throw notWritten(staging, FileErrors.reason(e), e);

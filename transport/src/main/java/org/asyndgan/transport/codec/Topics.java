@@ -115,7 +115,7 @@ public record Topics(String federation, RunSettings run) {
                 .map(name -> name.split("\\.", -1))
                 .filter(parts -> parts.length == 4 && parts[0].equals(federation) && parts[3].equals(run.name()))
                 .map(parts -> parts[2])
-                .filter(SiteId::isSlug)
+                .filter(SiteName::isAllowed)
                 .map(SiteId::new)
                 .distinct()
                 .sorted()

@@ -16,7 +16,6 @@ import static org.asyndgan.transport.link.TestRun.manifest;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -119,8 +118,7 @@ class ExactlyOnceIT {
     void aNewerSessionOfASiteEndsTheOlderWhichCannotMakeItLeave() {
         String message =
                 "A newer worker of site mercy has joined run tiny, so this one exits. Run only one worker per site. (ADG-121)";
-        SiteManifest leaving =
-                manifest(MERCY, "old").with(new Participation(ParticipationState.LEFT, ""), Optional.empty());
+        SiteManifest leaving = SiteManifest.stateOnly(MERCY, "old", new Participation(ParticipationState.LEFT, ""));
         SiteLink older = run.site(MERCY);
         older.present(manifest(MERCY, "old"));
         SiteLink newer = run.site(MERCY);
