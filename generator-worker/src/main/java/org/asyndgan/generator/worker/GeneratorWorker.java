@@ -93,13 +93,14 @@ public final class GeneratorWorker implements WorkerRole {
         }
     }
 
-    /** The network, the index of the masks, and the weights: current, averaged, and those of up to three batches per site. */
+    /** The network, the index of the masks, and the weights: current, averaged, of open batches and of teachers. */
     static MemoryEstimate memory(RunSettings run, int sites) {
         int side = run.image().size();
         boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
-        int earlier = waitsForAll ? 0 : Math.min(run.allowedStaleness(sites), 3 * sites);
+        int staleness = run.allowedStaleness(sites);
+        int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / 3 + sites);
         return ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side)
-                .plus(ResnetGenerator.memoryOfVersions(run.generatorNetwork(), 2 + earlier))
+                .plus(ResnetGenerator.memoryOfVersions(run.generatorNetwork(), 2 + earlier + sites))
                 .plusImages(MaskLibrary.maxIndexBytes(run, sites));
     }
 

@@ -15,9 +15,12 @@ class GeneratorMemoryTest {
     private static final RunSettings SYNC = ASYNC.with("mode", "sync");
 
     @Test
-    void countsTheIndexOfAsManyMasksAsEachSiteMayShare() {
+    void countsATeacherAndTheIndexOfAsManyMasksAsEachSiteMayShare() {
         // 1 GiB is 16,384 masks of 256 x 256, with three ints each.
-        assertThat(heap(SYNC, 100) - heap(SYNC, 1)).isEqualTo(99 * 16_384 * 12);
+        try (Network network = CentralGenerator.network(SYNC)) {
+            long teacher = (long) Float.BYTES * network.parameters().count();
+            assertThat(heap(SYNC, 100) - heap(SYNC, 1)).isEqualTo(99 * (16_384 * 12 + teacher));
+        }
     }
 
     @Test
@@ -31,7 +34,7 @@ class GeneratorMemoryTest {
     /** The figures of docs/deploy.md. The heap is 40 % of the container: 1,229 MiB. */
     @Test
     void aHundredSitesAt256PixelsFitAContainerOf3GiB() {
-        MemoryEstimate estimate = GeneratorWorker.memory(ASYNC.with("maxStaleness", 300), 100);
+        MemoryEstimate estimate = GeneratorWorker.memory(ASYNC, 100);
         System.out.println("100 sites, 256 x 256: " + estimate);
 
         assertThat(estimate.heapBytes()).isLessThan(1100L << 20);

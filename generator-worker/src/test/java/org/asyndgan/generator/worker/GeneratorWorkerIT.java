@@ -178,7 +178,7 @@ class GeneratorWorkerIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"sync, --mode async"})
+    @CsvSource({"sync, --mode async", "async, --max-staleness"})
     @Tag("long")
     void healthNamesASlowSiteAndStaysUp(String mode, String advice) {
         ScriptedSite slow = new ScriptedSite("slow");
