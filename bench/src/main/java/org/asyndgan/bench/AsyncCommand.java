@@ -33,7 +33,6 @@ final class AsyncCommand implements Callable<Integer> {
     private static final String HEADER =
             "| run | Dice | Dice, tissue | seconds | gradients per second | weight of tissue | dropped |\n"
                     + "| --- ".repeat(7) + "|";
-    private static final String ROW = "| %s | %.3f | %.3f | %.0f | %.1f | %.1f %% | %.1f |%n";
 
     @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds, from --seed on (${DEFAULT-VALUE}).")
     private int seeds = 3;
@@ -88,6 +87,6 @@ final class AsyncCommand implements Callable<Integer> {
                 i -> i == 0
                         ? name
                         : results.stream().mapToDouble(row -> row[i - 1]).sum() / results.size());
-        System.out.printf(Locale.ROOT, ROW, cells);
+        System.out.printf(Locale.ROOT, "| %s | %.3f | %.3f | %.0f | %.1f | %.1f %% | %.1f |%n", cells);
     }
 }
