@@ -94,7 +94,6 @@ final class FoldPlanner {
         SiteId site = arrival.site();
         if (arrival instanceof Arrival.Answered answered) {
             readUpTo.put(site, answered.offset() + 1);
-            absences.put(site, false);
             takeAnswer(answered.answer(), answered.offset());
         } else if (arrival instanceof Arrival.Presented presented) {
             budgets.count(site, Source.MANIFESTS, presented.offset());
@@ -127,6 +126,7 @@ final class FoldPlanner {
                 .toList();
         if (answer instanceof SiteGradient gradient && closed.contains(answer.batch())) {
             giveUp(closed.subList(0, closed.size() - 1), "never arrived: the site answered " + answer.batch());
+            absences.put(site, false);
             takeGradient(gradient, offset);
         } else if (answer instanceof SiteRefusal refusal && !closed.isEmpty()) {
             Rejection why = new Rejection(Kind.REFUSED, "is a refusal: the batch " + refusal.reason());
@@ -181,6 +181,10 @@ final class FoldPlanner {
             readUpTo.put(record.site(), record.offset() + 1);
             unanswered(record.site()).stream().limit(1).forEach(batch -> drop(batch, record.offset(), why));
         }
+    }
+
+    boolean isAwaited(BatchId batch) {
+        return unanswered(batch.site()).contains(batch);
     }
 
     private List<BatchId> unanswered(SiteId site) {

@@ -45,7 +45,7 @@ public final class GeneratorLoop {
     private final SnapshotSchedule snapshots;
     private final LongSupplier nanoTime;
     private final GeneratorObserver observer;
-    private final AnswerTimeouts timeouts;
+    private AnswerTimeouts timeouts;
     private long journalPosition;
     private long replayed;
     private double waitingSince;
@@ -74,7 +74,6 @@ public final class GeneratorLoop {
         this.snapshots = snapshots;
         this.nanoTime = nanoTime;
         this.observer = observer;
-        this.timeouts = new AnswerTimeouts(generator.run().deadline(), now());
     }
 
     /** Runs one iteration and returns the amount of work done; 0 means idle, so the caller may back off. */
@@ -86,7 +85,7 @@ public final class GeneratorLoop {
     }
 
     private void take(Arrival arrival) {
-        if (arrival instanceof Arrival.Answered) {
+        if (arrival instanceof Arrival.Answered answered && planner.isAwaited(answered.answer().batch())) {
             timeouts.answered(arrival.site(), now());
         }
         planner.take(arrival);
@@ -180,6 +179,7 @@ public final class GeneratorLoop {
         inbox.startAt(generator.state().positions());
         generator.members().keySet().forEach(this::muteIfExcluded);
         waitingSince = now();
+        timeouts = new AnswerTimeouts(generator.run().deadline(), now(), generator.version().step() > 0);
         observer.started(generator, replayed);
     }
 

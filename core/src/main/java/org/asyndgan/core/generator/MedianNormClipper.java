@@ -2,19 +2,18 @@ package org.asyndgan.core.generator;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.asyndgan.core.protocol.FoldRecord.Status;
 
 /**
  * Clips each gradient to a multiple of the sites' median norm. Since the {@link FairScheduler} limits the number of a
  * site's gradients, this limits a hostile site's summed influence.
  *
- * <p>A site's level is the median norm of its recent gradients. With m the median level of n joined sites, a gradient
- * of norm g is multiplied by min(1, c · m / g), c = min(2, (n - 1) / 2). Among equal shares, one opposing site thus has
+ * <p>A site's level is the median norm of its recent gradients. With m the median level of n sites, a gradient of
+ * norm g is multiplied by min(1, c · m / g), c = min(2, (n - 1) / 2). Among equal shares, one opposing site thus has
  * at most half the combined weight of the others. A minority of sites cannot move m. With fewer than three sites
  * nothing is clipped. The norms come from the journal, so a restart changes nothing.
  *
  * @param median m, or 0 if no gradient has been folded
- * @param sites n, counting only sites with a folded gradient
+ * @param sites n, the sites with a folded gradient, also those that are away, but not suspended or revoked ones
  */
 record MedianNormClipper(double median, int sites) {
 
@@ -23,7 +22,7 @@ record MedianNormClipper(double median, int sites) {
 
     static MedianNormClipper of(RunState state) {
         List<Double> levels = state.members().values().stream()
-                .filter(member -> member.status() == Status.JOINED)
+                .filter(Member::isTrusted)
                 .map(member -> member.contribution().norms())
                 .filter(norms -> !norms.isEmpty())
                 .map(norms -> lowerMedian(norms.stream()))

@@ -56,6 +56,11 @@ public record Member(
         return Optional.ofNullable(privacyOrNull);
     }
 
+    /** Whether the site is neither suspended nor revoked. */
+    boolean isTrusted() {
+        return status != Status.SUSPENDED && status != Status.REVOKED;
+    }
+
     Member opening(BatchId batch, long step) {
         SortedMap<Long, Long> more = new TreeMap<>(open);
         more.put(batch.sequence(), step);

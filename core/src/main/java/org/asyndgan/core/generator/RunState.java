@@ -90,7 +90,7 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
      */
     Map<SiteId, Double> learnt(SiteWeighting weighting) {
         Map<SiteId, Double> trusted =
-                shares(weighting, site -> !has(site, Status.SUSPENDED) && !has(site, Status.REVOKED));
+                shares(weighting, site -> members.get(site).isTrusted());
         double gradients = sum(trusted.keySet(), Contribution::gradients);
         double weight = sum(trusted.keySet(), Contribution::weight);
         return shares(weighting, site -> {

@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import java.util.TreeMap;
 import static org.asyndgan.core.generator.CentralGenerator.partition;
 
 import java.util.ArrayList;
@@ -66,33 +67,45 @@ final class SyntheticDataset {
         }
     }
 
-    /** Divides the samples among the learnt sites in proportion to π_j. */
+    /**
+     * Divides the masks and the styles of the samples among the learnt sites in proportion to π_j. Each mask is used
+     * once per round: first in its own site's style, then in those of the other sites until they have their share.
+     */
     private List<Chunk> plan() {
-        Map<SiteId, Double> shares = generator.state().learnt(run.weighting());
-        List<SiteId> sites = List.copyOf(shares.keySet());
-        int allMasks = sites.stream().mapToInt(masks::count).sum();
-        int count = run.generator().samples() == 0 ? allMasks : run.generator().samples();
+        Map<SiteId, Integer> quotas = quotas();
+        List<SiteId> sites = List.copyOf(quotas.keySet());
+        int[] spare = sites.stream().mapToInt(site -> quotas.get(site) - masks.count(site)).toArray();
+        // A network caches buffers for four pass sizes. Use a quarter of the rows so that they total one full pass.
+        int rows = Math.max(1, run.rowsPerPass() / 4);
         List<Chunk> chunks = new ArrayList<>();
-        double sharesSoFar = 0;
         for (SiteId site : sites) {
-            long start = Math.round(count * sharesSoFar);
-            sharesSoFar += shares.get(site);
-            chunks.addAll(chunksOf(site, (int) (Math.round(count * sharesSoFar) - start), sites));
+            List<List<MaskUse>> rounds = partition(masks.choose(new BatchId(site, 0), quotas.get(site)), masks.count(site));
+            for (int round = 0; round < rounds.size(); round++) {
+                for (List<MaskUse> uses : partition(rounds.get(round), rows)) {
+                    int style = (sites.indexOf(site) + round) % sites.size();
+                    while (round > 0 && spare[style] <= 0) {
+                        style = (style + 1) % sites.size();
+                    }
+                    spare[style] -= round > 0 ? uses.size() : 0;
+                    chunks.add(new Chunk(site, sites.get(style), uses));
+                }
+            }
         }
         return chunks;
     }
 
-    /** Uses each mask once per round: first in its own site's style, then in the style of each other site. */
-    private List<Chunk> chunksOf(SiteId site, int quota, List<SiteId> sites) {
-        // A network caches buffers for four pass sizes. Use a quarter of the rows so that they total one full pass.
-        int rows = Math.max(1, run.rowsPerPass() / 4);
-        List<List<MaskUse>> rounds = partition(masks.choose(new BatchId(site, 0), quota), masks.count(site));
-        List<Chunk> chunks = new ArrayList<>();
-        for (int round = 0; round < rounds.size(); round++) {
-            SiteId style = sites.get((sites.indexOf(site) + round) % sites.size());
-            partition(rounds.get(round), rows).forEach(uses -> chunks.add(new Chunk(site, style, uses)));
+    private Map<SiteId, Integer> quotas() {
+        Map<SiteId, Double> shares = generator.state().learnt(run.weighting());
+        int allMasks = shares.keySet().stream().mapToInt(masks::count).sum();
+        int count = run.generator().samples() == 0 ? allMasks : run.generator().samples();
+        Map<SiteId, Integer> quotas = new TreeMap<>();
+        double sharesSoFar = 0;
+        for (SiteId site : shares.keySet()) {
+            long start = Math.round(count * sharesSoFar);
+            sharesSoFar += shares.get(site);
+            quotas.put(site, (int) (Math.round(count * sharesSoFar) - start));
         }
-        return chunks;
+        return quotas;
     }
 
     private SampleOrigin origin() {

@@ -40,12 +40,15 @@ class MedianNormClipperTest {
     }
 
     @Test
-    void amongTwoJoinedSitesNothingIsClipped() {
+    void needsThreeSitesAndCountsThoseThatAreAwayButNotThoseThatAreExcluded() {
         add(Status.JOINED, 1.0);
         add(Status.JOINED, 1000.0);
-        add(Status.LEFT, 1.0);
-
+        add(Status.SUSPENDED, 1.0);
+        add(Status.REVOKED, 1.0);
         assertThat(factor(1000)).isEqualTo(1);
+
+        add(Status.ABSENT, 1.0);
+        assertThat(factor(1000)).isEqualTo(1.0 / 1000);
     }
 
     private void add(Status status, Double... norms) {

@@ -49,13 +49,13 @@ class SyntheticDatasetTest {
     }
 
     @Test
-    void drawsEveryMaskInTheStylesOfTheOtherSitesBeforeItBeginsAgain() {
+    void repeatsMasksInTheStylesOfOtherSitesUntilThoseHaveTheirShare() {
         assertThat(publishSamples(12).stream().flatMap(List::stream).map(SyntheticSample::index))
                 .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
         assertThat(drawn.subList(0, 3)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
         assertThat(drawn.subList(3, 6)).containsExactlyInAnyOrder("0 as north", "1 as north", "2 as north");
         assertThat(drawn.subList(6, 9)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
-        assertThat(drawn.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as north");
+        assertThat(drawn.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as mercy");
     }
 
     @Test
@@ -67,7 +67,7 @@ class SyntheticDatasetTest {
 
         assertThat(drawn)
                 .hasSize(4)
-                .filteredOn(sample -> sample.startsWith("3"))
+                .filteredOn("3 as north"::equals)
                 .hasSize(2);
     }
 

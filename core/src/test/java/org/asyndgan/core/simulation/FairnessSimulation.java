@@ -135,6 +135,29 @@ class FairnessSimulation {
     }
 
     @Test
+    void aRestartDoesNotMistakeASlowSiteForAnAbsentOne() {
+        Site cpu = Site.of("cpu", 18, 90);
+        TimedFederation federation = new TimedFederation(ASYNC.with("steps", 200), List.of(Site.of("gpu", 2, 0.05), cpu), 1).startAll();
+        federation.runTo(50).now += 1000; // so that several answers are read at once
+
+        federation.restart();
+
+        assertThat(share(cpu, federation.runTo(200).folds())).isCloseTo(0.9, within(0.02));
+    }
+
+    @Test
+    void anAnswerToNoOpenBatchDoesNotEndAnAbsence() {
+        TimedFederation federation = new TimedFederation(ASYNC.with("steps", 300), List.of(FAST, OTHER), 1).startAll();
+        federation.runTo(100).freeze(OTHER, 100_000);
+        double before = federation.runTo(200).now;
+
+        var answers = federation.log.of(OTHER.id()).answers;
+        answers.add(answers.all().get(0));
+
+        assertThat(federation.runTo(300).now - before).isLessThan(15);
+    }
+
+    @Test
     void nobodyIsAbsentWhileAllAreSilent() {
         TimedFederation federation = new TimedFederation(ASYNC.with("steps", 200), List.of(FAST, OTHER), 1).startAll();
         federation.runTo(100);
