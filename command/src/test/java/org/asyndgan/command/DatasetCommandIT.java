@@ -89,7 +89,7 @@ class DatasetCommandIT {
                         FloatTensor.of(Arrays.copyOf(new float[] {-1, 1, -1, 1}, 64), 1, 8, 8),
                         new SampleOrigin(
                                 7,
-                                Collections.nCopies(2, new SiteShare(0.5, 0.25, 0.5)),
+                                Collections.nCopies(2, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                                 0,
                                 0,
                                 Optional.empty(),

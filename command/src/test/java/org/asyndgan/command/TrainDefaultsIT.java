@@ -42,11 +42,12 @@ class TrainDefaultsIT {
                 .readTree(folder.resolve("runs/defaults/report.json").toFile());
         assertThat(report.get("sites").findValuesAsText("gradients")).containsExactly("2", "2");
         assertThat(report.get("sites").findValues("bytesOut")).hasSize(2).allMatch(bytes -> bytes.asLong() > 0);
+        assertThat(report.get("sites").findValuesAsText("actual")).containsExactly("0.5", "0.5");
         assertThat(report.at("/training/generator/parameters").asLong()).isPositive();
         // Two sites of six cases each, one of which is for testing.
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))
                 .hasSize(10);
         assertThat(Files.readString(folder.resolve("runs/defaults/report.html")))
-                .contains("nnUNetv2_train");
+                .contains("nnUNetv2_train", "planned share", "50.0 %");
     }
 }

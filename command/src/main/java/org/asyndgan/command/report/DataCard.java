@@ -26,9 +26,10 @@ import org.asyndgan.imaging.dataset.Modality;
 record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) {
 
     static final String SHARES =
-            "The actual share is the site's part of the summed weight of all gradients. It is lower"
-                    + " than planned if the site was away, or if its gradients were clipped. The data set has no masks or style"
-                    + " of a site that was suspended or revoked, or had less than a tenth of its planned share.";
+            "The actual share is the site's part of the summed weight of all gradients; it is lower"
+                    + " than planned if the site was away. Async mode clips gradients that are larger than the other sites', which"
+                    + " lowers their weight but leaves them the largest. The data set has no masks or style of a site that was"
+                    + " suspended or revoked, or had less than a tenth of its planned share.";
 
     private static final String MASKS =
             "they are annotations of real patients; anyone who has such a mask can recognise it here.";
@@ -110,9 +111,11 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                     names.get(rows.size()),
                     percent(share.planned()),
                     percent(share.actual()),
+                    percent(share.clipped()),
                     percent(share.dataset())));
         }
-        return new TextTable(List.of("site", "planned share", "actual share", "share of the data set"), rows);
+        return new TextTable(
+                List.of("site", "planned share", "actual share", "after clipping", "share of the data set"), rows);
     }
 
     private static String percent(double share) {

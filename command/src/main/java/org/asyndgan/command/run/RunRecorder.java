@@ -127,7 +127,7 @@ final class RunRecorder {
                 broker.bytesOf(topics.gradients(id).name())
                         + broker.bytesOf(topics.masks(id).name()),
                 watch.text(RunEvent.sourceOf(id), "privacy").orElse(""),
-                new SiteShare(share("planned", id), share("actual", id), share("dataset", id)));
+                new SiteShare(share("planned", id), share("actual", id), share("clipped", id), share("dataset", id)));
     }
 
     private double share(String kind, SiteId site) {

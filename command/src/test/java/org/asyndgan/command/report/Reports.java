@@ -39,7 +39,7 @@ final class Reports {
                 "demo",
                 7,
                 List.of(new RunReport.SiteTraffic(
-                        "mercy", 40, 401, 400, 3_355_443, 25_690_112, "", new SiteShare(0.5, 0.25, 0.5))),
+                        "mercy", 40, 401, 400, 3_355_443, 25_690_112, "", new SiteShare(0.5, 0.25, 0.25, 0.5))),
                 List.of(scores),
                 321.4,
                 Map.of("mode", "async <default>"),

@@ -76,6 +76,12 @@ class SyntheticFolderTest {
     }
 
     @Test
+    void theCardGivesEachSitesSharesWithoutItsName() throws IOException {
+        assertThat(card(written(PICTURES, 1)).replaceAll(" +", " "))
+                .contains("| 3 | 50.0 % | 25.0 % | 25.0 % | 50.0 % |");
+    }
+
+    @Test
     void scalesPicturesToTheRealOnesWithOneFilePerChannel() throws IOException {
         SyntheticFolder folder =
                 written(PICTURES.with(Map.of("image.sourceSize", 32, "image.channels", List.of("DAPI", "GFP"))), 1);
@@ -167,7 +173,7 @@ class SyntheticFolderTest {
             throws IOException {
         var origin = new SampleOrigin(
                 7,
-                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)),
+                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                 clear,
                 alarmed,
                 Optional.empty(),
@@ -184,7 +190,7 @@ class SyntheticFolderTest {
 
         String card = card(new SampleOrigin(
                 7,
-                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)),
+                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                 0,
                 0,
                 Optional.of(weakest),
@@ -200,7 +206,7 @@ class SyntheticFolderTest {
                 WeightsOrigin.ofRun(2, 900, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
 
         String card = card(new SampleOrigin(
-                7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)), 0, 0, sum, Optional.of(initial)));
+                7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)), 0, 0, sum, Optional.of(initial)));
 
         assertThat(card)
                 .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
@@ -224,7 +230,12 @@ class SyntheticFolderTest {
 
     private static String cardAfter(WeightsOrigin initial) {
         var origin = new SampleOrigin(
-                7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.5)), 0, 0, Optional.empty(), Optional.of(initial));
+                7,
+                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
+                0,
+                0,
+                Optional.empty(),
+                Optional.of(initial));
         return card(origin);
     }
 

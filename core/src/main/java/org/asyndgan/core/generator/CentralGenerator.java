@@ -263,7 +263,7 @@ public final class CentralGenerator {
 
     /** Returns the planned and actual share of every site that has ever joined, sorted by name. */
     public Map<SiteId, SiteShare> siteShares() {
-        return state.siteShares(run.weighting());
+        return state.siteShares(run);
     }
 
     /** Whether the weights that generated an open batch are still kept, which they are up to the staleness limit. */

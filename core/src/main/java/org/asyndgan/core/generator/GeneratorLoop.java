@@ -85,7 +85,8 @@ public final class GeneratorLoop {
     }
 
     private void take(Arrival arrival) {
-        if (arrival instanceof Arrival.Answered answered && planner.isAwaited(answered.answer().batch())) {
+        if (arrival instanceof Arrival.Answered answered
+                && planner.isAwaited(answered.answer().batch())) {
             timeouts.answered(arrival.site(), now());
         }
         planner.take(arrival);
@@ -179,7 +180,8 @@ public final class GeneratorLoop {
         inbox.startAt(generator.state().positions());
         generator.members().keySet().forEach(this::muteIfExcluded);
         waitingSince = now();
-        timeouts = new AnswerTimeouts(generator.run().deadline(), now(), generator.version().step() > 0);
+        timeouts = new AnswerTimeouts(
+                generator.run().deadline(), now(), generator.version().step() > 0);
         observer.started(generator, replayed);
     }
 

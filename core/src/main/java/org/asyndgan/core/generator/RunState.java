@@ -11,11 +11,13 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.asyndgan.core.protocol.BatchId;
+import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.MemberChange;
 import org.asyndgan.core.protocol.FoldRecord.Status;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.PrivacyStatement;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SiteWeighting;
@@ -120,13 +122,16 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
     }
 
     /** Returns the planned and actual share of every site that has ever joined. */
-    Map<SiteId, SiteShare> siteShares(SiteWeighting weighting) {
-        Map<SiteId, Double> learnt = learnt(weighting);
+    Map<SiteId, SiteShare> siteShares(RunSettings run) {
+        Map<SiteId, Double> learnt = learnt(run.weighting());
+        double gradients = sum(members.keySet(), Contribution::gradients);
         double weight = sum(members.keySet(), Contribution::weight);
         Map<SiteId, SiteShare> all = new TreeMap<>();
-        shares(weighting, site -> true).forEach((site, planned) -> {
-            double actual = weight == 0 ? 0 : members.get(site).contribution().weight() / weight;
-            all.put(site, new SiteShare(planned, actual, learnt.getOrDefault(site, 0.0)));
+        shares(run.weighting(), site -> true).forEach((site, planned) -> {
+            Contribution own = members.get(site).contribution();
+            double clipped = weight == 0 ? 0 : own.weight() / weight;
+            double actual = run.mode() == FoldMode.SYNC ? clipped : own.gradients() / Math.max(1, gradients);
+            all.put(site, new SiteShare(planned, actual, clipped, learnt.getOrDefault(site, 0.0)));
         });
         return all;
     }

@@ -1,6 +1,5 @@
 package org.asyndgan.core.generator;
 
-import java.util.TreeMap;
 import static org.asyndgan.core.generator.CentralGenerator.partition;
 
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -74,12 +74,15 @@ final class SyntheticDataset {
     private List<Chunk> plan() {
         Map<SiteId, Integer> quotas = quotas();
         List<SiteId> sites = List.copyOf(quotas.keySet());
-        int[] spare = sites.stream().mapToInt(site -> quotas.get(site) - masks.count(site)).toArray();
+        int[] spare = sites.stream()
+                .mapToInt(site -> quotas.get(site) - masks.count(site))
+                .toArray();
         // A network caches buffers for four pass sizes. Use a quarter of the rows so that they total one full pass.
         int rows = Math.max(1, run.rowsPerPass() / 4);
         List<Chunk> chunks = new ArrayList<>();
         for (SiteId site : sites) {
-            List<List<MaskUse>> rounds = partition(masks.choose(new BatchId(site, 0), quotas.get(site)), masks.count(site));
+            List<List<MaskUse>> rounds =
+                    partition(masks.choose(new BatchId(site, 0), quotas.get(site)), masks.count(site));
             for (int round = 0; round < rounds.size(); round++) {
                 for (List<MaskUse> uses : partition(rounds.get(round), rows)) {
                     int style = (sites.indexOf(site) + round) % sites.size();

@@ -35,7 +35,7 @@ class SyntheticDatasetTest {
     private static final SiteId MERCY = new SiteId("mercy");
     private static final SiteId NORTH = new SiteId("north");
 
-    private static final List<SiteShare> EQUAL_SHARES = Collections.nCopies(2, new SiteShare(0.5, 0, 0.5));
+    private static final List<SiteShare> EQUAL_SHARES = Collections.nCopies(2, new SiteShare(0.5, 0, 0, 0.5));
 
     private final List<String> drawn = new ArrayList<>();
     private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
@@ -65,10 +65,7 @@ class SyntheticDatasetTest {
 
         publishSamples(0);
 
-        assertThat(drawn)
-                .hasSize(4)
-                .filteredOn("3 as north"::equals)
-                .hasSize(2);
+        assertThat(drawn).hasSize(4).filteredOn("3 as north"::equals).hasSize(2);
     }
 
     @ParameterizedTest
@@ -79,7 +76,7 @@ class SyntheticDatasetTest {
         SampleOrigin origin = publishSamples(3).get(0).get(0).origin();
 
         assertThat(drawn).containsExactly("3 as north", "3 as north", "3 as north");
-        assertThat(origin.shares()).containsExactly(new SiteShare(0.75, 0, 0), new SiteShare(0.25, 0, 1));
+        assertThat(origin.shares()).containsExactly(new SiteShare(0.75, 0, 0, 0), new SiteShare(0.25, 0, 0, 1));
     }
 
     @Test

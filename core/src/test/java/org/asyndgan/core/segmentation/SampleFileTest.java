@@ -79,7 +79,7 @@ class SampleFileTest {
                 EightBit.decode(new byte[] {(byte) level, 1, 2, 3, 4, 5, 6, -1}, 2, 2, 2),
                 new SampleOrigin(
                         1,
-                        Collections.nCopies(1, new SiteShare(0.5, 0.25, 0.5)),
+                        Collections.nCopies(1, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                         0,
                         0,
                         Optional.empty(),

@@ -137,7 +137,8 @@ class FairnessSimulation {
     @Test
     void aRestartDoesNotMistakeASlowSiteForAnAbsentOne() {
         Site cpu = Site.of("cpu", 18, 90);
-        TimedFederation federation = new TimedFederation(ASYNC.with("steps", 200), List.of(Site.of("gpu", 2, 0.05), cpu), 1).startAll();
+        TimedFederation federation =
+                new TimedFederation(ASYNC.with("steps", 200), List.of(Site.of("gpu", 2, 0.05), cpu), 1).startAll();
         federation.runTo(50).now += 1000; // so that several answers are read at once
 
         federation.restart();

@@ -327,6 +327,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .event(SHARE)
                 .with("planned." + site, share.planned())
                 .with("actual." + site, share.actual())
+                .with("clipped." + site, share.clipped())
                 .with("dataset." + site, share.dataset())
                 .emit());
     }

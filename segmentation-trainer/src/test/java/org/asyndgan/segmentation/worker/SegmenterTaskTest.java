@@ -248,7 +248,7 @@ class SegmenterTaskTest {
                 FloatTensor.of(image, 1, SIDE, SIDE),
                 new SampleOrigin(
                         1,
-                        Collections.nCopies(1, new SiteShare(0.5, 0.25, 0.5)),
+                        Collections.nCopies(1, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                         0,
                         0,
                         Optional.empty(),

@@ -12,7 +12,7 @@ import org.asyndgan.schemas.WeightsOriginField;
 record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMessage> {
 
     /** Room for the shares of 10,000 sites. */
-    private static final int MAX_SHARES_BYTES = 10_000 * 3 * Double.BYTES;
+    private static final int MAX_SHARES_BYTES = 10_000 * 4 * Double.BYTES;
 
     @Override
     public SampleMessage encode(SyntheticSample sample) {
@@ -26,7 +26,7 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 PixelCodec.encode(sample.image()),
                 origin.seed(),
                 origin.shares().stream()
-                        .map(share -> new ShareField(share.planned(), share.actual(), share.dataset()))
+                        .map(share -> new ShareField(share.planned(), share.actual(), share.clipped(), share.dataset()))
                         .toList(),
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
@@ -53,7 +53,8 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
         SampleOrigin origin = new SampleOrigin(
                 message.getSeed(),
                 message.getShares().stream()
-                        .map(share -> new SiteShare(share.getPlanned(), share.getActual(), share.getDataset()))
+                        .map(share -> new SiteShare(
+                                share.getPlanned(), share.getActual(), share.getClipped(), share.getDataset()))
                         .toList(),
                 message.getSitesWithoutAlarm(),
                 message.getSitesWithAlarm(),

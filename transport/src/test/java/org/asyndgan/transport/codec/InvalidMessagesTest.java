@@ -118,7 +118,7 @@ class InvalidMessagesTest {
                         labels(),
                         tensor(1, 16, 16),
                         1L,
-                        List.of(new ShareField(1.0, 1.0, 1.0)),
+                        List.of(new ShareField(1.0, 1.0, 1.0, 1.0)),
                         0,
                         0,
                         null,
@@ -127,7 +127,7 @@ class InvalidMessagesTest {
         sample.refuses("image.shape", List.of(1, 8, 32), "requires [1, 16, 16]");
         sample.refuses("index", 4, "Sample 4 is out of range for data set size 4");
         sample.refuses("shares", List.of(), "0 sites");
-        sample.refuses("shares", List.of(new ShareField(1.0, Double.NaN, 1.0)), "outside [0, 1]");
+        sample.refuses("shares", List.of(new ShareField(1.0, Double.NaN, Double.NaN, 1.0)), "outside [0, 1]");
     }
 
     @Test

@@ -277,7 +277,7 @@ class RoundTripIT {
                         EightBit.rounded(labels.oneHot()),
                         new SampleOrigin(
                                 version.step(),
-                                Collections.nCopies(count, new SiteShare(0.5, 0.25, 0.5)),
+                                Collections.nCopies(count, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                                 count / 2,
                                 count / 3,
                                 privacy,

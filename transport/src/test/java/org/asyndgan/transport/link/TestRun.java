@@ -250,7 +250,7 @@ final class TestRun implements AutoCloseable {
                 stripes(1, 1, SIZE, SIZE),
                 new SampleOrigin(
                         1,
-                        Collections.nCopies(2, new SiteShare(0.5, 0.25, 0.5)),
+                        Collections.nCopies(2, new SiteShare(0.5, 0.25, 0.25, 0.5)),
                         0,
                         0,
                         Optional.empty(),
