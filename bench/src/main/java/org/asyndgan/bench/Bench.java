@@ -37,6 +37,7 @@ public final class Bench implements Runnable {
     }
 
     @Command(
+            mixinStandardHelpOptions = true,
             description =
                     "Times one training step of each network, on AsynDGAN's engine and on libtorch with autograd.",
             footer = "  ./asyndgan bench compute -p setting=A,DEMO -p network=UNET")
@@ -46,6 +47,7 @@ public final class Bench implements Runnable {
     }
 
     @Command(
+            mixinStandardHelpOptions = true,
             description =
                     "Measures the gradients applied per second, for the same training in one process and through Kafka.",
             footer = "  ./asyndgan bench pipeline -p networks=DEMO -p sites=1")

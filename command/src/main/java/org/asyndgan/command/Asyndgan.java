@@ -105,7 +105,10 @@ public final class Asyndgan implements Runnable {
                 .setExecutionExceptionHandler(Asyndgan::reportFailure);
     }
 
-    /** Gives a command and its subcommands --help, which lists the options in their order and the footer as examples. */
+    /**
+     * Gives a command and its subcommands --help, which lists the options in their order and the footer as examples.
+     * A command that is a method must declare {@code mixinStandardHelpOptions} itself, or picocli shifts its arguments.
+     */
     private static void addHelp(CommandLine command) {
         var usage = command.getCommandSpec()
                 .mixinStandardHelpOptions(true)

@@ -74,6 +74,7 @@ public final class RunsCommand implements Runnable {
     }
 
     @Command(
+            mixinStandardHelpOptions = true,
             name = "show",
             description =
                     "Prints the run file, the data that would leave the site, and changes since the last approved run.")
@@ -100,6 +101,7 @@ public final class RunsCommand implements Runnable {
     }
 
     @Command(
+            mixinStandardHelpOptions = true,
             name = "approve",
             description =
                     "Lets the site join a run, as long as the run file and the site's settings and data stay the same.")
@@ -117,6 +119,7 @@ public final class RunsCommand implements Runnable {
     }
 
     @Command(
+            mixinStandardHelpOptions = true,
             name = "decline",
             description = "Declines a run, or withdraws its approval. The run continues without the site.")
     void decline(
@@ -131,7 +134,10 @@ public final class RunsCommand implements Runnable {
         print("Run " + run + " is declined.");
     }
 
-    @Command(name = "pause", description = "Pauses the site in all runs until it is resumed, even across restarts.")
+    @Command(
+            mixinStandardHelpOptions = true,
+            name = "pause",
+            description = "Pauses the site in all runs until it is resumed, even across restarts.")
     void pause(
             @Option(
                             names = "--note",
@@ -143,7 +149,10 @@ public final class RunsCommand implements Runnable {
         print("The site is paused.");
     }
 
-    @Command(name = "resume", description = "Resumes the site after any kind of pause.")
+    @Command(
+            mixinStandardHelpOptions = true,
+            name = "resume",
+            description = "Resumes the site after any kind of pause.")
     void resume() {
         decisions().log().append(AuditEntry.of(AuditEvent.RESUMED, by(), ""));
         print("The site has resumed its approved runs.");
