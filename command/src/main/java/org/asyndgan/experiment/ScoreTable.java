@@ -150,7 +150,7 @@ public record ScoreTable(List<UNetScore> scores) {
         }
 
         double deviation(List<UNetScore> seeds) {
-            return Math.sqrt(StatUtils.variance(values(seeds)));
+            return Double.isNaN(mean(seeds)) ? Double.NaN : Math.sqrt(StatUtils.variance(values(seeds)));
         }
 
         private double[] values(List<UNetScore> seeds) {
