@@ -1,12 +1,11 @@
 package org.asyndgan.bench;
 
 import java.util.Arrays;
-import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.bench.Setting.Size;
 import org.asyndgan.nn.architecture.AdversarialLoss;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
 import org.asyndgan.nn.architecture.UNet;
@@ -24,7 +23,6 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Benchmark)
 public class EngineSteps {
 
-    private static final AdversarialLoss LOSS = AdversarialLoss.CROSS_ENTROPY;
     private static final double RATE = 2e-4;
     private static final int CLASSES = 2;
 
@@ -37,7 +35,8 @@ public class EngineSteps {
         Size size = chosen.setting.of(chosen.network);
         step = switch (chosen.network) {
             case GENERATOR -> generator(size);
-            case DISCRIMINATOR -> discriminator(size);
+            case DISCRIMINATOR -> discriminator(size, DiscriminatorKind.CLASSWISE_PATCH);
+            case PATCH_GAN -> discriminator(size, DiscriminatorKind.PATCH);
             case UNET -> unet(size);
         };
     }
@@ -62,22 +61,26 @@ public class EngineSteps {
         };
     }
 
-    private static Runnable discriminator(Size size) {
-        int channels = size.channels();
-        int batch = size.batch();
-        Network network = new PatchDiscriminator(new PatchSettings(2 * channels, size.width(), size.depth()), 1);
+    private static Runnable discriminator(Size size, DiscriminatorKind kind) {
+        Network network = kind.network(CLASSES, size.channels(), size.width(), size.depth())
+                .open(1);
+        DiscriminatorLoss loss = kind.loss(AdversarialLoss.LEAST_SQUARES, new long[] {1, 1});
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        FloatTensor real = randomTensor(1, size, 2 * channels);
-        FloatTensor synthetic = randomTensor(2, size, 2 * channels);
+        int channels = size.channels() + (kind.segments() ? 0 : CLASSES);
+        FloatTensor real = randomTensor(1, size, channels);
+        FloatTensor synthetic = randomTensor(2, size, channels);
+        FloatTensor masks = randomTensor(3, size, CLASSES);
         return () -> {
             network.parameters().zeroGradients();
-            FloatTensor logits = network.forward(FloatTensor.concatRows(List.of(real, synthetic)));
-            network.accumulateGradients(FloatTensor.concatRows(List.of(
-                    LOSS.gradient(logits.rows(0, batch), true).times(0.5),
-                    LOSS.gradient(logits.rows(batch, 2 * batch), false).times(0.5))));
+            network.accumulateGradients(loss.ofDiscriminator(network.forward(real), masks, true)
+                    .gradient()
+                    .times(0.5));
+            network.accumulateGradients(loss.ofDiscriminator(network.forward(synthetic), masks, false)
+                    .gradient()
+                    .times(0.5));
             adam.step(RATE);
-            FloatTensor scores = network.forward(synthetic);
-            network.inputGradient(LOSS.generatorGradient(scores)).channels(channels, 2 * channels);
+            network.inputGradient(
+                    loss.ofGenerator(network.forward(synthetic), masks).gradient());
         };
     }
 

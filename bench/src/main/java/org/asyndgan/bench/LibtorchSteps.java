@@ -2,6 +2,7 @@ package org.asyndgan.bench;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.asyndgan.bench.Setting.Size;
 import org.bytedeco.javacpp.PointerScope;
@@ -36,7 +37,8 @@ public class LibtorchSteps {
         Size size = chosen.setting.of(chosen.network);
         step = switch (chosen.network) {
             case GENERATOR -> generator(size);
-            case DISCRIMINATOR -> discriminator(size);
+            case DISCRIMINATOR -> discriminator(size, true);
+            case PATCH_GAN -> discriminator(size, false);
             case UNET -> unet(size);
         };
     }
@@ -103,39 +105,69 @@ public class LibtorchSteps {
         };
     }
 
-    private static Runnable discriminator(Size size) {
+    private static Runnable discriminator(Size size, boolean segments) {
         Net net = new Net();
-        Tensor real = randomTensor(size, 2 * size.channels());
-        Tensor masks = randomTensor(size, size.channels());
-        Tensor images = randomTensor(size, size.channels());
-        Adam adam = net.adam(0.5, () -> discriminate(net, real, size));
+        int channels = size.channels() + (segments ? 0 : CLASSES);
+        Tensor real = randomTensor(size, channels);
+        Tensor synthetic = randomTensor(size, channels);
+        Tensor classes = randomTensor(size, 1).gt(new Scalar(0)).to(torch.ScalarType.Long);
+        Function<Tensor, List<Tensor>> forward =
+                x -> segments ? segment(net, x, size.width()) : List.of(discriminate(net, x, size));
+        Tensor both = torch.cat(new TensorVector(real, synthetic), 0);
+        Tensor targets = torch.cat(new TensorVector(classes, classes.add(new Scalar(CLASSES))), 0);
+        Adam adam = net.adam(0.5, () -> forward.apply(real).get(0));
         return () -> {
             adam.zero_grad();
-            Tensor synthetic = torch.cat(new TensorVector(masks, images), 1);
-            Tensor logits = discriminate(net, torch.cat(new TensorVector(real, synthetic), 0), size);
-            Tensor ofReal = logits.narrow(0, 0, size.batch());
-            Tensor ofSynthetic = logits.narrow(0, size.batch(), size.batch());
-            torch.binary_cross_entropy_with_logits(ofReal, torch.ones_like(ofReal))
-                    .add(torch.binary_cross_entropy_with_logits(ofSynthetic, torch.zeros_like(ofSynthetic)))
-                    .multiply(new Scalar(0.5f))
-                    .backward();
+            List<Tensor> logits = forward.apply(both);
+            Tensor[] halves = {
+                logits.get(0).narrow(0, 0, size.batch()), logits.get(0).narrow(0, size.batch(), size.batch())
+            };
+            Tensor loss = leastSquares(halves[0], 1).add(leastSquares(halves[1], 0));
+            (segments ? loss.sub(logits.get(1).log_softmax(1).gather(1, targets).mean()) : loss).backward();
             adam.step();
+
             net.requireGradients(false);
-            Tensor own = images.detach().requires_grad_(true);
-            Tensor scores = discriminate(net, torch.cat(new TensorVector(masks, own), 1), size);
-            torch.binary_cross_entropy_with_logits(scores, torch.ones_like(scores))
-                    .backward();
+            logits = forward.apply(synthetic.detach().requires_grad_(true));
+            loss = leastSquares(logits.get(0), 1);
+            if (segments) {
+                Tensor odds =
+                        logits.get(1).gather(1, classes).sub(logits.get(1).gather(1, classes.add(new Scalar(CLASSES))));
+                loss = loss.sub(torch.log_sigmoid(odds).mean());
+            }
+            loss.backward();
             net.requireGradients(true);
         };
     }
 
+    private static Tensor leastSquares(Tensor logits, float target) {
+        return logits.sub(new Scalar(target)).square().mean();
+    }
+
+    /** Returns the patch logits and the class logits of the default discriminator. */
+    private static List<Tensor> segment(Net net, Tensor images, int width) {
+        net.rewind();
+        Tensor first = leaky(net.spectralConv(images, width));
+        Tensor second = leaky(net.spectralConv(first, 2 * width));
+        Tensor third = leaky(net.spectralConv(second, 4 * width));
+        Tensor upper = leaky(net.conv(joined(second, third), 3 * width / 2, 3, 1, 1));
+        Tensor lower = leaky(net.conv(joined(first, upper), width, 3, 1, 1));
+        return List.of(net.conv(third, 1, 3, 1, 1), torch.pixel_shuffle(net.conv(lower, 8 * CLASSES, 1, 1, 0), 2));
+    }
+
+    private static Tensor joined(Tensor skip, Tensor below) {
+        return torch.cat(new TensorVector(skip, torch.upsample_nearest2d(below, skip.size(2), skip.size(3))), 1);
+    }
+
+    private static Tensor leaky(Tensor x) {
+        return torch.leaky_relu_(x, new Scalar(0.2f));
+    }
+
     private static Tensor discriminate(Net net, Tensor input, Size size) {
         net.rewind();
-        Scalar slope = new Scalar(0.2f);
-        Tensor h = torch.leaky_relu_(net.conv(input, size.width(), 4, 2, 1), slope);
+        Tensor h = leaky(net.conv(input, size.width(), 4, 2, 1));
         for (int n = 1; n <= size.depth(); n++) {
             int width = size.width() << Math.min(n, 3);
-            h = torch.leaky_relu_(net.norm(net.conv(h, width, 4, n < size.depth() ? 2 : 1, 1)), slope);
+            h = leaky(net.norm(net.conv(h, width, 4, n < size.depth() ? 2 : 1, 1)));
         }
         return net.conv(h, 1, 4, 1, 1);
     }
@@ -188,14 +220,22 @@ public class LibtorchSteps {
         }
 
         Tensor conv(Tensor x, int outputs, int kernel, long stride, long padding) {
-            return torch.conv2d(
-                    x,
-                    weight(outputs, x.size(1), kernel),
-                    zeros(outputs),
-                    new long[] {stride, stride},
-                    new long[] {padding, padding},
-                    new long[] {1, 1},
-                    1);
+            return conv(x, weight(outputs, x.size(1), kernel), stride, padding);
+        }
+
+        /** A strided 4 × 4 convolution with spectral norm, at the cost of PyTorch's single power iteration. */
+        Tensor spectralConv(Tensor x, int outputs) {
+            Tensor weight = weight(outputs, x.size(1), 4);
+            Tensor matrix = weight.view(outputs, -1);
+            Tensor v = matrix.detach().sum(0);
+            Tensor u = matrix.detach().mv(v.div_(v.norm()));
+            return conv(x, weight.div(u.div_(u.norm()).dot(matrix.mv(v))), 2, 1);
+        }
+
+        private Tensor conv(Tensor x, Tensor weight, long stride, long padding) {
+            long[] strides = {stride, stride};
+            long[] paddings = {padding, padding};
+            return torch.conv2d(x, weight, zeros(weight.size(0)), strides, paddings, new long[] {1, 1}, 1);
         }
 
         /** A transposed convolution that doubles height and width. */

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>{@link NetworkKind#GENERATOR}: forward with dropout 0.5, backward from a given image gradient, Adam. {@link
  * NetworkKind#DISCRIMINATOR}: forward and backward on real and synthetic samples, Adam, then forward and the image
  * gradient of the synthetic ones through the updated network. {@link NetworkKind#UNET}: forward, backward from a given
- * logit gradient, Adam. All with InstanceNorm, in float32.
+ * logit gradient, Adam. All in float32.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -36,7 +36,10 @@ public class NetworkBenchmark {
 
     public enum NetworkKind {
         GENERATOR,
+        /** The default: {@code classwise_patch} with two mask classes. */
         DISCRIMINATOR,
+        /** The paper's discriminator. */
+        PATCH_GAN,
         UNET
     }
 

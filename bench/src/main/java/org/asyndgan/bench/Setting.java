@@ -12,8 +12,8 @@ public enum Setting {
     /** The sizes used in the paper. */
     C(256, 3, 1, 64, 9, 4),
 
-    /** Sizes for workers that share a machine and use one thread each. */
-    DEMO(64, 1, 4, 16, 4, 3);
+    /** The default sizes, for workers that share a machine and use one thread each. */
+    DEMO(64, 1, 1, 16, 4, 3);
 
     private static final int LAYERS = 3;
 
@@ -47,9 +47,8 @@ public enum Setting {
     Size of(NetworkKind network) {
         return switch (network) {
             case GENERATOR -> new Size(side, channels, width, blocks, batch);
-            case DISCRIMINATOR -> new Size(side, channels, this == DEMO ? 32 : width, LAYERS, batch);
-            case UNET ->
-                this == DEMO ? new Size(side, channels, 12, levels, 8) : new Size(side, channels, width, levels, batch);
+            case DISCRIMINATOR, PATCH_GAN -> new Size(side, channels, this == DEMO ? 24 : width, LAYERS, batch);
+            case UNET -> new Size(side, channels, width, levels, this == DEMO ? 16 : batch);
         };
     }
 

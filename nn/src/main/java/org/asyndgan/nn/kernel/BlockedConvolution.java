@@ -1,5 +1,7 @@
 package org.asyndgan.nn.kernel;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.asyndgan.nn.kernel.ConvolutionShape.Pair;
 import org.asyndgan.nn.kernel.OneDnn.Call;
 import org.bytedeco.dnnl.IntMemoryMap;
@@ -28,15 +30,18 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     /** With fewer tiles, direct convolution is as fast as Winograd. */
     private static final int MIN_TILES = 32;
 
+    /** Up to this output size, padding a few input channels to a block costs less than ND4J's set-up of each call. */
+    private static final int MAX_PADDED_PIXELS = 64 * 64;
+
     private final PointerScope scope;
-    private final Call loadInput;
+    private final Runnable loadInput;
     private final Call loadWeight;
     private final Call forward;
-    private final Call storeOutput;
-    private final Call loadOutputGradient;
+    private final Runnable storeOutput;
+    private final Runnable loadOutputGradient;
     private final Call loadWeightBackward;
     private final Call backwardInput;
-    private final Call storeInputGradient;
+    private final Runnable storeInputGradient;
     private final Call backwardWeight;
     private final Call storeWeightGradient;
 
@@ -54,31 +59,51 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
             memory w = OneDnn.staging(workspace, "w" + of, plan.forward.weights_desc());
             memory wBackward = OneDnn.staging(workspace, "wBackward" + of, plan.backwardInput.weights_desc());
             memory dw = OneDnn.staging(workspace, "dw" + of, plan.backwardWeight.diff_weights_desc());
-            memory plainInput = OneDnn.over(operands.input().array(), plan.plainInput);
-            memory plainOutput = OneDnn.over(operands.output().array(), plan.plainOutput);
             memory plainWeight = OneDnn.over(operands.weight(), plan.plainWeight);
-            loadInput = OneDnn.reorder(plainInput, x);
-            loadWeight = OneDnn.reorder(plainWeight, w);
+            loadInput = reorder(operands.input(), x, true);
+            loadWeight = OneDnn.reorder(plainWeight, plan.unpadded(w, format_tag.OIhw16i16o));
             forward = new Call(new convolution_forward(plan.forward))
                     .with(dnnl.DNNL_ARG_SRC, x)
                     .with(dnnl.DNNL_ARG_WEIGHTS, w)
                     .with(dnnl.DNNL_ARG_BIAS, bias(workspace, operands, plan.bias))
                     .with(dnnl.DNNL_ARG_DST, y);
-            storeOutput = OneDnn.reorder(y, plainOutput);
-            loadOutputGradient = OneDnn.reorder(plainOutput, y);
-            loadWeightBackward = OneDnn.reorder(plainWeight, wBackward);
+            storeOutput = reorder(operands.output(), y, false);
+            loadOutputGradient = reorder(operands.output(), y, true);
+            loadWeightBackward = OneDnn.reorder(plainWeight, plan.unpadded(wBackward, format_tag.OIhw16o16i));
             backwardInput = new Call(new convolution_backward_data(plan.backwardInput))
                     .with(dnnl.DNNL_ARG_DIFF_DST, y)
                     .with(dnnl.DNNL_ARG_WEIGHTS, wBackward)
                     .with(dnnl.DNNL_ARG_DIFF_SRC, dx);
-            storeInputGradient =
-                    OneDnn.reorder(dx, OneDnn.over(operands.inputGradient().array(), plan.plainInput));
+            storeInputGradient = reorder(operands.inputGradient(), dx, false);
             backwardWeight = new Call(new convolution_backward_weights(plan.backwardWeight))
                     .with(dnnl.DNNL_ARG_SRC, x)
                     .with(dnnl.DNNL_ARG_DIFF_DST, y)
                     .with(dnnl.DNNL_ARG_DIFF_WEIGHTS, dw);
-            storeWeightGradient = OneDnn.reorder(dw, OneDnn.over(operands.weightGradient(), plan.plainWeight));
+            storeWeightGradient = OneDnn.reorder(
+                    plan.unpadded(dw, format_tag.OIhw16i16o), OneDnn.over(operands.weightGradient(), plan.plainWeight));
         }
+    }
+
+    /**
+     * Copies maps into the blocked layout, or out of it. The whole blocks and the remaining channels are copied
+     * separately, because oneDNN's fast code does not handle padding.
+     */
+    private static Runnable reorder(NativeArray maps, memory blocked, boolean isLoad) {
+        long[] shape = maps.array().shape();
+        long plane = shape[2] * shape[3];
+        long whole = shape[1] / BLOCK * BLOCK;
+        long[] plainStrides = {shape[1] * plane, BLOCK * plane, plane, 1};
+        long[] blockedStrides = {padded((int) shape[1]) * plane, BLOCK * plane, 1, BLOCK};
+        List<Call> calls = new ArrayList<>();
+        for (long[] part : new long[][] {{0, whole / BLOCK, BLOCK}, {whole, 1, shape[1] - whole}}) {
+            if (part[1] * part[2] > 0) {
+                long[] sizes = {shape[0], part[1], part[2], plane};
+                memory one = OneDnn.strided(maps.array().data().addressPointer(), part[0] * plane, sizes, plainStrides);
+                memory other = OneDnn.strided(blocked.get_data_handle(), part[0] * plane, sizes, blockedStrides);
+                calls.add(isLoad ? OneDnn.reorder(one, other) : OneDnn.reorder(other, one));
+            }
+        }
+        return () -> calls.forEach(Call::run);
     }
 
     private static memory bias(Workspace workspace, Operands operands, memory.desc description) {
@@ -90,8 +115,8 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
     /** Whether this kernel is used for a shape. The rule is fixed, not auto-tuned, to keep runs reproducible. */
     static boolean fits(ConvolutionShape shape) {
-        // With fewer input channels, oneDNN falls back to its reference implementation, which is 1000 times slower.
-        return NativeLibrary.hasBlockedConvolutions() && shape.inputs() >= BLOCK;
+        boolean isSmall = (long) shape.batch() * shape.outputHeight() * shape.outputWidth() <= MAX_PADDED_PIXELS;
+        return NativeLibrary.hasBlockedConvolutions() && (shape.inputs() >= BLOCK || isSmall);
     }
 
     /**
@@ -178,8 +203,6 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     /** The operand layouts and the algorithm of each pass. */
     private static final class Plan {
 
-        final memory.desc plainInput;
-        final memory.desc plainOutput;
         final memory.desc plainWeight;
         final memory.desc input;
         final memory.desc output;
@@ -188,6 +211,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
         final convolution_backward_data.primitive_desc backwardInput;
         final convolution_backward_weights.primitive_desc backwardWeight;
 
+        private final boolean isPadded;
         private final memory.desc anyWeight;
         private final long[] stride;
         private final long[] padding;
@@ -199,9 +223,12 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
             long[] w = {shape.outputs(), shape.inputs(), kernel.down(), kernel.across()};
             stride = new long[] {shape.stride().down(), shape.stride().across()};
             padding = new long[] {shape.padding().down(), shape.padding().across()};
-            plainInput = OneDnn.describe(format_tag.nchw, x);
-            plainOutput = OneDnn.describe(format_tag.nchw, y);
             plainWeight = OneDnn.describe(format_tag.hwio, w);
+            // With less than a block of input channels, oneDNN would use its reference code, which is 1000 times
+            // slower.
+            isPadded = shape.inputs() < BLOCK;
+            x[1] = Math.max(BLOCK, shape.inputs());
+            w[1] = x[1];
             input = OneDnn.describe(format_tag.nChw16c, x);
             output = OneDnn.describe(format_tag.nChw16c, y);
             bias = OneDnn.describe(format_tag.x, shape.outputs());
@@ -220,6 +247,15 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
                             ofWeights, input, anyWeight, output, stride, padding, padding),
                     OneDnn.ENGINE,
                     forward(ofWeights));
+        }
+
+        /** Returns a view of a primitive's weight without the padded input channels, which stay 0. */
+        memory unpadded(memory operand, format_tag layout) {
+            long[] sizes = new long[4];
+            plainWeight.data().dims().get(sizes);
+            return isPadded
+                    ? new memory(OneDnn.describe(layout, sizes), OneDnn.ENGINE, operand.get_data_handle())
+                    : operand;
         }
 
         private convolution_forward.primitive_desc forward(int algorithm) {

@@ -116,21 +116,18 @@ public final class Convolution {
         output.load(position, source, from, length);
     }
 
-    /** Computes ∂L/∂x and ∂L/∂w from x and ∂L/∂y. */
-    public void backward() {
-        packed.ifPresent(ColumnsAsChannelsWeight::refresh);
-        kernel.backward();
-    }
-
-    /** Computes only ∂L/∂x from ∂L/∂y; overwrites the weight gradient that {@link #addWeightGradient} would add. */
-    public void backwardInput() {
-        packed.ifPresent(ColumnsAsChannelsWeight::refresh);
-        kernel.backwardInput();
-    }
-
-    /** Computes only ∂L/∂w from x and ∂L/∂y, as in a network's first layer. */
-    public void backwardWeight() {
-        kernel.backwardWeight();
+    /** Computes ∂L/∂x, ∂L/∂w, both or neither from x and ∂L/∂y. One that is not wanted may be overwritten. */
+    public void backward(boolean wantsInput, boolean wantsWeight) {
+        if (wantsInput) {
+            packed.ifPresent(ColumnsAsChannelsWeight::refresh);
+        }
+        if (wantsInput && wantsWeight) {
+            kernel.backward();
+        } else if (wantsInput) {
+            kernel.backwardInput();
+        } else if (wantsWeight) {
+            kernel.backwardWeight();
+        }
     }
 
     /** Copies the input gradient ∂L/∂x into {@code dx}. */

@@ -10,6 +10,7 @@ import org.bytedeco.dnnl.primitive;
 import org.bytedeco.dnnl.reorder;
 import org.bytedeco.dnnl.stream;
 import org.bytedeco.javacpp.FloatPointer;
+import org.bytedeco.javacpp.Pointer;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /** Direct bindings to oneDNN on the CPU; loaded on first use. */
@@ -52,6 +53,12 @@ final class OneDnn {
     /** Wraps an array without copying; the descriptor must have the same element count. */
     static memory over(INDArray array, memory.desc description) {
         return new memory(description, ENGINE, array.data().addressPointer());
+    }
+
+    /** A view of floats that starts at an element offset. */
+    static memory strided(Pointer buffer, long offset, long[] sizes, long[] strides) {
+        var start = new FloatPointer(buffer).limit(0).getPointer(offset);
+        return new memory(new memory.desc(sizes, data_type.f32, strides), ENGINE, start);
     }
 
     /** An aligned scratch buffer, shared per role and size; its contents are valid for one call. */

@@ -20,9 +20,13 @@ public final class SpectralNorm {
     private final ParameterVector parameters;
     private final Parameter weight;
     private final int iterations;
-    private final int outputs;
-    private final double[] left;
-    private final double[] right;
+    private final float[] left;
+    private final float[] right;
+
+    /** The weight's rows and columns. The JIT vectorises only loops whose arrays have the same index. */
+    private float[][] rows = {};
+
+    private float[][] columns = {};
     private double sigma = 1;
     private long version = -1;
 
@@ -31,9 +35,8 @@ public final class SpectralNorm {
         this.parameters = parameters;
         this.weight = weight;
         this.iterations = iterations;
-        this.outputs = weight.shape().get(weight.shape().size() - 1);
-        this.left = new double[weight.size() / outputs];
-        this.right = new double[outputs];
+        this.right = new float[weight.shape().get(weight.shape().size() - 1)];
+        this.left = new float[weight.size() / right.length];
     }
 
     /** Recomputes σ, u and v if the parameters have changed. */
@@ -41,49 +44,45 @@ public final class SpectralNorm {
         if (version == parameters.version()) {
             return;
         }
-        Arrays.fill(right, 1 / Math.sqrt(outputs));
+        copyWeight();
+        Arrays.fill(right, (float) (1 / Math.sqrt(right.length)));
         for (int i = 0; i < iterations; i++) {
-            toLeft();
-            normalize(left);
-            toRight();
-            sigma = normalize(right);
+            combine(columns, right, left);
+            sigma = combine(rows, left, right);
         }
         version = parameters.version();
     }
 
-    private void toLeft() {
-        float[] w = parameters.values();
-        for (int row = 0; row < left.length; row++) {
-            double sum = 0;
-            int at = weight.offset() + row * outputs;
-            for (int o = 0; o < outputs; o++) {
-                sum += w[at + o] * right[o];
-            }
-            left[row] = sum;
+    private void copyWeight() {
+        if (rows.length == 0) {
+            rows = new float[left.length][right.length];
+            columns = new float[right.length][left.length];
         }
-    }
-
-    private void toRight() {
-        float[] w = parameters.values();
-        Arrays.fill(right, 0);
-        for (int row = 0; row < left.length; row++) {
-            double factor = left[row];
-            int at = weight.offset() + row * outputs;
-            for (int o = 0; o < outputs; o++) {
-                right[o] += w[at + o] * factor;
+        for (int row = 0; row < rows.length; row++) {
+            System.arraycopy(parameters.values(), weight.offset() + row * right.length, rows[row], 0, right.length);
+            for (int o = 0; o < right.length; o++) {
+                columns[o][row] = rows[row][o];
             }
         }
     }
 
-    /** Normalises a vector in place and returns its previous norm. */
-    private static double normalize(double[] vector) {
+    /** Sets {@code sum} to the normalised linear combination of the vectors, and returns the norm that it had. */
+    private static double combine(float[][] vectors, float[] factors, float[] sum) {
+        Arrays.fill(sum, 0);
+        for (int j = 0; j < vectors.length; j++) {
+            float[] vector = vectors[j];
+            float factor = factors[j];
+            for (int i = 0; i < sum.length; i++) {
+                sum[i] += vector[i] * factor;
+            }
+        }
         double squares = 0;
-        for (double element : vector) {
+        for (double element : sum) {
             squares += element * element;
         }
         double length = Math.max(MIN_NORM, Math.sqrt(squares));
-        for (int i = 0; i < vector.length; i++) {
-            vector[i] /= length;
+        for (int i = 0; i < sum.length; i++) {
+            sum[i] = (float) (sum[i] / length);
         }
         return length;
     }
@@ -97,10 +96,10 @@ public final class SpectralNorm {
     public void subtractRankOne(double factor) {
         float[] gradients = parameters.gradients();
         for (int row = 0; row < left.length; row++) {
-            double times = factor * left[row];
-            int at = weight.offset() + row * outputs;
-            for (int o = 0; o < outputs; o++) {
-                gradients[at + o] -= (float) (times * right[o]);
+            float times = (float) (factor * left[row]);
+            int at = weight.offset() + row * right.length;
+            for (int o = 0; o < right.length; o++) {
+                gradients[at + o] -= times * right[o];
             }
         }
     }

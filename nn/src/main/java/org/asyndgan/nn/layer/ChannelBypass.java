@@ -81,8 +81,11 @@ public record ChannelBypass(Layer inner, int bypassed) implements Layer {
             for (int row = 1; row <= x.batch(); row++) {
                 int from = (row * x.channels() - bypassed) * x.plane();
                 int to = (row * y.channels() - bypassed) * y.plane();
-                for (int i = 0; i < bypassed * y.plane(); i++) {
-                    action.accept(from + i / y.width() / factor * x.width() + i % y.width() / factor, to + i);
+                for (int line = 0; line < bypassed * y.height(); line++) {
+                    int source = from + line / factor * x.width();
+                    for (int i = 0; i < y.width(); i++) {
+                        action.accept(source + i / factor, to + line * y.width() + i);
+                    }
                 }
             }
         }

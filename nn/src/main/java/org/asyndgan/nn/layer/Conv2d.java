@@ -150,11 +150,7 @@ public final class Conv2d implements Layer {
         @Override
         public void backward(Wanted wanted) {
             convolution.loadOutput(output.gradient());
-            if (wanted.parameters()) {
-                convolution.backward();
-            } else if (wanted.input()) {
-                convolution.backwardInput();
-            }
+            convolution.backward(wanted.input(), wanted.parameters());
             if (wanted.input()) {
                 border.ifPresentOrElse(
                         mirrored -> mirrored.store(convolution, input.gradient()),

@@ -96,7 +96,7 @@ public final class ConvTranspose2d implements Layer {
         @Override
         public void forward(long[] sampleSeeds) {
             adjoint.loadOutput(input.value());
-            adjoint.backwardInput();
+            adjoint.backward(true, false);
             adjoint.storeInputGradient(output.value());
             if (bias.parameter().isPresent()) {
                 addBias(output.value());
@@ -121,7 +121,7 @@ public final class ConvTranspose2d implements Layer {
             adjoint.loadInput(output.gradient());
             if (wanted.parameters()) {
                 adjoint.loadOutput(input.value());
-                adjoint.backward();
+                adjoint.backward(false, true);
                 adjoint.addWeightGradient();
                 bias.addGradient(output.gradient());
             }

@@ -106,11 +106,7 @@ final class FewChannelInput implements Stage {
     @Override
     public void backward(Wanted wanted) {
         convolution.loadOutput(output.gradient());
-        if (wanted == Wanted.PARAMETERS) {
-            convolution.backwardWeight();
-        } else if (wanted.input()) {
-            convolution.backward();
-        }
+        convolution.backward(wanted.input(), wanted.parameters());
         if (wanted.input()) {
             int size = geometry.kernel() * columns.plane();
             ParallelFor.share(input.value().planes(), columns.size(), (from, to) -> {

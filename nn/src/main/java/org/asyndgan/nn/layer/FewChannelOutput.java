@@ -117,9 +117,7 @@ final class FewChannelOutput implements Stage {
                 }
             }
         });
-        if (wanted != Wanted.ROWS) {
-            convolution.backward();
-        }
+        convolution.backward(wanted.input(), wanted.parameters());
         if (wanted.input()) {
             border.store(convolution, input.gradient());
         }

@@ -42,12 +42,15 @@ public record PixelShuffle() implements Layer {
             ParallelFor.share(input.value().planes(), maps.length, (from, to) -> {
                 for (int map = from; map < to; map++) {
                     int corner = map / MAPS * MAPS * plane + map % MAPS / 2 * 2 * width + map % 2;
-                    for (int p = 0; p < plane; p++) {
-                        int at = corner + p / width * 4 * width + p % width * 2;
-                        if (forwards) {
-                            shuffled[at] = maps[map * plane + p];
-                        } else {
-                            maps[map * plane + p] = shuffled[at];
+                    for (int line = 0; line < plane; line += width) {
+                        int at = corner + 4 * line;
+                        int own = map * plane + line;
+                        for (int i = 0; i < width; i++) {
+                            if (forwards) {
+                                shuffled[at + 2 * i] = maps[own + i];
+                            } else {
+                                maps[own + i] = shuffled[at + 2 * i];
+                            }
                         }
                     }
                 }

@@ -75,7 +75,7 @@ class ConvolutionTest {
             convolution.forward();
             convolution.storeOutput(y);
             convolution.loadOutput(dy);
-            convolution.backward();
+            convolution.backward(true, true);
             convolution.storeInputGradient(dx);
             convolution.addWeightGradient();
 
@@ -85,12 +85,12 @@ class ConvolutionTest {
             assertThat(distance(dx.values(), loops.dx)).as("∂L/∂x").isLessThan(tolerance);
             assertThat(distance(vector.gradients(), loops.dw)).as("∂L/∂w").isLessThan(tolerance);
 
-            convolution.backwardInput();
+            convolution.backward(true, false);
             convolution.storeInputGradient(dx);
             assertThat(distance(dx.values(), loops.dx)).as("∂L/∂x alone").isLessThan(tolerance);
 
             vector.zeroGradients();
-            convolution.backwardWeight();
+            convolution.backward(false, true);
             convolution.addWeightGradient();
             assertThat(distance(vector.gradients(), loops.dw)).as("∂L/∂w alone").isLessThan(tolerance);
         }
@@ -113,10 +113,10 @@ class ConvolutionTest {
             Arrays.fill(maps.values(), 1);
 
             wide.forward();
-            wide.backward();
+            wide.backward(true, true);
             narrow.loadInput(maps);
             narrow.forward();
-            narrow.backward();
+            narrow.backward(true, true);
             narrow.storeInputGradient(maps);
 
             assertThat(maps.values()).containsOnly(24 * 24);
