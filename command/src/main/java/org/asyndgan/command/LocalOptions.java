@@ -17,6 +17,7 @@ import org.asyndgan.command.run.LivePage;
 import org.asyndgan.command.run.LocalRun;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.worker.setting.Settings;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -105,6 +106,7 @@ final class LocalOptions {
             RunMemory memory = RunMemory.of(run, data.sites().size());
             screen.note(memory.describe());
             memory.require();
+            LocalStack.requireOpenFiles(data.sites().size());
             RunDisk.of(run, data.sites().size(), runs).require();
             folder.keep(run, plan.local());
             return data;

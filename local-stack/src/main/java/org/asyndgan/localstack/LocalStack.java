@@ -18,6 +18,9 @@ public record LocalStack(LocalBroker broker, LocalRegistry registry) implements 
     /** The registry's process keeps about 310 jars open; the rest is for sockets and the broker's log segments. */
     private static final int MIN_OPEN_FILES = 640;
 
+    /** The broker's log segments and sockets for one site, and the pipes to its process. */
+    private static final int OPEN_FILES_PER_SITE = 16;
+
     /**
      * Starts both servers on free ports, with their data in the subfolders {@code broker} and {@code registry}.
      *
@@ -35,20 +38,23 @@ public record LocalStack(LocalBroker broker, LocalRegistry registry) implements 
      * @throws CodedException ADG-117 if the limit on open files is too low
      */
     public static LocalStack prepare(Path folder) {
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            requireOpenFiles(unix.getMaxFileDescriptorCount());
-        }
+        requireOpenFiles(0);
         return new LocalStack(
                 LocalBroker.prepare(folder.resolve("broker")), LocalRegistry.prepare(folder.resolve("registry")));
     }
 
-    private static void requireOpenFiles(long limit) {
+    /** Fails with ADG-117 if this process may not open enough files to serve this many sites. */
+    public static void requireOpenFiles(int sites) {
         // An unlimited count is reported as -1.
-        if (limit >= 0 && limit < MIN_OPEN_FILES) {
+        long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : -1;
+        long needed = Math.max(MIN_OPEN_FILES, MIN_OPEN_FILES / 2 + (long) OPEN_FILES_PER_SITE * sites);
+        if (limit >= 0 && limit < needed) {
             throw new CodedException(
                     ErrorCode.TOO_FEW_OPEN_FILES,
                     "A process may open only " + limit + " files, but the local broker and schema registry need "
-                            + MIN_OPEN_FILES + ". Raise the limit, for example with ulimit -n 4096.");
+                            + needed + ". Raise the limit, for example with ulimit -n " + Math.max(4096, needed) + ".");
         }
     }
 
