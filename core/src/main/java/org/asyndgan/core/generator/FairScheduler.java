@@ -27,9 +27,6 @@ import org.asyndgan.core.protocol.SiteId;
  */
 final class FairScheduler {
 
-    /** The staleness limit is this multiple of the open batches, which leaves room for answers out of order. */
-    private static final int STALENESS_PER_OPEN_BATCH = 3;
-
     private static final double CATCH_UP = 2;
 
     private final RunSettings run;
@@ -52,7 +49,7 @@ final class FairScheduler {
             SiteId site = Collections.max(
                     rates.keySet(), Comparator.comparingDouble(s -> credits.getOrDefault(s, 0.0) + rates.get(s)));
             int before = dealt.getOrDefault(site, 0);
-            long maxOpen = Math.max(1, Math.round(shares.get(site) * staleness / STALENESS_PER_OPEN_BATCH));
+            long maxOpen = Math.max(1, Math.round(shares.get(site) * staleness / RunSettings.STALENESS_PER_OPEN_BATCH));
             if (state.openOf(site).size() + before >= maxOpen) {
                 break;
             }

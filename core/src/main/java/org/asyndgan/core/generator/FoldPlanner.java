@@ -48,7 +48,7 @@ import org.asyndgan.core.protocol.SiteRefusal;
  *       quorum (by default all joined sites) or the optional deadline. The first step always waits for the quorum.
  *   <li>Each joined site has the <b>share</b> π_j of the summed weight, whatever its speed. In async mode, the
  *       {@link FairScheduler} deals it π_j of the batches, and each gradient has weight 1. In sync mode it has one open
- *       batch, whose gradient has weight π_j for each step since the batch was generated.
+ *       batch, whose gradient has weight π_j for each step since the batch was generated. Clipping and dropped gradients lower it.
  *   <li>A site is <b>absent</b> until its next answer if an async run has waited for it too long
  *       ({@link AnswerTimeouts}), or if a sync run has left its batch behind by more than the staleness limit.
  * </ul>
@@ -81,6 +81,9 @@ final class FoldPlanner {
     /** Whether a site is absent, for the sites that have answered or timed out since the last record. */
     private final Map<SiteId, Boolean> absences = new TreeMap<>();
 
+    /** Whether the last plan was empty and nothing has happened since, so that idle polls cost nothing. */
+    private boolean isIdle;
+
     /** Only {@code invited} sites may take part; any other member is marked as having left. */
     FoldPlanner(CentralGenerator generator, Collection<SiteId> invited, TopicBudgets budgets) {
         this.run = generator.run();
@@ -92,6 +95,7 @@ final class FoldPlanner {
 
     void take(Arrival arrival) {
         SiteId site = arrival.site();
+        isIdle = false;
         if (arrival instanceof Arrival.Answered answered) {
             readUpTo.put(site, answered.offset() + 1);
             takeAnswer(answered.answer(), answered.offset());
@@ -206,11 +210,18 @@ final class FoldPlanner {
         Set<SiteId> awaited = awaited();
         if (generator.version().step() > 0 && awaited.size() < expected().size()) {
             awaited.stream().filter(hasTimedOut).forEach(site -> absences.put(site, true));
+            isIdle &= absences.isEmpty();
         }
     }
 
     /** Plans the next step, if any, without its checksum. The caller must apply it before any other call. */
     Optional<FoldStep> next(boolean isDeadlineOver) {
+        Optional<FoldStep> step = isIdle && !isDeadlineOver ? Optional.empty() : plan(isDeadlineOver);
+        isIdle = step.isEmpty();
+        return step;
+    }
+
+    private Optional<FoldStep> plan(boolean isDeadlineOver) {
         List<MemberChange> changes = memberChanges();
         if (generator.isFinished() || (generator.members().isEmpty() && changes.size() < quorum())) {
             return Optional.empty();
@@ -277,7 +288,7 @@ final class FoldPlanner {
         if (revoked.contains(site)) {
             return Status.REVOKED;
         }
-        if (stateOf(site) != ParticipationState.JOINED || !isInvited(site)) {
+        if (stateOf(site) != ParticipationState.JOINED || !invited.contains(site)) {
             return Status.LEFT;
         }
         return isAbsent(site) ? Status.ABSENT : Status.JOINED;
@@ -294,10 +305,6 @@ final class FoldPlanner {
     /** A site that has not sent a manifest yet is expected to join. */
     private ParticipationState stateOf(SiteId site) {
         return participations.getOrDefault(site, Participation.JOINED).state();
-    }
-
-    private boolean isInvited(SiteId site) {
-        return invited.contains(site) && !revoked.contains(site);
     }
 
     private boolean hasAllMasks(SiteId site) {
@@ -319,7 +326,8 @@ final class FoldPlanner {
     }
 
     private boolean mayTakePart(SiteId site) {
-        return isInvited(site)
+        return invited.contains(site)
+                && !revoked.contains(site)
                 && statusOf(site) != Status.SUSPENDED
                 && stateOf(site).mayTakePart();
     }

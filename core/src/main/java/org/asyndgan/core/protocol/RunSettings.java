@@ -56,6 +56,9 @@ public record RunSettings(
     /** The defaults, from the resource {@code defaults.json}; docs/experiments.md shows how they were chosen. */
     public static final RunSettings DEFAULT = RunJson.defaults();
 
+    /** The staleness limit is this multiple of the open batches, which leaves room for answers out of order. */
+    public static final int STALENESS_PER_OPEN_BATCH = 3;
+
     /** Fraction of the run after which the GAN's learning rates start to decay to 0, as in pix2pix. */
     private static final double DECAY_FROM = 0.5;
 

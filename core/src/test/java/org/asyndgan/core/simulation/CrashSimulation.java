@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteAnswer;
@@ -36,6 +37,31 @@ class CrashSimulation {
         for (int seed = 0; seed < SCHEDULES; seed++) {
             run(seed, SimulatedRun.settings(STEPS, FoldMode.ASYNC), true);
         }
+    }
+
+    @Test
+    void losesNothingInACrashDuringATransactionThatSeveralStepsShare() {
+        int shared = 0;
+        for (int seed = 0; seed < SCHEDULES; seed++) {
+            SimulatedRun simulated = new SimulatedRun(SimulatedRun.settings(STEPS, FoldMode.ASYNC), folders, seed);
+            simulated.writer.duringWrite(() -> simulated.pass(Duration.ofSeconds(1)));
+            SplittableRandom random = new SplittableRandom(seed);
+            simulated.startAll();
+
+            while (!simulated.loop().isFinished()) {
+                GeneratorLoop loop = simulated.loop();
+                long records = simulated.log.journal().end();
+                step(simulated, random, true);
+                boolean hasCrashed = !simulated.loop().equals(loop);
+                shared += hasCrashed && simulated.log.journal().end() > records + 1 ? 1 : 0;
+            }
+
+            assertFoldedOnce(simulated, seed);
+            assertThat(simulated.replayedChecksum())
+                    .as("schedule %d", seed)
+                    .isEqualTo(simulated.generator().checksum());
+        }
+        assertThat(shared).as("crashes after a shared transaction").isPositive();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 public final class FailingWriter implements Executor {
 
     private Fault next = Fault.NONE;
+    private Runnable duringWrite = () -> {};
 
     /** When the next write fails. */
     public enum Fault {
@@ -23,8 +24,14 @@ public final class FailingWriter implements Executor {
         next = fault;
     }
 
+    /** Runs during each write, for example to advance a clock. */
+    public void duringWrite(Runnable action) {
+        duringWrite = action;
+    }
+
     @Override
     public void execute(Runnable write) {
+        duringWrite.run();
         Fault fault = next;
         next = Fault.NONE;
         if (fault != Fault.BEFORE_THE_WRITE) {

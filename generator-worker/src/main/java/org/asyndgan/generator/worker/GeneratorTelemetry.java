@@ -269,8 +269,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
         return String.format(
                 Locale.ROOT,
                 "Site %1$s limits the run, which would be up to %2$.1f times as fast if the site kept up with the others."
-                        + " Give it more cores or a GPU, or restart the generator with --without %1$s, which keeps its"
-                        + " style by distillation. If its network is slow, use %3$s in the next run.",
+                        + " Give it more cores or a GPU, or, in a federation, restart the generator with --without %1$s,"
+                        + " which keeps its style by distillation. If its network is slow, use %3$s in the next run.",
                 site,
                 slowdown,
                 run.mode() == FoldMode.SYNC ? "--mode async" : "a higher --max-staleness");

@@ -98,7 +98,7 @@ public final class GeneratorWorker implements WorkerRole {
         int side = run.image().size();
         boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
         int staleness = run.allowedStaleness(sites);
-        int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / 3 + sites);
+        int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / RunSettings.STALENESS_PER_OPEN_BATCH + sites);
         return ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side)
                 .plus(ResnetGenerator.memoryOfVersions(run.generatorNetwork(), 2 + earlier + sites))
                 .plusImages(MaskLibrary.maxIndexBytes(run, sites));
