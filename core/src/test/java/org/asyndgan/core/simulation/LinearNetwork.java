@@ -2,6 +2,7 @@ package org.asyndgan.core.simulation;
 
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.backend.HeapWeights;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.network.Network;
@@ -17,14 +18,20 @@ public final class LinearNetwork implements Network {
 
     private final int in;
     private final int out;
-    private final Vector vector;
+    private final float[] values;
+    private final float[] gradients;
+    private final Parameters parameters;
     private FloatTensor input;
     private long[] seeds;
 
     public LinearNetwork(int in, int out, float... weights) {
         this.in = in;
         this.out = out;
-        this.vector = new Vector(weights.clone(), new float[weights.length]);
+        this.values = weights.clone();
+        this.gradients = new float[weights.length];
+        this.parameters = new Parameters(
+                List.of(new Parameter("weight", 0, List.of(values.length))),
+                new HeapWeights(values, gradients, () -> {}));
     }
 
     @Override
@@ -37,7 +44,7 @@ public final class LinearNetwork implements Network {
             int row = at / (out * plane);
             int o = at / plane % out;
             for (int i = 0; i < in; i++) {
-                y[at] += scale(row) * vector.values[o * in + i] * x.at((row * in + i) * plane + at % plane);
+                y[at] += scale(row) * values[o * in + i] * x.at((row * in + i) * plane + at % plane);
             }
         }
         return FloatTensor.adopt(y, x.dim(0), out, x.dim(2), x.dim(3));
@@ -55,7 +62,7 @@ public final class LinearNetwork implements Network {
             int row = at / (in * plane);
             int i = at / plane % in;
             for (int o = 0; o < out; o++) {
-                dx[at] += scale(row) * vector.values[o * in + i] * gradient.at((row * out + o) * plane + at % plane);
+                dx[at] += scale(row) * values[o * in + i] * gradient.at((row * out + o) * plane + at % plane);
             }
         }
         return FloatTensor.adopt(dx, input.shape());
@@ -68,8 +75,7 @@ public final class LinearNetwork implements Network {
             int row = at / (out * plane);
             int o = at / plane % out;
             for (int i = 0; i < in; i++) {
-                vector.gradients[o * in + i] +=
-                        scale(row) * gradient.at(at) * input.at((row * in + i) * plane + at % plane);
+                gradients[o * in + i] += scale(row) * gradient.at(at) * input.at((row * in + i) * plane + at % plane);
             }
         }
     }
@@ -81,63 +87,17 @@ public final class LinearNetwork implements Network {
         for (int row = 0; row < all.dim(0); row++) {
             input = all.rows(row, row + 1);
             seeds = seedsOfAll.length == 0 ? seedsOfAll : new long[] {seedsOfAll[row]};
-            vector.zeroGradients();
+            parameters.zeroGradients();
             accumulateGradients(gradient.rows(row, row + 1));
-            use.accept(row, vector.gradients());
+            use.accept(row, parameters.gradients());
         }
     }
 
     @Override
     public Parameters parameters() {
-        return vector;
+        return parameters;
     }
 
     @Override
     public void close() {}
-
-    private static final class Vector implements Parameters {
-
-        private final float[] values;
-        private final float[] gradients;
-
-        Vector(float[] values, float[] gradients) {
-            this.values = values;
-            this.gradients = gradients;
-        }
-
-        @Override
-        public int count() {
-            return values.length;
-        }
-
-        @Override
-        public float[] values() {
-            return values.clone();
-        }
-
-        @Override
-        public void assign(float[] replacement) {
-            System.arraycopy(replacement, 0, values, 0, values.length);
-        }
-
-        @Override
-        public float[] gradients() {
-            return gradients.clone();
-        }
-
-        @Override
-        public void assignGradients(float[] replacement) {
-            System.arraycopy(replacement, 0, gradients, 0, gradients.length);
-        }
-
-        @Override
-        public void zeroGradients() {
-            java.util.Arrays.fill(gradients, 0);
-        }
-
-        @Override
-        public List<Parameter> layout() {
-            return List.of(new Parameter("weight", 0, List.of(values.length)));
-        }
-    }
 }

@@ -29,6 +29,7 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.backend.HeapWeights;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.network.AdamState;
@@ -144,11 +145,14 @@ class CanariesTest {
     private record Trial(double noise, double claimed, double shown) {}
 
     /** A parameter for each canary, whose gradient it alone has; it is its own optimiser and never changes. */
-    private static final class CanaryNetwork implements Network, Parameters, Optimizer {
+    private static final class CanaryNetwork implements Network, Optimizer {
 
         private static final int NONE = -1;
 
-        private float[] gradients = new float[CANARIES];
+        private final float[] gradients = new float[CANARIES];
+        private final Parameters parameters = new Parameters(
+                List.of(new Parameter("canaries", 0, List.of(CANARIES))),
+                new HeapWeights(new float[CANARIES], gradients, () -> {}));
         private FloatTensor input = FloatTensor.zeros(0, 0, 0, 0);
 
         @Override
@@ -185,7 +189,7 @@ class CanariesTest {
         @Override
         public void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use) {
             for (int row = 0; row < input.dim(0); row++) {
-                zeroGradients();
+                parameters.zeroGradients();
                 shout(row);
                 use.accept(row, gradients);
             }
@@ -193,40 +197,7 @@ class CanariesTest {
 
         @Override
         public Parameters parameters() {
-            return this;
-        }
-
-        @Override
-        public int count() {
-            return CANARIES;
-        }
-
-        @Override
-        public float[] values() {
-            return new float[CANARIES];
-        }
-
-        @Override
-        public void assign(float[] values) {}
-
-        @Override
-        public float[] gradients() {
-            return gradients.clone();
-        }
-
-        @Override
-        public void assignGradients(float[] replacement) {
-            gradients = replacement.clone();
-        }
-
-        @Override
-        public void zeroGradients() {
-            Arrays.fill(gradients, 0);
-        }
-
-        @Override
-        public List<Parameter> layout() {
-            return List.of(new Parameter("canaries", 0, List.of(CANARIES)));
+            return parameters;
         }
 
         @Override

@@ -27,7 +27,7 @@ final class HeapExecution implements Execution {
         this.layer = network.layer();
         this.vector = network.parameters();
         vector.initialize(seed);
-        this.weights = new HeapWeights(vector);
+        this.weights = new HeapWeights(vector.values(), vector.gradients(), vector::changed);
     }
 
     @Override

@@ -1,17 +1,22 @@
 package org.asyndgan.nn.backend;
 
+import java.util.Arrays;
 import org.asyndgan.nn.kernel.ParallelFor;
-import org.asyndgan.nn.kernel.ParameterVector;
 
 /** Weights on the Java heap. */
-final class HeapWeights implements Weights {
+public final class HeapWeights implements Weights {
 
-    private final ParameterVector vector;
+    private final float[] values;
+    private final float[] gradients;
+    private final Runnable onChange;
 
     private Object content = new Object();
 
-    HeapWeights(ParameterVector vector) {
-        this.vector = vector;
+    /** Works on the arrays of a network in place, and calls {@code onChange} after every change to the values. */
+    public HeapWeights(float[] values, float[] gradients, Runnable onChange) {
+        this.values = values;
+        this.gradients = gradients;
+        this.onChange = onChange;
     }
 
     @Override
@@ -21,50 +26,50 @@ final class HeapWeights implements Weights {
 
     @Override
     public float[] values() {
-        return vector.values().clone();
+        return values.clone();
     }
 
     @Override
-    public void assign(float[] values) {
-        assign(values, new Object());
+    public void assign(float[] from) {
+        assign(from, new Object());
     }
 
-    private void assign(float[] values, Object now) {
-        System.arraycopy(values, 0, vector.values(), 0, values.length);
-        vector.changed();
+    private void assign(float[] from, Object now) {
+        System.arraycopy(from, 0, values, 0, from.length);
+        onChange.run();
         content = now;
     }
 
     @Override
     public float[] gradients() {
-        return vector.gradients().clone();
+        return gradients.clone();
     }
 
     @Override
-    public void assignGradients(float[] gradients) {
-        System.arraycopy(gradients, 0, vector.gradients(), 0, gradients.length);
+    public void assignGradients(float[] from) {
+        System.arraycopy(from, 0, gradients, 0, from.length);
     }
 
     @Override
     public void zeroGradients() {
-        vector.zeroGradients();
+        Arrays.fill(gradients, 0);
     }
 
     @Override
     public StoredVector stored() {
-        return new HeapVector(vector.values().clone(), content);
+        return new HeapVector(values.clone(), content);
     }
 
     @Override
-    public StoredVector store(float[] values) {
-        return new HeapVector(values);
+    public StoredVector store(float[] from) {
+        return new HeapVector(from);
     }
 
     @Override
-    public void assign(StoredVector values) {
-        Object given = ((HeapVector) values).content();
+    public void assign(StoredVector from) {
+        Object given = ((HeapVector) from).content();
         if (given != content) {
-            assign(values.asArray(), given);
+            assign(from.asArray(), given);
         }
     }
 
@@ -75,20 +80,18 @@ final class HeapWeights implements Weights {
 
     private final class HeapMoments implements Moments {
 
-        private final float[] firstMoment = new float[vector.count()];
-        private final float[] secondMoment = new float[vector.count()];
+        private final float[] firstMoment = new float[values.length];
+        private final float[] secondMoment = new float[values.length];
 
         @Override
         public void descend(AdamStep step) {
             int count = firstMoment.length;
             ParallelFor.share(count, 4L * count, (from, to) -> descend(step, from, to));
-            vector.changed();
+            onChange.run();
             content = new Object();
         }
 
         private void descend(AdamStep step, int from, int to) {
-            float[] values = vector.values();
-            float[] gradients = vector.gradients();
             float[] m = firstMoment;
             float[] v = secondMoment;
             float rate = (float) step.rate();

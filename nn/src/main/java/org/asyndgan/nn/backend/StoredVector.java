@@ -7,11 +7,6 @@ package org.asyndgan.nn.backend;
  */
 public interface StoredVector extends AutoCloseable {
 
-    /** Wraps a heap array without copying it. */
-    static StoredVector onHeap(float[] values) {
-        return new HeapVector(values);
-    }
-
     /**
      * The values in declaration order, downloaded from the device if necessary.
      *

@@ -15,15 +15,10 @@ public final class Adam implements Optimizer {
     private final Weights.Moments moments;
     private long steps;
 
-    /** Creates an optimiser for the parameters of a {@link LayeredNetwork}. */
     public Adam(Parameters parameters, AdamSettings settings) {
-        if (!(parameters instanceof NetworkParameters ofNetwork)) {
-            throw new IllegalArgumentException(
-                    "Adam updates parameters in place, so it needs the parameters of a LayeredNetwork");
-        }
         this.count = parameters.count();
         this.settings = settings;
-        this.moments = ofNetwork.moments();
+        this.moments = parameters.moments();
     }
 
     @Override

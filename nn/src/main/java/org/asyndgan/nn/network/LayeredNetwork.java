@@ -20,7 +20,7 @@ public class LayeredNetwork implements Network {
 
     private final NetworkDefinition declaration;
     private final Execution execution;
-    private final NetworkParameters parameters;
+    private final Parameters parameters;
     private final SavedPassBudget savedPassBudget;
 
     /** The last forward pass; null if none is available for a backward pass. */
@@ -38,7 +38,7 @@ public class LayeredNetwork implements Network {
         ParameterVector vector = new ParameterVector();
         this.declaration = new NetworkDefinition(name, channels, vector, layer.apply(vector));
         this.execution = Engine.backend().open(declaration, seed);
-        this.parameters = new NetworkParameters(vector.tensors(), execution.weights());
+        this.parameters = new Parameters(vector.tensors(), execution.weights());
         this.savedPassBudget = new SavedPassBudget(declaration);
     }
 

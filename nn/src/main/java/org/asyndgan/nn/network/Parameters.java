@@ -1,8 +1,10 @@
 package org.asyndgan.nn.network;
 
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.asyndgan.nn.backend.StoredVector;
+import org.asyndgan.nn.backend.Weights;
 import org.asyndgan.nn.kernel.Parameter;
 
 /**
@@ -11,99 +13,106 @@ import org.asyndgan.nn.kernel.Parameter;
  * <p>The order of the elements is fixed by the network's settings, so a vector taken from one network fits any other of
  * the same settings.
  */
-public interface Parameters {
+public final class Parameters {
 
-    int count();
+    private final List<Parameter> layout;
+    private final int count;
+    private final Weights weights;
+
+    /** Describes the weights of a backend by their tensors. */
+    public Parameters(List<Parameter> layout, Weights weights) {
+        this.layout = layout;
+        this.count = layout.stream().mapToInt(Parameter::size).sum();
+        this.weights = weights;
+    }
+
+    public int count() {
+        return count;
+    }
+
+    /** Names and shapes of the tensors that make up the vector, in order. */
+    public List<Parameter> layout() {
+        return layout;
+    }
 
     /** A copy of the values, in the order of {@link #layout()}. */
-    float[] values();
+    public float[] values() {
+        return weights.values();
+    }
 
     /** Replaces all values. */
-    void assign(float[] values);
+    public void assign(float[] values) {
+        weights.assign(requireFit(values));
+    }
+
+    /** Replaces all values. Does nothing if the vector is an unchanged copy of the current ones. */
+    public void assign(StoredVector values) {
+        weights.assign(values);
+    }
 
     /** A copy of the gradient accumulated since {@link #zeroGradients()}. */
-    float[] gradients();
+    public float[] gradients() {
+        return weights.gradients();
+    }
 
     /** Replaces the gradient, in the order of {@link #layout()}. */
-    void assignGradients(float[] gradients);
+    public void assignGradients(float[] gradients) {
+        weights.assignGradients(requireFit(gradients));
+    }
 
-    void zeroGradients();
+    public void zeroGradients() {
+        weights.zeroGradients();
+    }
 
     /** Copies the current values within backend memory; the caller closes the copy. */
-    default StoredVector stored() {
-        return StoredVector.onHeap(values());
+    public StoredVector stored() {
+        return weights.stored();
+    }
+
+    /** Moves values to backend memory; the caller must not modify the array afterwards. */
+    public StoredVector store(float[] values) {
+        return weights.store(requireFit(values));
+    }
+
+    private float[] requireFit(float[] values) {
+        if (values.length != count) {
+            throw new IllegalArgumentException("The network has " + count + " parameters, but " + values.length
+                    + " values were given; they come from a network with other settings");
+        }
+        return values;
     }
 
     /** The {@link StoredVector#checksum} of the current values. */
-    default long checksum() {
+    public long checksum() {
         try (StoredVector now = stored()) {
             return now.checksum();
         }
     }
 
-    /** Moves values to backend memory; the caller must not modify the array afterwards. */
-    default StoredVector store(float[] values) {
-        return StoredVector.onHeap(values);
+    /** Allocates Adam moments in backend memory. */
+    Weights.Moments moments() {
+        return weights.moments();
     }
-
-    /** Replaces all values. Does nothing if the vector is an unchanged copy of the current ones. */
-    default void assign(StoredVector values) {
-        assign(values.asArray());
-    }
-
-    /** Names and shapes of the tensors that make up the vector, in order. */
-    List<Parameter> layout();
 
     /**
-     * The tensor in which NaN or infinite values originated, if any.
+     * Names the tensor in which NaN or infinite values originated, as a message suffix in parentheses; empty if none.
      *
      * <p>Backpropagation spreads them to earlier layers, so this is the last tensor with a non-finite gradient. If all
      * gradients are finite, it is the first tensor with a non-finite value.
      */
-    default Optional<NonFinite> firstNonFinite() {
-        List<Parameter> layout = layout();
-        float[] gradients = gradients();
-        for (int i = layout.size() - 1; i >= 0; i--) {
-            if (!isFinite(gradients, layout.get(i))) {
-                return Optional.of(new NonFinite(layout.get(i).name(), true));
-            }
-        }
-        float[] values = values();
-        return layout.stream()
-                .filter(tensor -> !isFinite(values, tensor))
-                .findFirst()
-                .map(tensor -> new NonFinite(tensor.name(), false));
-    }
-
-    /** Formats {@link #firstNonFinite} as a message suffix in parentheses; empty if all values are finite. */
-    default String originOfNonFinite() {
-        return firstNonFinite()
-                .map(first -> " (originating in the " + first + ")")
+    public String originOfNonFinite() {
+        return nonFinite(gradients())
+                .reduce((earlier, later) -> later)
+                .map(name -> "gradient of " + name)
+                .or(() -> nonFinite(values()).findFirst().map(name -> "value of " + name))
+                .map(origin -> " (originating in the " + origin + ")")
                 .orElse("");
     }
 
-    private static boolean isFinite(float[] numbers, Parameter tensor) {
-        int end = tensor.offset() + tensor.size();
-        for (int i = tensor.offset(); i < end; i++) {
-            if (!Float.isFinite(numbers[i])) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /**
-     * A tensor that contains NaN or infinity.
-     *
-     * @param tensor its name
-     * @param isGradient whether the gradient is affected, or only the value
-     */
-    record NonFinite(String tensor, boolean isGradient) {
-
-        /** Returns a phrase for error messages, such as {@code gradient of model.1.weight}. */
-        @Override
-        public String toString() {
-            return (isGradient ? "gradient of " : "value of ") + tensor;
-        }
+    private Stream<String> nonFinite(float[] vector) {
+        return layout.stream()
+                .filter(tensor ->
+                        IntStream.range(0, tensor.size()).anyMatch(i -> !Float.isFinite(vector[tensor.offset() + i])))
+                .map(Parameter::name);
     }
 }

@@ -50,6 +50,6 @@ class PositionFactorTest {
     }
 
     private static long checksum(float... numbers) {
-        return StoredVector.onHeap(numbers).checksum();
+        return new HeapVector(numbers).checksum();
     }
 }

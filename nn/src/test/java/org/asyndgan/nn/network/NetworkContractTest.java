@@ -69,14 +69,15 @@ class NetworkContractTest {
 
     @Test
     void findsTheTensorThatIsNotFinite() {
-        assertThat(generator.parameters().firstNonFinite()).isEmpty();
+        assertThat(generator.parameters().originOfNonFinite()).isEmpty();
         float[] values = generator.parameters().values();
         int weight = generator.parameters().layout().get(4).offset();
         values[weight + 3] = Float.NaN;
 
         generator.parameters().assign(values);
 
-        assertThat(generator.parameters().firstNonFinite()).get().hasToString("value of model.4.weight");
+        assertThat(generator.parameters().originOfNonFinite())
+                .isEqualTo(" (originating in the value of model.4.weight)");
     }
 
     @Test
@@ -90,7 +91,8 @@ class NetworkContractTest {
         // All gradients are now non-finite, starting from the output.
         var layout = generator.parameters().layout();
         String last = layout.get(layout.size() - 1).name();
-        assertThat(generator.parameters().firstNonFinite()).get().hasToString("gradient of " + last);
+        assertThat(generator.parameters().originOfNonFinite())
+                .isEqualTo(" (originating in the gradient of " + last + ")");
     }
 
     @Test
