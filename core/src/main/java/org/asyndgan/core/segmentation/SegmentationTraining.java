@@ -129,7 +129,7 @@ public final class SegmentationTraining implements AutoCloseable {
                 .mapToObj(row -> sampleAt(step * size + row))
                 .toList();
         FloatTensor logits = network.forward(FloatTensor.stack(images(batch)));
-        DiceCeLoss.Result loss = DiceCeLoss.BOTH.evaluate(logits, classesOfPixels(batch));
+        DiceCeLoss.Result loss = DiceCeLoss.evaluate(logits, classesOfPixels(batch));
         network.parameters().zeroGradients();
         network.accumulateGradients(loss.gradient());
         optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));

@@ -3,7 +3,7 @@ package org.asyndgan.nn.architecture;
 import org.asyndgan.base.FloatTensor;
 
 /**
- * Cross-entropy and soft Dice of logits [B, K, H, W] against one class per pixel.
+ * The sum of cross-entropy and soft Dice of logits [B, K, H, W] against one class per pixel.
  *
  * <p>With p = softmax of the logits over K, t the one-hot target, N = B · H · W pixels:
  *
@@ -13,22 +13,119 @@ import org.asyndgan.base.FloatTensor;
  *       excluding the background (class 0). With s = 1, a class that is neither present nor predicted adds no loss
  *       (Milletari et al. 2016, without squares in the denominator).
  * </ul>
- *
- * @param crossEntropy weight of the cross-entropy, at least 0
- * @param dice weight of the Dice loss, at least 0
  */
-public record DiceCeLoss(double crossEntropy, double dice) {
-
-    /** Weights both terms equally. */
-    public static final DiceCeLoss BOTH = new DiceCeLoss(1, 1);
+public final class DiceCeLoss {
 
     private static final double SMOOTHING = 1;
 
-    public DiceCeLoss {
-        if (!(crossEntropy >= 0 && dice >= 0 && crossEntropy + dice > 0)) {
-            throw new IllegalArgumentException("The weights of cross-entropy and Dice, " + crossEntropy + " and " + dice
-                    + ", must not be negative, and not both 0");
+    private final FloatTensor logits;
+    private final int[] classes;
+    private final int classCount;
+    private final int plane;
+    private final double[] probabilities;
+
+    /** The coefficients of ∂Dice/∂pₖ = slopes[k] · t + offsets[k], which are the same for all pixels. */
+    private final double[] slopes;
+
+    private final double[] offsets;
+
+    private DiceCeLoss(FloatTensor logits, int[] classes) {
+        if (logits.rank() != 4 || logits.dim(1) < 2 || classes.length != logits.size() / logits.dim(1)) {
+            throw new IllegalArgumentException("Logits " + logits + " must be [B, K, H, W] with at least 2 classes"
+                    + " and one label per pixel, but " + classes.length + " were given");
         }
+        this.logits = logits;
+        this.classes = classes;
+        this.classCount = logits.dim(1);
+        this.plane = logits.dim(2) * logits.dim(3);
+        this.probabilities = new double[logits.size()];
+        this.slopes = new double[classCount];
+        this.offsets = new double[classCount];
+    }
+
+    /**
+     * Computes the loss of a batch and its gradient.
+     *
+     * @param classes the true class of each pixel, 0 … K − 1, in the order [B, H, W]
+     */
+    public static Result evaluate(FloatTensor logits, int[] classes) {
+        var loss = new DiceCeLoss(logits, classes);
+        double value = loss.softmax() + loss.dice();
+        return new Result(value, loss.gradient());
+    }
+
+    /** Fills the probabilities and returns the cross-entropy. */
+    private double softmax() {
+        double total = 0;
+        for (int pixel = 0; pixel < classes.length; pixel++) {
+            if (classes[pixel] < 0 || classes[pixel] >= classCount) {
+                throw new IllegalArgumentException("Pixel " + pixel + " has class " + classes[pixel]
+                        + ", but the logits are for classes 0 to " + (classCount - 1));
+            }
+            double largest = Double.NEGATIVE_INFINITY;
+            for (int k = 0; k < classCount; k++) {
+                largest = Math.max(largest, logits.at(position(pixel, k)));
+            }
+            double sum = 0;
+            for (int k = 0; k < classCount; k++) {
+                double power = Math.exp(logits.at(position(pixel, k)) - largest);
+                probabilities[position(pixel, k)] = power;
+                sum += power;
+            }
+            for (int k = 0; k < classCount; k++) {
+                probabilities[position(pixel, k)] /= sum;
+            }
+            total += Math.log(sum) + largest - logits.at(position(pixel, classes[pixel]));
+        }
+        return total / classes.length;
+    }
+
+    /** Fills the slopes and offsets, and returns the Dice loss. */
+    private double dice() {
+        double sum = 0;
+        for (int k = 1; k < classCount; k++) {
+            double overlap = 0;
+            double sizes = 0;
+            for (int pixel = 0; pixel < classes.length; pixel++) {
+                double p = probabilities[position(pixel, k)];
+                boolean isTrue = classes[pixel] == k;
+                overlap += isTrue ? p : 0;
+                sizes += p + (isTrue ? 1 : 0);
+            }
+            double numerator = 2 * overlap + SMOOTHING;
+            double denominator = sizes + SMOOTHING;
+            sum += numerator / denominator;
+            slopes[k] = -2 / denominator / (classCount - 1);
+            offsets[k] = numerator / (denominator * denominator) / (classCount - 1);
+        }
+        return 1 - sum / (classCount - 1);
+    }
+
+    /** Computes ∂L/∂zₖ: (pₖ − tₖ) / N for cross-entropy, and pₖ (dₖ − Σⱼ pⱼdⱼ) for Dice, where d = ∂Dice/∂p. */
+    private FloatTensor gradient() {
+        float[] gradient = new float[logits.size()];
+        for (int pixel = 0; pixel < classes.length; pixel++) {
+            double mean = 0;
+            for (int k = 0; k < classCount; k++) {
+                mean += probabilities[position(pixel, k)] * derivative(pixel, k);
+            }
+            for (int k = 0; k < classCount; k++) {
+                int at = position(pixel, k);
+                double p = probabilities[at];
+                double t = classes[pixel] == k ? 1 : 0;
+                gradient[at] = (float) ((p - t) / classes.length + p * (derivative(pixel, k) - mean));
+            }
+        }
+        return FloatTensor.adopt(gradient, logits.shape());
+    }
+
+    private double derivative(int pixel, int k) {
+        return (classes[pixel] == k ? slopes[k] : 0) + offsets[k];
+    }
+
+    private int position(int pixel, int k) {
+        int row = pixel / plane;
+        return (row * classCount + k) * plane + pixel % plane;
     }
 
     /**
@@ -37,121 +134,4 @@ public record DiceCeLoss(double crossEntropy, double dice) {
      * @param gradient with respect to the logits, of the same shape
      */
     public record Result(double value, FloatTensor gradient) {}
-
-    /**
-     * Computes the loss of a batch and its gradient.
-     *
-     * @param classes the true class of each pixel, 0 … K − 1, in the order [B, H, W]
-     */
-    public Result evaluate(FloatTensor logits, int[] classes) {
-        return new Evaluation(logits, classes).result();
-    }
-
-    private final class Evaluation {
-
-        private final FloatTensor logits;
-        private final int[] classes;
-        private final int classCount;
-        private final int plane;
-        private final double[] probabilities;
-
-        Evaluation(FloatTensor logits, int[] classes) {
-            if (logits.rank() != 4 || logits.dim(1) < 2 || classes.length != logits.size() / logits.dim(1)) {
-                throw new IllegalArgumentException("Logits " + logits + " must be [B, K, H, W] with at least 2 classes"
-                        + " and one label per pixel, but " + classes.length + " were given");
-            }
-            this.logits = logits;
-            this.classes = classes;
-            this.classCount = logits.dim(1);
-            this.plane = logits.dim(2) * logits.dim(3);
-            this.probabilities = new double[logits.size()];
-        }
-
-        Result result() {
-            double crossEntropyValue = softmax();
-            double[] slopes = new double[classCount];
-            double[] offsets = new double[classCount];
-            double diceValue = dice(slopes, offsets);
-            return new Result(crossEntropy * crossEntropyValue + dice * diceValue, gradient(slopes, offsets));
-        }
-
-        /** Fills the probabilities and returns the cross-entropy. */
-        private double softmax() {
-            double total = 0;
-            for (int pixel = 0; pixel < classes.length; pixel++) {
-                if (classes[pixel] < 0 || classes[pixel] >= classCount) {
-                    throw new IllegalArgumentException("Pixel " + pixel + " has class " + classes[pixel]
-                            + ", but the logits are for classes 0 to " + (classCount - 1));
-                }
-                double largest = Double.NEGATIVE_INFINITY;
-                for (int k = 0; k < classCount; k++) {
-                    largest = Math.max(largest, logits.at(position(pixel, k)));
-                }
-                double sum = 0;
-                for (int k = 0; k < classCount; k++) {
-                    double power = Math.exp(logits.at(position(pixel, k)) - largest);
-                    probabilities[position(pixel, k)] = power;
-                    sum += power;
-                }
-                for (int k = 0; k < classCount; k++) {
-                    probabilities[position(pixel, k)] /= sum;
-                }
-                total += Math.log(sum) + largest - logits.at(position(pixel, classes[pixel]));
-            }
-            return total / classes.length;
-        }
-
-        /**
-         * Computes the coefficients of ∂Dice/∂pₖ = slopes[k] · t + offsets[k], which are the same for all pixels.
-         *
-         * @return the Dice loss
-         */
-        private double dice(double[] slopes, double[] offsets) {
-            double sum = 0;
-            for (int k = 1; k < classCount; k++) {
-                double overlap = 0;
-                double sizes = 0;
-                for (int pixel = 0; pixel < classes.length; pixel++) {
-                    double p = probabilities[position(pixel, k)];
-                    boolean isTrue = classes[pixel] == k;
-                    overlap += isTrue ? p : 0;
-                    sizes += p + (isTrue ? 1 : 0);
-                }
-                double numerator = 2 * overlap + SMOOTHING;
-                double denominator = sizes + SMOOTHING;
-                sum += numerator / denominator;
-                slopes[k] = -2 / denominator / (classCount - 1);
-                offsets[k] = numerator / (denominator * denominator) / (classCount - 1);
-            }
-            return 1 - sum / (classCount - 1);
-        }
-
-        /** Computes ∂L/∂zₖ: (pₖ − tₖ) / N for cross-entropy, and pₖ (dₖ − Σⱼ pⱼdⱼ) for Dice, where d = ∂Dice/∂p. */
-        private FloatTensor gradient(double[] slopes, double[] offsets) {
-            float[] gradient = new float[logits.size()];
-            for (int pixel = 0; pixel < classes.length; pixel++) {
-                double mean = 0;
-                for (int k = 0; k < classCount; k++) {
-                    mean += probabilities[position(pixel, k)] * derivative(pixel, k, slopes, offsets);
-                }
-                for (int k = 0; k < classCount; k++) {
-                    int at = position(pixel, k);
-                    double p = probabilities[at];
-                    double t = classes[pixel] == k ? 1 : 0;
-                    gradient[at] = (float) (crossEntropy * (p - t) / classes.length
-                            + dice * p * (derivative(pixel, k, slopes, offsets) - mean));
-                }
-            }
-            return FloatTensor.adopt(gradient, logits.shape());
-        }
-
-        private double derivative(int pixel, int k, double[] slopes, double[] offsets) {
-            return (classes[pixel] == k ? slopes[k] : 0) + offsets[k];
-        }
-
-        private int position(int pixel, int k) {
-            int row = pixel / plane;
-            return (row * classCount + k) * plane + pixel % plane;
-        }
-    }
 }

@@ -104,9 +104,8 @@ class GoldenTest {
         for (int i = 0; i < classes.length; i++) {
             classes[i] = (int) Math.floor((draws.at(i) + 1) * 1.5f);
         }
-        var loss = new Loss(
-                z -> DiceCeLoss.BOTH.evaluate(z, classes).value(),
-                z -> DiceCeLoss.BOTH.evaluate(z, classes).gradient());
+        var loss = new Loss(z -> DiceCeLoss.evaluate(z, classes).value(), z -> DiceCeLoss.evaluate(z, classes)
+                .gradient());
 
         try (var network = new UNet(new UNetSettings(1, 3, 4, 2), 1)) {
             compare("unet", network, uniform(2, 0, 2, 1, 16, 16), loss, AdamSettings.SUPERVISED);

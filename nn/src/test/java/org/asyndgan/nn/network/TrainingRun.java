@@ -68,8 +68,7 @@ public final class TrainingRun {
         for (int i = 0; i < classes.length; i++) {
             classes[i] = masks.at(i) > 0 ? 1 : 0;
         }
-        u.accumulateGradients(
-                DiceCeLoss.BOTH.evaluate(u.forward(images), classes).gradient());
+        u.accumulateGradients(DiceCeLoss.evaluate(u.forward(images), classes).gradient());
     }
 
     private static void stepAndClear(Adam adam, Network network) {

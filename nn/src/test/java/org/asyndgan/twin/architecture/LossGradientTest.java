@@ -34,14 +34,12 @@ class LossGradientTest {
         compare(logits, loss.generatorGradient(logits), loss::generatorValue);
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 0", "0, 1", "0.3, 2"})
-    void ofASegmentation(double crossEntropy, double dice) {
-        var loss = new DiceCeLoss(crossEntropy, dice);
+    @Test
+    void ofASegmentation() {
         DoubleTensor logits = logits(2, 3, 2, 3);
         int[] classes = {0, 1, 2, 2, 1, 0, 1, 1, 0, 0, 0, 2};
 
-        compare(logits, loss.evaluate(logits, classes).gradient(), z -> loss.evaluate(z, classes)
+        compare(logits, DiceCeLoss.evaluate(logits, classes).gradient(), z -> DiceCeLoss.evaluate(z, classes)
                 .value());
     }
 
