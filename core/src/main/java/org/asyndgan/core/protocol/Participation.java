@@ -36,10 +36,10 @@ public record Participation(ParticipationState state, String reason) {
      * Checks a transition.
      *
      * @return {@code next}
-     * @throws IllegalStateException if {@link ParticipationState#successors} does not allow it
+     * @throws IllegalStateException if it leaves a terminal state
      */
     public Participation transitionTo(Participation next) {
-        if (next.state != state && !state.successors().contains(next.state)) {
+        if (next.state != state && state.isTerminal()) {
             throw new IllegalStateException("A site cannot go from " + state + " to " + next.state);
         }
         return next;

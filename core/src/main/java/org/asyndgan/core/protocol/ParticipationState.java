@@ -1,14 +1,12 @@
 package org.asyndgan.core.protocol;
 
-import java.util.EnumSet;
 import java.util.Locale;
-import java.util.Set;
 
 /**
  * The state of one site in one run.
  *
- * <p>{@link #successors} lists all transitions within one worker process. After a restart, possibly with different
- * settings or files, the site re-evaluates each run and may start in any state.
+ * <p>Within one worker process, any state may follow one that is not {@linkplain #isTerminal terminal}. After a restart,
+ * possibly with different settings or files, the site re-evaluates each run and may start in any state.
  */
 public enum ParticipationState {
 
@@ -33,21 +31,9 @@ public enum ParticipationState {
     /** The site is working on another run, or was shut down from its web page. */
     LEFT;
 
-    /** The states that may follow this one. A state with successors may also be repeated with another reason. */
-    public Set<ParticipationState> successors() {
-        return switch (this) {
-            case AWAITING_APPROVAL -> EnumSet.of(DECLINED, JOINED, PAUSED, BUDGET_SPENT, FAILED, LEFT);
-            case DECLINED -> EnumSet.of(AWAITING_APPROVAL, JOINED, PAUSED, BUDGET_SPENT, FAILED, LEFT);
-            case JOINED -> EnumSet.of(AWAITING_APPROVAL, DECLINED, PAUSED, BUDGET_SPENT, FAILED, LEFT);
-            case PAUSED -> EnumSet.of(AWAITING_APPROVAL, DECLINED, JOINED, BUDGET_SPENT, FAILED, LEFT);
-            case LEFT -> EnumSet.of(AWAITING_APPROVAL, DECLINED, JOINED, PAUSED, BUDGET_SPENT, FAILED);
-            case BUDGET_SPENT, FAILED -> EnumSet.noneOf(ParticipationState.class);
-        };
-    }
-
     /** Whether the site stays in this state until its worker restarts. */
     public boolean isTerminal() {
-        return successors().isEmpty();
+        return this == BUDGET_SPENT || this == FAILED;
     }
 
     /** Whether the site may still take part without any change to its decision, settings or files. */

@@ -226,20 +226,13 @@ public final class SiteLoop {
     }
 
     /**
-     * Saves the state and asks the generator to continue without this site. Nothing is answered until {@link #rejoin}.
+     * Saves the state and asks the generator to continue without this site. To rejoin, open a new loop.
      *
      * @param next any state except JOINED. The site's worker stays PAUSED until an operator resumes it
      */
     public void leave(Participation next) {
         snapshot();
         transitionTo(next);
-    }
-
-    /** Rejoins at the first unanswered batch, unless the site's state is terminal. */
-    public void rejoin() {
-        if (!participation.state().isTerminal()) {
-            transitionTo(Participation.JOINED);
-        }
     }
 
     private void transitionTo(Participation next) {

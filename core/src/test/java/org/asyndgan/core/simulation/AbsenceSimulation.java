@@ -165,7 +165,7 @@ class AbsenceSimulation {
         for (int pause = 0; pause < 20; pause++) {
             simulated.site(MERCY).leave(new Participation(ParticipationState.PAUSED, ""));
             simulated.loop().pollOnce();
-            simulated.site(MERCY).rejoin();
+            simulated.startSite(MERCY);
             simulated.loop().pollOnce();
         }
         simulated.runTo(STEPS);

@@ -56,10 +56,9 @@ class CopyAlarmTest {
     @Test
     void resumesAfterTheRefusedBatchAndPausesAgainForANewCopy() {
         send(site.real(3), honest, site.real(2));
-        SiteLoop loop = run(Mode.PAUSE);
+        run(Mode.PAUSE);
 
-        loop.rejoin();
-        drain(loop);
+        run(Mode.PAUSE);
 
         assertThat(topics.answers.all())
                 .hasExactlyElementsOfTypes(SiteRefusal.class, SiteGradient.class, SiteRefusal.class);

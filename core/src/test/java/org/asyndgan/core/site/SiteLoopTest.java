@@ -82,9 +82,7 @@ class SiteLoopTest {
         assertThat(loop.pollOnce()).isZero();
         assertThat(answered()).containsExactly(0L);
 
-        loop.rejoin();
-        loop.rejoin();
-        drain(loop);
+        drain(start());
 
         assertThat(answered()).containsExactly(0L, 1L);
         assertThat(log.presented)
@@ -171,7 +169,6 @@ class SiteLoopTest {
 
         SiteLoop again = start();
         drain(again);
-        again.rejoin();
 
         assertThat(again.participation()).isEqualTo(Participation.BUDGET_SPENT);
         assertThat(log.sent).hasSize(3);
