@@ -32,8 +32,13 @@ public final class AtomicFile {
             writing.to(temporary);
             force(temporary, StandardOpenOption.WRITE);
         });
+        syncFolder(target.toAbsolutePath().getParent());
+    }
+
+    /** Syncs a folder, so that a new file's directory entry survives a power failure. */
+    public static void syncFolder(Path folder) {
         try {
-            force(target.toAbsolutePath().getParent(), StandardOpenOption.READ);
+            force(folder, StandardOpenOption.READ);
         } catch (IOException e) {
             // Some platforms cannot open a folder to sync it.
         }

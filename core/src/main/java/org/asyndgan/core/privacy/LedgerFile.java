@@ -2,7 +2,7 @@ package org.asyndgan.core.privacy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
+import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
@@ -59,7 +61,7 @@ final class LedgerFile implements AutoCloseable {
      *
      * @param entries receives the existing entries
      */
-    static LedgerFile open(Path folder, List<LedgerEntry> entries) {
+    static LedgerFile open(Path folder, Consumer<LedgerEntry> entries) {
         Path path = folder.resolve(NAME);
         FileChannel channel = null;
         try {
@@ -72,11 +74,12 @@ final class LedgerFile implements AutoCloseable {
                         "Ledger " + path + " is in use by another process. Only one run at a time can write to a"
                                 + " data set's ledger; wait for the other run, or stop it.");
             }
-            Content content = content(path, whole(channel));
+            // Read through the locked channel: on POSIX, closing any other channel to the file would release the lock.
+            Content content = content(path, Channels.newInputStream(channel).readAllBytes());
             channel.truncate(content.bytes());
             channel.position(content.bytes());
-            forceName(folder);
-            entries.addAll(content.entries());
+            AtomicFile.syncFolder(folder);
+            content.entries().forEach(entries);
             return new LedgerFile(path, channel, content.hash());
         } catch (IOException e) {
             closeQuietly(channel);
@@ -95,15 +98,6 @@ final class LedgerFile implements AutoCloseable {
         }
     }
 
-    /** Syncs the folder, so that a new file's directory entry survives a power failure. */
-    private static void forceName(Path folder) {
-        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-            names.force(true);
-        } catch (IOException e) {
-            // Not every operating system can sync a folder.
-        }
-    }
-
     private static void closeQuietly(FileChannel channel) {
         try {
             if (channel != null) {
@@ -112,16 +106,6 @@ final class LedgerFile implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Reads through the locked channel: on POSIX, closing any other channel to the file would release the lock. */
-    private static byte[] whole(FileChannel channel) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(channel.size()));
-        int read = 0;
-        while (read >= 0 && bytes.hasRemaining()) {
-            read = channel.read(bytes, bytes.position());
-        }
-        return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
     private static Content content(Path path, byte[] bytes) {
@@ -173,19 +157,17 @@ final class LedgerFile implements AutoCloseable {
         String text = String.join("\t", entry.fields());
         String next = hash(hash, text);
         try {
-            write(ByteBuffer.wrap((text + "\t" + next + "\n").getBytes(StandardCharsets.UTF_8)));
+            write((text + "\t" + next + "\n").getBytes(StandardCharsets.UTF_8));
             hash = next;
         } catch (IOException e) {
             throw unusable(path, e);
         }
     }
 
-    private void write(ByteBuffer line) throws IOException {
+    private void write(byte[] line) throws IOException {
         long end = channel.position();
         try {
-            while (line.hasRemaining()) {
-                channel.write(line);
-            }
+            Channels.newOutputStream(channel).write(line);
         } catch (IOException e) {
             cutBack(end, e);
             throw e;

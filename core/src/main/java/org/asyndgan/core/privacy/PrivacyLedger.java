@@ -2,9 +2,7 @@ package org.asyndgan.core.privacy;
 
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -47,11 +45,9 @@ public final class PrivacyLedger implements AutoCloseable {
      * @throws CodedException ADG-422 if the ledger is unusable, was modified, has another unit or is a copy
      */
     public static PrivacyLedger open(Path folder, String unit, KeyedRandom secret, InstantSource clock) {
-        List<LedgerEntry> entries = new ArrayList<>();
-        LedgerFile file = LedgerFile.open(folder, entries);
+        LedgerState state = new LedgerState();
+        LedgerFile file = LedgerFile.open(folder, state::add);
         try {
-            LedgerState state = new LedgerState();
-            entries.forEach(state::add);
             PrivacyLedger ledger = new PrivacyLedger(file, state, secret, clock);
             ledger.take(unit);
             return ledger;
@@ -67,7 +63,7 @@ public final class PrivacyLedger implements AutoCloseable {
      * @throws CodedException ADG-422 if the ledger is unusable or was modified
      */
     public static void adopt(Path folder) {
-        try (LedgerFile file = LedgerFile.open(folder, new ArrayList<>())) {
+        try (LedgerFile file = LedgerFile.open(folder, entry -> {})) {
             file.add(new LedgerEntry.Placed(file.place()));
             file.force();
         }

@@ -1,6 +1,7 @@
 package org.asyndgan.core.privacy;
 
 import java.util.OptionalDouble;
+import java.util.function.LongPredicate;
 
 /**
  * Finds the noise or the number of steps that fits a budget, using the same {@link RenyiBudget} as the ledger.
@@ -44,31 +45,28 @@ public record PrivacyPlan(double rate, double epsilon, double delta, RenyiBudget
         if (spent(MAX_NOISE, steps) > epsilon) {
             return OptionalDouble.empty();
         }
-        long enough = Math.round(MAX_NOISE * 100);
-        long tooLittle = Math.round(MIN_NOISE * 100);
-        while (enough - tooLittle > 1) {
-            long middle = (enough + tooLittle) / 2;
-            if (spent(middle / 100.0, steps) <= epsilon) {
-                enough = middle;
-            } else {
-                tooLittle = middle;
-            }
-        }
-        return OptionalDouble.of(enough / 100.0);
+        long tooLittle = lastTrue(
+                Math.round(MIN_NOISE * 100),
+                Math.round(MAX_NOISE * 100),
+                hundredths -> !fits(hundredths / 100.0, steps));
+        return OptionalDouble.of((tooLittle + 1) / 100.0);
     }
 
     /** The maximum number of steps with this noise that stay within ε, capped at 2⁴⁰. */
     public long stepsFor(double noise) {
-        long within = 0;
-        long beyond = MAX_STEPS;
-        while (beyond - within > 1) {
-            long middle = (within + beyond) / 2;
-            if (spent(noise, middle) <= epsilon) {
-                within = middle;
-            } else {
-                beyond = middle;
-            }
+        return lastTrue(0, MAX_STEPS, steps -> fits(noise, steps));
+    }
+
+    private boolean fits(double noise, long steps) {
+        return spent(noise, steps) <= epsilon;
+    }
+
+    /** Bisects a monotonic test that is taken to be true at {@code low} and false at {@code high}. */
+    private static long lastTrue(long low, long high, LongPredicate test) {
+        if (high - low <= 1) {
+            return low;
         }
-        return within;
+        long middle = (low + high) / 2;
+        return test.test(middle) ? lastTrue(middle, high, test) : lastTrue(low, middle, test);
     }
 }
