@@ -190,7 +190,8 @@ class TwoRunsIT {
         private Registry() {}
 
         public static void main(String[] folder) throws IOException {
-            try (LocalRegistry registry = LocalRegistry.open(Path.of(folder[0]).toAbsolutePath(), 8081)) {
+            try (LocalRegistry registry = new LocalRegistry(Path.of(folder[0]).toAbsolutePath(), 8081)) {
+                registry.start();
                 System.out.println("The registry listens on " + registry.url());
                 System.in.transferTo(System.out);
             }

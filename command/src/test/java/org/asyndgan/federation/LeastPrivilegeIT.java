@@ -64,6 +64,7 @@ import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.localstack.LocalBroker;
 import org.asyndgan.localstack.LocalRegistry;
+import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.Decoded;
 import org.asyndgan.transport.codec.SchemaRegistry;
 import org.asyndgan.transport.codec.Topic;
@@ -124,13 +125,15 @@ class LeastPrivilegeIT {
         try (var socket = new ServerSocket(0)) {
             adminServers = "127.0.0.1:" + socket.getLocalPort();
         }
-        broker = LocalBroker.open(folder.resolve("broker"), settings -> {
+        broker = new LocalBroker(folder.resolve("broker"), settings -> {
             settings.putAll(secured);
             List.of("listeners", "advertised.listeners")
                     .forEach(name -> settings.put(
                             name, settings.getProperty(name).replace("CLIENT", "SITES") + ",ADMIN://" + adminServers));
         });
-        registry = LocalRegistry.open(folder.resolve("registry"));
+        broker.start();
+        registry = LocalStack.prepare(folder).registry();
+        registry.start();
         registryProxy = new RegistryProxy(
                 out.resolve("registry-proxy"),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

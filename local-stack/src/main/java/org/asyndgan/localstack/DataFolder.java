@@ -27,6 +27,7 @@ final class DataFolder {
 
     private final Path path;
     private final String owner;
+    private FileChannel lockFile;
 
     /** Creates the handle; {@code owner} is "broker" or "registry" and appears in error messages. */
     DataFolder(Path path, String owner) {
@@ -56,7 +57,7 @@ final class DataFolder {
      *
      * @throws CodedException if the folder is not writable or is already locked
      */
-    Lock lock() {
+    void lock() {
         if (!LOCKED.add(path)) {
             throw inUse();
         }
@@ -65,7 +66,8 @@ final class DataFolder {
             var file =
                     FileChannel.open(path.resolve("in-use.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (tryLock(file)) {
-                return new Lock(file);
+                lockFile = file;
+                return;
             }
             file.close();
         } catch (IOException e) {
@@ -96,24 +98,18 @@ final class DataFolder {
                         + ". Stop that one or choose another folder.");
     }
 
-    /** The lock on the folder; closing releases it. */
-    final class Lock implements AutoCloseable {
-
-        private final FileChannel file;
-
-        private Lock(FileChannel file) {
-            this.file = file;
+    /** Releases the lock if this object holds it. */
+    void unlock() {
+        if (lockFile == null) {
+            return;
         }
-
-        @Override
-        public void close() {
-            try {
-                file.close();
-            } catch (IOException e) {
-                // The operating system releases the lock anyway.
-            } finally {
-                LOCKED.remove(path);
-            }
+        try {
+            lockFile.close();
+        } catch (IOException e) {
+            // The operating system releases the lock anyway.
+        } finally {
+            lockFile = null;
+            LOCKED.remove(path);
         }
     }
 }

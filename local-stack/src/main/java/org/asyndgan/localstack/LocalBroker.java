@@ -23,7 +23,7 @@ import org.asyndgan.base.ErrorCode;
  *
  * <p>Topic auto-creation is off, transactions are supported, and records may reach the topic's
  * {@code max.message.bytes} (up to 100 MB). It listens on 127.0.0.1 only, without encryption or authentication unless
- * it is opened with other settings.
+ * it is created with other settings.
  *
  * <p>Not thread-safe.
  */
@@ -33,49 +33,20 @@ public final class LocalBroker implements AutoCloseable {
 
     private final DataFolder folder;
     private final Consumer<Properties> changes;
-    private final int port;
-    private final int controllerPort;
-    private int advertisedPort;
-    private DataFolder.Lock lock;
+    private final int port = LoopbackPort.free();
+    private final int controllerPort = LoopbackPort.free();
+    private int advertisedPort = port;
     private KafkaRaftServer server;
 
-    private LocalBroker(Path folder, int port, Consumer<Properties> changes) {
-        this.folder = new DataFolder(folder, "broker");
-        this.changes = changes;
-        this.port = port;
-        this.advertisedPort = port;
-
-        this.controllerPort = LoopbackPort.free();
-    }
-
-    /** Creates a broker on a free port without starting it. */
-    static LocalBroker prepare(Path folder) {
-        return new LocalBroker(folder, LoopbackPort.free(), settings -> {});
-    }
-
-    /** Starts a broker on a free port; see {@link #open(Path, int)}. */
-    public static LocalBroker open(Path folder) {
-        return open(folder, LoopbackPort.free());
-    }
-
     /**
-     * Starts a broker.
+     * Creates a broker on a free port without starting it.
      *
      * @param folder data folder; created if missing, and existing data is reused
-     * @param port the port to listen on at 127.0.0.1
-     * @throws CodedException if the port is taken, the folder is locked or not writable, or start-up fails
+     * @param changes changes to its Kafka settings, such as secured listeners
      */
-    public static LocalBroker open(Path folder, int port) {
-        var broker = new LocalBroker(folder, port, settings -> {});
-        broker.start();
-        return broker;
-    }
-
-    /** Starts a broker on a free port, with changes to its Kafka settings, such as secured listeners. */
-    public static LocalBroker open(Path folder, Consumer<Properties> changes) {
-        var broker = new LocalBroker(folder, LoopbackPort.free(), changes);
-        broker.start();
-        return broker;
+    public LocalBroker(Path folder, Consumer<Properties> changes) {
+        this.folder = new DataFolder(folder, "broker");
+        this.changes = changes;
     }
 
     int controllerPort() {
@@ -109,10 +80,10 @@ public final class LocalBroker implements AutoCloseable {
     }
 
     /**
-     * Starts a stopped broker again, on the same port and data.
+     * Starts the broker; after {@link #stop}, on the same port and data.
      *
      * @throws IllegalStateException if it is running
-     * @throws CodedException for the same reasons as {@link #open(Path, int)}
+     * @throws CodedException if the port is taken, the folder is locked or not writable, or start-up fails
      */
     public void start() {
         if (server != null) {
@@ -121,7 +92,7 @@ public final class LocalBroker implements AutoCloseable {
         LoopbackPort.requireFree(port, "broker");
         LoopbackPort.requireFree(controllerPort, "broker's controller");
 
-        lock = folder.lock();
+        folder.lock();
         BrokerExitGuard.watch();
         KafkaRaftServer starting = null;
         try {
@@ -155,7 +126,7 @@ public final class LocalBroker implements AutoCloseable {
             server.shutdown();
             server.awaitShutdown();
             server = null;
-            lock.close();
+            folder.unlock();
         }
     }
 
@@ -172,7 +143,7 @@ public final class LocalBroker implements AutoCloseable {
                     .exceptionally(e -> null)
                     .join();
         }
-        lock.close();
+        folder.unlock();
     }
 
     private void format() throws Exception {

@@ -32,36 +32,17 @@ public final class LocalRegistry implements AutoCloseable {
     private final int port;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build();
-    private DataFolder.Lock lock;
     private Process process;
 
-    private LocalRegistry(Path folder, int port) {
-        this.folder = new DataFolder(folder, "registry");
-        this.port = port;
-    }
-
-    /** Creates a registry on a free port without starting it. */
-    static LocalRegistry prepare(Path folder) {
-        return new LocalRegistry(folder, LoopbackPort.free());
-    }
-
-    /** Starts a registry on a free port; see {@link #open(Path, int)}. */
-    public static LocalRegistry open(Path folder) {
-        return open(folder, LoopbackPort.free());
-    }
-
     /**
-     * Starts a registry and waits until it responds.
+     * Creates a registry without starting it.
      *
      * @param folder the folder for its data and log, created if missing; existing data is reused
      * @param port the port to listen on at 127.0.0.1
-     * @throws CodedException if the port is taken, the folder is not writable, the registry's jar is missing,
-     *     or the registry does not respond within 3 minutes
      */
-    public static LocalRegistry open(Path folder, int port) {
-        var registry = new LocalRegistry(folder, port);
-        registry.start();
-        return registry;
+    public LocalRegistry(Path folder, int port) {
+        this.folder = new DataFolder(folder, "registry");
+        this.port = port;
     }
 
     /** Returns the {@code schema.registry.url} value for clients, which does not change across restarts. */
@@ -70,17 +51,18 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     /**
-     * Starts a stopped registry again, on the same port and data.
+     * Starts the registry and waits until it responds; after {@link #stop}, on the same port and data.
      *
      * @throws IllegalStateException if it is running
-     * @throws CodedException for the same reasons as {@link #open(Path, int)}
+     * @throws CodedException if the port is taken, the folder is not writable, the registry's jar is missing,
+     *     or the registry does not respond within 3 minutes
      */
     public void start() {
         if (process != null) {
             throw new IllegalStateException("The registry at " + url() + " is running; stop it first");
         }
         LoopbackPort.requireFree(port, "registry");
-        lock = folder.lock();
+        folder.lock();
         boolean isReady = false;
         try {
             process = launch();
@@ -105,10 +87,7 @@ public final class LocalRegistry implements AutoCloseable {
             terminate(process);
             process = null;
         }
-        if (lock != null) {
-            lock.close();
-            lock = null;
-        }
+        folder.unlock();
     }
 
     @Override

@@ -39,7 +39,8 @@ public record LocalStack(LocalBroker broker, LocalRegistry registry) implements 
             requireOpenFiles(unix.getMaxFileDescriptorCount());
         }
         return new LocalStack(
-                LocalBroker.prepare(folder.resolve("broker")), LocalRegistry.prepare(folder.resolve("registry")));
+                new LocalBroker(folder.resolve("broker"), settings -> {}),
+                new LocalRegistry(folder.resolve("registry"), LoopbackPort.free()));
     }
 
     private static void requireOpenFiles(long limit) {
@@ -62,7 +63,11 @@ public record LocalStack(LocalBroker broker, LocalRegistry registry) implements 
         try {
             broker.start();
         } catch (CodedException e) {
-            closeOnceStarted(registryStarts);
+            // Only the broker's failure is reported.
+            registryStarts
+                    .thenRun(registry::close)
+                    .exceptionally(unreported -> null)
+                    .join();
             throw e;
         }
         try {
@@ -78,14 +83,5 @@ public record LocalStack(LocalBroker broker, LocalRegistry registry) implements 
     public void close() {
         registry.close();
         broker.close();
-    }
-
-    private void closeOnceStarted(CompletableFuture<Void> registryStarts) {
-        try {
-            registryStarts.join();
-            registry.close();
-        } catch (CompletionException e) {
-            // Only the broker's failure is reported.
-        }
     }
 }

@@ -37,7 +37,7 @@ class LocalBrokerIT {
 
     @Test
     void keepsTransactionsOfBigRecordsOverAStopOnTheSameAddress() throws Exception {
-        try (var broker = LocalBroker.open(folder)) {
+        try (var broker = started(folder)) {
             var address = broker.bootstrapServers();
             createTopic(address);
             var record = new byte[EIGHT_MIB - 1024];
@@ -55,7 +55,7 @@ class LocalBrokerIT {
 
     @Test
     void endsNoProcessWhenKafkaGivesUpButSaysSo() {
-        try (var broker = LocalBroker.open(folder)) {
+        try (var broker = started(folder)) {
             broker.requireHealthy();
 
             // What Kafka does when the last of its folders cannot be written to.
@@ -72,30 +72,30 @@ class LocalBrokerIT {
 
     @Test
     void keepsItsDataForABrokerOpenedLaterOnTheSameFolder() throws Exception {
-        try (var first = LocalBroker.open(folder)) {
+        try (var first = started(folder)) {
             createTopic(first.bootstrapServers());
             inTransaction(first.bootstrapServers(), new byte[] {42}, true);
         }
 
-        try (var second = LocalBroker.open(folder)) {
+        try (var second = started(folder)) {
             assertThat(committed(second.bootstrapServers())).containsExactly(new byte[] {42});
         }
     }
 
     @Test
     void saysThatItsPortIsTaken() throws Exception {
-        try (var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            int port = other.getLocalPort();
+        var broker = new LocalBroker(folder, settings -> {});
 
-            assertThatThrownBy(() -> LocalBroker.open(folder, port))
+        try (var other = new ServerSocket(broker.port(), 1, InetAddress.getLoopbackAddress())) {
+            assertThatThrownBy(broker::start)
                     .isInstanceOf(CodedException.class)
-                    .hasMessageContainingAll("Port " + port, "broker", "ADG-111");
+                    .hasMessageContainingAll("Port " + other.getLocalPort(), "broker", "ADG-111");
         }
     }
 
     @Test
     void saysThatThePortOfItsControllerIsTakenWhenItStartsAgain() throws Exception {
-        try (var broker = LocalBroker.open(folder)) {
+        try (var broker = started(folder)) {
             broker.stop();
             int port = broker.controllerPort();
 
@@ -111,15 +111,15 @@ class LocalBrokerIT {
     void saysThatItsFolderCannotBeWritten() throws Exception {
         var file = Files.createFile(folder.resolve("file"));
 
-        assertThatThrownBy(() -> LocalBroker.open(file.resolve("data")))
+        assertThatThrownBy(() -> started(file.resolve("data")))
                 .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll(file.resolve("data").toString(), "Not a directory", "ADG-112");
     }
 
     @Test
     void saysThatItsFolderIsInUse() {
-        try (var first = LocalBroker.open(folder)) {
-            assertThatThrownBy(() -> LocalBroker.open(folder))
+        try (var first = started(folder)) {
+            assertThatThrownBy(() -> started(folder))
                     .isInstanceOf(CodedException.class)
                     .hasMessageContainingAll(folder.toString(), "ADG-116");
             assertThat(first.bootstrapServers()).startsWith("127.0.0.1:");
@@ -128,17 +128,23 @@ class LocalBrokerIT {
 
     @Test
     void saysWhyItDidNotStart() throws Exception {
-        LocalBroker.open(folder).close();
+        started(folder).close();
         var identity = folder.resolve("meta.properties");
         Files.writeString(identity, Files.readString(identity).replace("node.id=1", "node.id=7"));
-        int port = LoopbackPort.free();
+        var broker = new LocalBroker(folder, settings -> {});
 
-        assertThatThrownBy(() -> LocalBroker.open(folder, port))
+        assertThatThrownBy(broker::start)
                 .isInstanceOf(CodedException.class)
                 .hasMessageStartingWith(
-                        "The local broker did not start on 127.0.0.1:" + port + " with its data in " + folder)
+                        "The local broker did not start on 127.0.0.1:" + broker.port() + " with its data in " + folder)
                 .hasMessageContaining("node id 7")
                 .hasMessageEndingWith("(ADG-115)");
+    }
+
+    private static LocalBroker started(Path data) {
+        var broker = new LocalBroker(data, settings -> {});
+        broker.start();
+        return broker;
     }
 
     private static void createTopic(String address) throws Exception {

@@ -29,7 +29,7 @@ class LocalRegistryIT {
 
     @Test
     void keepsSchemasAndItsCompatibilityOverAStopOnTheSameAddress() throws Exception {
-        try (var registry = LocalRegistry.open(folder)) {
+        try (var registry = started(folder)) {
             var url = registry.url();
             post(url + "/subjects/s-value/versions", SCHEMA);
 
@@ -47,7 +47,7 @@ class LocalRegistryIT {
         try (var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = other.getLocalPort();
 
-            assertThatThrownBy(() -> LocalRegistry.open(folder, port))
+            assertThatThrownBy(() -> new LocalRegistry(folder, port).start())
                     .isInstanceOf(CodedException.class)
                     .hasMessageContainingAll("Port " + port, "registry", "ADG-111");
         }
@@ -58,7 +58,7 @@ class LocalRegistryIT {
     void saysWhereItsLogIsWhenItDoesNotStart() throws Exception {
         Files.writeString(folder.resolve("registry.mv.db"), "not a database");
 
-        assertThatThrownBy(() -> LocalRegistry.open(folder))
+        assertThatThrownBy(() -> started(folder))
                 .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll(
                         "status 1", folder.resolve("registry.log").toString(), "ADG-113");
@@ -89,10 +89,16 @@ class LocalRegistryIT {
     static final class Parent {
 
         public static void main(String[] arguments) throws InterruptedException {
-            LocalRegistry.open(Path.of(arguments[0]));
+            started(Path.of(arguments[0]));
             ProcessHandle.current().children().forEach(child -> System.out.println(child.pid()));
             Thread.currentThread().join();
         }
+    }
+
+    private static LocalRegistry started(Path data) {
+        var registry = new LocalRegistry(data, LoopbackPort.free());
+        registry.start();
+        return registry;
     }
 
     private String get(String url) throws Exception {

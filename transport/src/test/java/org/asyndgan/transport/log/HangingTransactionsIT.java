@@ -43,7 +43,7 @@ class HangingTransactionsIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void aTransactionThatTheBrokerForgotToEndEndsAsItWasMeantTo() throws Exception {
-        try (LocalBroker broker = LocalBroker.open(folder);
+        try (LocalBroker broker = startedBroker();
                 Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
             List<Writer> writers = IntStream.range(0, WRITERS)
                     .mapToObj(number -> new Writer(broker.bootstrapServers(), "w" + number))
@@ -94,6 +94,12 @@ class HangingTransactionsIT {
             thread.join();
         }
         broker.start();
+    }
+
+    private LocalBroker startedBroker() {
+        var broker = new LocalBroker(folder, settings -> {});
+        broker.start();
+        return broker;
     }
 
     private static void makeTopics(Admin admin, List<Writer> writers) throws Exception {
