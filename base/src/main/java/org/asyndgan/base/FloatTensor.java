@@ -3,6 +3,7 @@ package org.asyndgan.base;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
 
 /**
  * An array of 32-bit floats in row-major order with its shape, usually [B, C, H, W].
@@ -33,6 +34,15 @@ public final class FloatTensor {
     /** Wraps the array without a copy; the caller must not modify it afterwards. */
     public static FloatTensor adopt(float[] values, int... shape) {
         return new FloatTensor(values, shape.clone());
+    }
+
+    /** Creates a tensor from the value at each row-major position. */
+    public static FloatTensor generate(IntToDoubleFunction valueAt, int... shape) {
+        FloatTensor tensor = zeros(shape);
+        for (int i = 0; i < tensor.values.length; i++) {
+            tensor.values[i] = (float) valueAt.applyAsDouble(i);
+        }
+        return tensor;
     }
 
     public static FloatTensor zeros(int... shape) {
@@ -100,12 +110,14 @@ public final class FloatTensor {
     }
 
     /** Concatenates tensors along axis 0; all other axes must agree. */
-    public static FloatTensor concatRows(Iterable<FloatTensor> parts) {
+    public static FloatTensor concatRows(List<FloatTensor> parts) {
+        if (parts.isEmpty()) {
+            throw new IllegalArgumentException("Cannot concatenate an empty list of tensors");
+        }
         int rows = 0;
         int size = 0;
-        FloatTensor first = null;
+        FloatTensor first = parts.get(0);
         for (FloatTensor part : parts) {
-            first = first == null ? part : first;
             if (!Arrays.equals(part.shape, 1, part.rank(), first.shape, 1, first.rank())) {
                 throw new IllegalArgumentException(
                         "Cannot concatenate " + part + " to " + first + " along axis 0: the other axes differ");
@@ -113,18 +125,11 @@ public final class FloatTensor {
             rows += part.shape[0];
             size += part.values.length;
         }
-        if (first == null) {
-            throw new IllegalArgumentException("Cannot concatenate an empty list of tensors");
-        }
-        float[] joined = new float[size];
-        int at = 0;
-        for (FloatTensor part : parts) {
-            System.arraycopy(part.values, 0, joined, at, part.values.length);
-            at += part.values.length;
-        }
+        FloatBuffer joined = FloatBuffer.allocate(size);
+        parts.forEach(part -> joined.put(part.values));
         int[] shape = first.shape.clone();
         shape[0] = rows;
-        return new FloatTensor(joined, shape);
+        return new FloatTensor(joined.array(), shape);
     }
 
     /** Returns one element of axis 0, without that axis. */
@@ -174,19 +179,12 @@ public final class FloatTensor {
 
     /** Returns this + factor · other, for a tensor of the same size. */
     public FloatTensor plus(double factor, FloatTensor other) {
-        float[] sums = other.reshape(shape()).toArray();
-        for (int i = 0; i < sums.length; i++) {
-            sums[i] = (float) (at(i) + factor * sums[i]);
-        }
-        return adopt(sums, shape());
+        FloatTensor addend = other.reshape(shape);
+        return generate(i -> values[i] + factor * addend.values[i], shape);
     }
 
     public FloatTensor times(double factor) {
-        float[] scaled = new float[values.length];
-        for (int i = 0; i < scaled.length; i++) {
-            scaled[i] = (float) (values[i] * factor);
-        }
-        return new FloatTensor(scaled, shape);
+        return generate(i -> values[i] * factor, shape);
     }
 
     /** Returns the L2 norm over all elements, which is not finite if any element is NaN or infinite. */

@@ -39,7 +39,10 @@ public final class TiledPrediction {
                 classes = found.dim(1);
                 sums = new float[classes * height * width];
             }
-            add(found, window, sums, height, width);
+            for (int i = 0; i < found.size(); i++) {
+                double weight = weight(i / side % side) * weight(i % side);
+                sums[window.source(i, height, width)] += (float) (weight * found.at(i));
+            }
         }
         int plane = height * width;
         float[] totals = new float[plane];
@@ -73,18 +76,6 @@ public final class TiledPrediction {
         }
         starts.add(length - side);
         return starts;
-    }
-
-    private void add(FloatTensor found, Crop window, float[] sums, int height, int width) {
-        int classes = found.dim(1);
-        int plane = side * side;
-        for (int p = 0; p < plane; p++) {
-            double weight = weight(p / side) * weight(p % side);
-            int at = (window.top() + p / side) * width + window.left() + p % side;
-            for (int k = 0; k < classes; k++) {
-                sums[k * height * width + at] += (float) (weight * found.at(k * plane + p));
-            }
-        }
     }
 
     private double weight(int position) {

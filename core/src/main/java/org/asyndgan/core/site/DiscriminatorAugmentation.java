@@ -49,22 +49,15 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
 
     FloatTensor image(FloatTensor image) {
         FloatTensor moved = shifted(turn.of(image), down, right);
-        float[] values = moved.toArray();
-        for (int i = 0; i < values.length; i++) {
-            values[i] = (values[i] - BLACK) * gain + BLACK;
-        }
-        return FloatTensor.adopt(values, moved.shape());
+        return FloatTensor.generate(i -> (moved.at(i) - BLACK) * gain + BLACK, moved.shape());
     }
 
     LabelMap labels(LabelMap labels) {
         LabelMap oriented = turn.of(labels);
         int height = oriented.height();
         int width = oriented.width();
-        byte[] moved = new byte[height * width];
-        for (int p = 0; p < moved.length; p++) {
-            moved[p] = (byte) oriented.at(source(p, height, width, down, right));
-        }
-        return LabelMap.adopt(height, width, oriented.classes(), moved);
+        return LabelMap.generate(
+                height, width, oriented.classes(), p -> oriented.at(source(p, height, width, down, right)));
     }
 
     /** Backpropagates a gradient through {@link #image}. */
@@ -73,21 +66,13 @@ public record DiscriminatorAugmentation(Dihedral turn, int down, int right, floa
     }
 
     private static FloatTensor shifted(FloatTensor image, int down, int right) {
-        int height = image.dim(1);
-        int width = image.dim(2);
-        int plane = height * width;
-        float[] moved = new float[image.size()];
-        for (int i = 0; i < moved.length; i++) {
-            int first = i / plane * plane;
-            moved[i] = image.at(first + source(i - first, height, width, down, right));
-        }
-        return FloatTensor.adopt(moved, image.shape());
+        return FloatTensor.generate(i -> image.at(source(i, image.dim(1), image.dim(2), down, right)), image.shape());
     }
 
-    /** Returns the source index of the pixel that a shift moves to {@code position}. */
+    /** Returns the source of the element that a shift moves to a row-major position of [C, H, W]. */
     private static int source(int position, int height, int width, int down, int right) {
         int y = Math.floorMod(position / width - down, height);
         int x = Math.floorMod(position % width - right, width);
-        return y * width + x;
+        return position - position % (height * width) + y * width + x;
     }
 }

@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
@@ -89,11 +90,7 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
 
     /** The label values of a mask, row-major: the inverse of {@link #read}. */
     public int[] valuesOf(LabelMap mask) {
-        int[] all = new int[mask.size()];
-        for (int p = 0; p < all.length; p++) {
-            all[p] = values.get(mask.at(p));
-        }
-        return all;
+        return IntStream.range(0, mask.size()).map(p -> values.get(mask.at(p))).toArray();
     }
 
     /**
@@ -103,16 +100,9 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
      * @throws DatasetException ADG-207 if a value is not in the table
      */
     public LabelMap read(RawImage label, String file) {
-        int[] classOf = new int[label.ceiling() + 1];
-        Arrays.fill(classOf, -1);
-        for (int k = 0; k < values.size(); k++) {
-            if (values.get(k) < classOf.length) {
-                classOf[values.get(k)] = k;
-            }
-        }
-        byte[] indices = new byte[label.size()];
-        for (int p = 0; p < indices.length; p++) {
-            int found = classOf[label.at(p)];
+        int[] ascending = values.stream().mapToInt(Integer::intValue).toArray();
+        return LabelMap.generate(label.height(), label.width(), classes(), p -> {
+            int found = Arrays.binarySearch(ascending, label.at(p));
             if (found < 0) {
                 throw new DatasetException(
                         ErrorCode.UNKNOWN_LABEL_VALUE,
@@ -121,9 +111,8 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
                                 + this + ". Every value is a class: use the same values at every site, or list them all"
                                 + " in --image-labels.");
             }
-            indices[p] = (byte) found;
-        }
-        return LabelMap.adopt(label.height(), label.width(), classes(), indices);
+            return found;
+        });
     }
 
     /** Returns the label values as text, such as {@code 0, 128, 255}. */

@@ -63,13 +63,12 @@ final class WorkingCase {
     }
 
     TrainingSample sample(Crop window) {
-        int side = window.side();
-        float[] values = new float[channels * side * side];
-        for (int i = 0; i < values.length; i++) {
-            int row = i / (side * side) * labels.height() + window.top() + i / side % side;
-            values[i] = samples[row * labels.width() + window.left() + i % side] / STEPS * 2 - 1;
-        }
-        return new TrainingSample(FloatTensor.adopt(values, channels, side, side), window.of(labels));
+        FloatTensor image = FloatTensor.generate(
+                i -> samples[window.source(i, labels.height(), labels.width())] / STEPS * 2 - 1,
+                channels,
+                window.side(),
+                window.side());
+        return new TrainingSample(image, window.of(labels));
     }
 
     String name() {

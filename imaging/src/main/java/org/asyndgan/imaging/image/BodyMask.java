@@ -35,7 +35,7 @@ public final class BodyMask {
         for (int i = 0; i < image.size(); i++) {
             classes[i % plane] = image.at(i) > TISSUE ? 2 : classes[i % plane];
         }
-        ConnectedComponents parts = ConnectedComponents.of(LabelMap.adopt(labels.height(), width, 3, classes));
+        ConnectedComponents parts = new ConnectedComponents(LabelMap.adopt(labels.height(), width, 3, classes));
         boolean[] isOutside = new boolean[parts.count() + 1];
         for (int p = 0; p < plane; p++) {
             boolean isBorder = p < width || p >= plane - width || p % width == 0 || p % width == width - 1;
@@ -50,20 +50,16 @@ public final class BodyMask {
     }
 
     private static LabelMap shifted(LabelMap labels, IntPredicate isBody) {
-        byte[] classes = labels.toArray();
-        for (int p = 0; p < classes.length; p++) {
-            classes[p] = (byte) (classes[p] > 0 ? classes[p] + BODY : isBody.test(p) ? BODY : 0);
-        }
-        return LabelMap.adopt(labels.height(), labels.width(), labels.classes() + 1, classes);
+        return LabelMap.generate(
+                labels.height(),
+                labels.width(),
+                labels.classes() + 1,
+                p -> labels.at(p) > 0 ? labels.at(p) + BODY : isBody.test(p) ? BODY : 0);
     }
 
     /** Merges the body into the background: the inverse of {@link #added}. */
     public static LabelMap removed(LabelMap mask) {
-        byte[] classes = mask.toArray();
-        for (int p = 0; p < classes.length; p++) {
-            classes[p] = (byte) Math.max(0, classes[p] - BODY);
-        }
-        return LabelMap.adopt(mask.height(), mask.width(), mask.classes() - 1, classes);
+        return LabelMap.generate(mask.height(), mask.width(), mask.classes() - 1, p -> Math.max(0, mask.at(p) - BODY));
     }
 
     /**
@@ -72,10 +68,7 @@ public final class BodyMask {
      * @param image [C, H, W] in [-1, 1]
      */
     public static FloatTensor withCleanBackground(FloatTensor image, LabelMap mask) {
-        float[] values = image.toArray();
-        for (int i = 0; i < values.length; i++) {
-            values[i] = mask.at(i % mask.size()) == 0 && values[i] <= TISSUE ? -1 : values[i];
-        }
-        return FloatTensor.adopt(values, image.shape());
+        return FloatTensor.generate(
+                i -> mask.at(i % mask.size()) == 0 && image.at(i) <= TISSUE ? -1 : image.at(i), image.shape());
     }
 }

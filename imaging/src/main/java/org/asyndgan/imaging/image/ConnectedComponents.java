@@ -14,29 +14,20 @@ public final class ConnectedComponents {
     private static final int FIRST_STACK = 256;
 
     private final int[] numbers;
-    private final List<Integer> areas;
-    private final List<Integer> classes;
+    private final List<Integer> areas = new ArrayList<>();
+    private final List<Integer> classes = new ArrayList<>();
 
-    private ConnectedComponents(int[] numbers, List<Integer> areas, List<Integer> classes) {
-        this.numbers = numbers;
-        this.areas = areas;
-        this.classes = classes;
-    }
-
-    public static ConnectedComponents of(LabelMap labels) {
-        int[] numbers = new int[labels.size()];
-        List<Integer> areas = new ArrayList<>();
-        List<Integer> classes = new ArrayList<>();
+    public ConnectedComponents(LabelMap labels) {
+        this.numbers = new int[labels.size()];
         for (int p = 0; p < numbers.length; p++) {
             if (labels.at(p) != 0 && numbers[p] == 0) {
                 classes.add(labels.at(p));
-                areas.add(flood(labels, p, classes.size(), numbers));
+                areas.add(flood(labels, p, classes.size()));
             }
         }
-        return new ConnectedComponents(numbers, List.copyOf(areas), List.copyOf(classes));
     }
 
-    private static int flood(LabelMap labels, int start, int number, int[] numbers) {
+    private int flood(LabelMap labels, int start, int number) {
         int width = labels.width();
         int[] stack = new int[FIRST_STACK];
         int depth = 0;
@@ -71,11 +62,6 @@ public final class ConnectedComponents {
     /** The object at a row-major position, 0 for the background. */
     public int at(int position) {
         return numbers[position];
-    }
-
-    /** A copy of the objects' numbers, row-major. */
-    public int[] toArray() {
-        return Arrays.copyOf(numbers, numbers.length);
     }
 
     /** Returns the area in pixels of an object, numbered 1 … {@link #count()}. */

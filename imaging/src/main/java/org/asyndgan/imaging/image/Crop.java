@@ -52,29 +52,20 @@ public record Crop(int top, int left, int side) {
      * @param image [C, H, W]; the result is [C, side, side]
      */
     public FloatTensor of(FloatTensor image) {
-        int channels = image.dim(0);
-        int height = image.dim(1);
-        int width = image.dim(2);
-        requireInside(height, width);
-        float[] part = new float[channels * side * side];
-        for (int c = 0; c < channels; c++) {
-            for (int y = 0; y < side; y++) {
-                int from = (c * height + top + y) * width + left;
-                image.copyTo(from, part, (c * side + y) * side, side);
-            }
-        }
-        return FloatTensor.adopt(part, channels, side, side);
+        requireInside(image.dim(1), image.dim(2));
+        return FloatTensor.generate(i -> image.at(source(i, image.dim(1), image.dim(2))), image.dim(0), side, side);
     }
 
     public LabelMap of(LabelMap labels) {
         requireInside(labels.height(), labels.width());
-        byte[] part = new byte[side * side];
-        for (int y = 0; y < side; y++) {
-            for (int x = 0; x < side; x++) {
-                part[y * side + x] = (byte) labels.at((top + y) * labels.width() + left + x);
-            }
-        }
-        return LabelMap.adopt(side, side, labels.classes(), part);
+        return LabelMap.generate(
+                side, side, labels.classes(), p -> labels.at(source(p, labels.height(), labels.width())));
+    }
+
+    /** Converts a row-major position in the crop, [C, side, side], to that in an image [C, height, width]. */
+    public int source(int position, int height, int width) {
+        int row = position / (side * side) * height + top + position / side % side;
+        return row * width + left + position % side;
     }
 
     private static int spread(int room, int index, int count) {

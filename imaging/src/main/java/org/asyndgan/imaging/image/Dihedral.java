@@ -32,59 +32,46 @@ public record Dihedral(int element) {
      * @param image [C, H, W]; an odd number of rotations swaps H and W
      */
     public FloatTensor of(FloatTensor image) {
-        int channels = image.dim(0);
         int height = image.dim(1);
         int width = image.dim(2);
         int plane = height * width;
-        int[] sources = sources(height, width);
-        float[] moved = new float[image.size()];
-        for (int c = 0; c < channels; c++) {
-            for (int p = 0; p < plane; p++) {
-                moved[c * plane + p] = image.at(c * plane + sources[p]);
-            }
-        }
-        return FloatTensor.adopt(moved, channels, turnedHeight(height, width), turnedWidth(height, width));
+        return FloatTensor.generate(
+                i -> image.at(i - i % plane + source(i % plane, height, width)),
+                image.dim(0),
+                turnedHeight(height, width),
+                turnedWidth(height, width));
     }
 
     public LabelMap of(LabelMap labels) {
-        int[] sources = sources(labels.height(), labels.width());
-        byte[] moved = new byte[labels.size()];
-        for (int p = 0; p < moved.length; p++) {
-            moved[p] = (byte) labels.at(sources[p]);
-        }
-        return LabelMap.adopt(
-                turnedHeight(labels.height(), labels.width()),
-                turnedWidth(labels.height(), labels.width()),
+        int height = labels.height();
+        int width = labels.width();
+        return LabelMap.generate(
+                turnedHeight(height, width),
+                turnedWidth(height, width),
                 labels.classes(),
-                moved);
+                p -> labels.at(source(p, height, width)));
     }
 
-    /** The source position of each output pixel. */
-    private int[] sources(int height, int width) {
-        int newHeight = turnedHeight(height, width);
-        int newWidth = turnedWidth(height, width);
-        int[] sources = new int[height * width];
-        for (int y = 0; y < newHeight; y++) {
-            for (int x = 0; x < newWidth; x++) {
-                // A counter-clockwise 90° rotation maps (row, column) = (x, W - 1 - y) to (y, x).
-                int row =
-                        switch (turns()) {
-                            case 0 -> y;
-                            case 1 -> x;
-                            case 2 -> height - 1 - y;
-                            default -> height - 1 - x;
-                        };
-                int column =
-                        switch (turns()) {
-                            case 0 -> x;
-                            case 1 -> width - 1 - y;
-                            case 2 -> width - 1 - x;
-                            default -> y;
-                        };
-                sources[y * newWidth + x] = row * width + (mirrors() ? width - 1 - column : column);
-            }
-        }
-        return sources;
+    /** Returns the row-major position in an image of this height and width that is moved to {@code position}. */
+    public int source(int position, int height, int width) {
+        int y = position / turnedWidth(height, width);
+        int x = position % turnedWidth(height, width);
+        // A counter-clockwise 90° rotation maps (row, column) = (x, W - 1 - y) to (y, x).
+        int row =
+                switch (turns()) {
+                    case 0 -> y;
+                    case 1 -> x;
+                    case 2 -> height - 1 - y;
+                    default -> height - 1 - x;
+                };
+        int column =
+                switch (turns()) {
+                    case 0 -> x;
+                    case 1 -> width - 1 - y;
+                    case 2 -> width - 1 - x;
+                    default -> y;
+                };
+        return row * width + (mirrors() ? width - 1 - column : column);
     }
 
     private int turns() {
@@ -95,11 +82,11 @@ public record Dihedral(int element) {
         return (element & 4) != 0;
     }
 
-    private int turnedHeight(int height, int width) {
+    public int turnedHeight(int height, int width) {
         return turns() % 2 == 0 ? height : width;
     }
 
-    private int turnedWidth(int height, int width) {
+    public int turnedWidth(int height, int width) {
         return turns() % 2 == 0 ? width : height;
     }
 }

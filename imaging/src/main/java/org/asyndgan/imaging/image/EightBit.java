@@ -24,26 +24,18 @@ public final class EightBit {
     public static FloatTensor decode(byte[] bytes, int... shape) {
         float[] values = new float[bytes.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = value(bytes[i] & 0xFF);
+            values[i] = (bytes[i] & 0xFF) / 127.5f - 1;
         }
         return FloatTensor.adopt(values, shape);
     }
 
     /** Returns the image quantised to 8 bits, which is equivalent to encoding and then decoding it. */
     public static FloatTensor rounded(FloatTensor image) {
-        float[] values = new float[image.size()];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = value(level(image.at(i)));
-        }
-        return FloatTensor.adopt(values, image.shape());
+        return decode(encode(image), image.shape());
     }
 
     /** The nearest of the levels 0 to 255. */
     public static int level(float value) {
         return Math.max(0, Math.min(255, Math.round((value + 1) * 127.5f)));
-    }
-
-    private static float value(int level) {
-        return level / 127.5f - 1;
     }
 }

@@ -34,11 +34,7 @@ public record Frame(int height, int width, int minSide) {
 
     /** Removes the padding; the result is [C, height, width]. */
     public FloatTensor inside(FloatTensor padded) {
-        float[] values = new float[padded.dim(0) * height * width];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = padded.at(inFrame(i));
-        }
-        return FloatTensor.adopt(values, padded.dim(0), height, width);
+        return FloatTensor.generate(i -> padded.at(inFrame(i)), padded.dim(0), height, width);
     }
 
     private int inFrame(int position) {

@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.image;
 
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 import org.asyndgan.base.FloatTensor;
 
 /**
@@ -53,6 +54,15 @@ public final class LabelMap {
         return new LabelMap(height, width, classes, indices);
     }
 
+    /** Creates a label map from the class at each row-major position. */
+    public static LabelMap generate(int height, int width, int classes, IntUnaryOperator classAt) {
+        byte[] indices = new byte[height * width];
+        for (int p = 0; p < indices.length; p++) {
+            indices[p] = (byte) classAt.applyAsInt(p);
+        }
+        return new LabelMap(height, width, classes, indices);
+    }
+
     /**
      * Creates a label map from the per-pixel argmax over classes.
      *
@@ -60,20 +70,16 @@ public final class LabelMap {
      */
     public static LabelMap mostLikely(FloatTensor scores) {
         int classes = scores.dim(0);
-        int height = scores.dim(1);
-        int width = scores.dim(2);
-        int plane = height * width;
-        byte[] best = new byte[plane];
-        for (int p = 0; p < plane; p++) {
+        int plane = scores.dim(1) * scores.dim(2);
+        return generate(scores.dim(1), scores.dim(2), classes, p -> {
             int winner = 0;
             for (int k = 1; k < classes; k++) {
                 if (scores.at(k * plane + p) > scores.at(winner * plane + p)) {
                     winner = k;
                 }
             }
-            best[p] = (byte) winner;
-        }
-        return new LabelMap(height, width, classes, best);
+            return winner;
+        });
     }
 
     public int height() {

@@ -121,7 +121,7 @@ public record Resize(int height, int width) {
         if (pixelArea <= 1) {
             return;
         }
-        ConnectedComponents objects = ConnectedComponents.of(labels);
+        ConnectedComponents objects = new ConnectedComponents(labels);
         boolean[] kept = new boolean[objects.count() + 1];
         for (int p = 0; p < labels.size(); p++) {
             kept[objects.at(p)] |= result[target(labels, p)] == labels.at(p);

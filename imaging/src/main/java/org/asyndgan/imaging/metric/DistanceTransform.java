@@ -26,70 +26,46 @@ final class DistanceTransform {
         for (int p = 0; p < marked.length; p++) {
             distance[p] = marked[p] ? 0 : FAR;
         }
-        Envelope columns = new Envelope(height, rowSpacing);
         for (int x = 0; x < width; x++) {
-            columns.transform(distance, x, width);
+            transform(distance, x, width, height, rowSpacing);
         }
-        Envelope rows = new Envelope(width, columnSpacing);
         for (int y = 0; y < height; y++) {
-            rows.transform(distance, y * width, 1);
+            transform(distance, y * width, 1, width, columnSpacing);
         }
         return distance;
     }
 
     /** The one-dimensional transform: d(q) = min over p of spacing² (q - p)² + f(p). */
-    private static final class Envelope {
+    private static void transform(double[] values, int start, int stride, int length, double spacing) {
+        double weight = spacing * spacing;
+        double[] line = new double[length];
+        Arrays.setAll(line, q -> values[start + q * stride] / weight);
 
-        private final int length;
-        private final double weight;
-        private final double[] line;
-        private final int[] apex;
-        private final double[] from;
-
-        Envelope(int length, double spacing) {
-            this.weight = spacing * spacing;
-            this.length = length;
-            line = new double[length];
-            apex = new int[length];
-            from = new double[length + 1];
-        }
-
-        void transform(double[] values, int start, int stride) {
-            for (int q = 0; q < length; q++) {
-                line[q] = values[start + q * stride] / weight;
+        // Parabola n of the lower envelope has its apex at apex[n] and is the lowest from from[n] on.
+        int[] apex = new int[length];
+        double[] from = new double[length];
+        from[0] = Double.NEGATIVE_INFINITY;
+        int last = 0;
+        for (int q = 1; q < length; q++) {
+            while (meeting(line, q, apex[last]) <= from[last]) {
+                last--;
             }
-            build();
-            int parabola = 0;
-            for (int q = 0; q < length; q++) {
-                while (from[parabola + 1] < q) {
-                    parabola++;
-                }
-                int offset = q - apex[parabola];
-                values[start + q * stride] = weight * (offset * (double) offset + line[apex[parabola]]);
-            }
+            from[last + 1] = meeting(line, q, apex[last]);
+            apex[++last] = q;
         }
 
-        private void build() {
-            Arrays.fill(from, Double.POSITIVE_INFINITY);
-            from[0] = Double.NEGATIVE_INFINITY;
-            apex[0] = 0;
-            int last = 0;
-            for (int q = 1; q < length; q++) {
-                double meeting = meeting(q, apex[last]);
-                while (meeting <= from[last]) {
-                    last--;
-                    meeting = meeting(q, apex[last]);
-                }
-                last++;
-                apex[last] = q;
-                from[last] = meeting;
-                from[last + 1] = Double.POSITIVE_INFINITY;
+        int parabola = 0;
+        for (int q = 0; q < length; q++) {
+            while (parabola < last && from[parabola + 1] < q) {
+                parabola++;
             }
+            int offset = q - apex[parabola];
+            values[start + q * stride] = weight * (offset * (double) offset + line[apex[parabola]]);
         }
+    }
 
-        /** The intersection of the parabolas at q and at an earlier p. */
-        private double meeting(int q, int p) {
-            return ((line[q] + (double) q * q) - (line[p] + (double) p * p)) / (2.0 * (q - p));
-        }
+    /** The intersection of the parabolas at q and at an earlier p. */
+    private static double meeting(double[] line, int q, int p) {
+        return ((line[q] + (double) q * q) - (line[p] + (double) p * p)) / (2.0 * (q - p));
     }
 }

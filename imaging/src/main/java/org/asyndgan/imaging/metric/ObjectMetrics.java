@@ -1,9 +1,8 @@
 package org.asyndgan.imaging.metric;
 
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.asyndgan.imaging.image.ConnectedComponents;
 import org.asyndgan.imaging.image.LabelMap;
 
@@ -30,27 +29,29 @@ record ObjectMetrics(double objectDice, double aggregatedJaccard) {
      * @param minArea the minimum object area in pixels; smaller objects are removed from both masks, and 0 keeps all
      */
     static ObjectMetrics of(boolean[] truth, boolean[] prediction, int height, int width, int minArea) {
-        Side actual = Side.of(truth, height, width, minArea);
-        Side found = Side.of(prediction, height, width, minArea);
-        if (actual.areas.isEmpty() && found.areas.isEmpty()) {
+        ConnectedComponents actual = objects(truth, height, width, minArea);
+        ConnectedComponents found = objects(prediction, height, width, minArea);
+        if (actual.count() == 0 && found.count() == 0) {
             return new ObjectMetrics(Double.NaN, Double.NaN);
         }
         Map<Long, Integer> overlaps = new HashMap<>();
         for (int p = 0; p < truth.length; p++) {
-            if (actual.numbers[p] > 0 && found.numbers[p] > 0) {
-                overlaps.merge(key(actual.numbers[p], found.numbers[p]), 1, Integer::sum);
+            if (actual.at(p) > 0 && found.at(p) > 0) {
+                overlaps.merge(key(actual.at(p), found.at(p)), 1, Integer::sum);
             }
         }
         double dice = (weightedDice(actual, found, overlaps, true) + weightedDice(found, actual, overlaps, false)) / 2;
         return new ObjectMetrics(dice, aggregatedJaccard(actual, found, overlaps));
     }
 
-    private static double weightedDice(Side from, Side to, Map<Long, Integer> overlaps, boolean isFromTruth) {
+    private static double weightedDice(
+            ConnectedComponents from, ConnectedComponents to, Map<Long, Integer> overlaps, boolean isFromTruth) {
+        double total = IntStream.rangeClosed(1, from.count()).map(from::area).sum();
         double sum = 0;
-        for (int a = 1; a <= from.areas.size(); a++) {
+        for (int a = 1; a <= from.count(); a++) {
             int bestOverlap = 0;
             int bestArea = 0;
-            for (int b = 1; b <= to.areas.size(); b++) {
+            for (int b = 1; b <= to.count(); b++) {
                 int overlap = overlaps.getOrDefault(isFromTruth ? key(a, b) : key(b, a), 0);
                 if (overlap > bestOverlap) {
                     bestOverlap = overlap;
@@ -58,19 +59,20 @@ record ObjectMetrics(double objectDice, double aggregatedJaccard) {
                 }
             }
             double dice = 2.0 * bestOverlap / (from.area(a) + bestArea);
-            sum += dice * from.area(a) / from.total;
+            sum += dice * from.area(a) / total;
         }
         return sum;
     }
 
-    private static double aggregatedJaccard(Side actual, Side found, Map<Long, Integer> overlaps) {
-        boolean[] isUsed = new boolean[found.areas.size() + 1];
+    private static double aggregatedJaccard(
+            ConnectedComponents actual, ConnectedComponents found, Map<Long, Integer> overlaps) {
+        boolean[] isUsed = new boolean[found.count() + 1];
         long intersection = 0;
         long union = 0;
-        for (int g = 1; g <= actual.areas.size(); g++) {
+        for (int g = 1; g <= actual.count(); g++) {
             int best = 0;
             double bestIndex = 0;
-            for (int s = 1; s <= found.areas.size(); s++) {
+            for (int s = 1; s <= found.count(); s++) {
                 int overlap = overlaps.getOrDefault(key(g, s), 0);
                 double index = (double) overlap / (actual.area(g) + found.area(s) - overlap);
                 if (index > bestIndex) {
@@ -83,7 +85,7 @@ record ObjectMetrics(double objectDice, double aggregatedJaccard) {
             union += actual.area(g) + (best == 0 ? 0 : found.area(best)) - overlap;
             isUsed[best] = true;
         }
-        for (int s = 1; s <= found.areas.size(); s++) {
+        for (int s = 1; s <= found.count(); s++) {
             union += isUsed[s] ? 0 : found.area(s);
         }
         return (double) intersection / union;
@@ -93,40 +95,10 @@ record ObjectMetrics(double objectDice, double aggregatedJaccard) {
         return ((long) actual << 32) | found;
     }
 
-    /** The objects of one mask, numbered from 1 without gaps. */
-    private static final class Side {
-
-        private final int[] numbers;
-        private final List<Integer> areas = new ArrayList<>();
-        private double total;
-
-        private Side(int[] numbers) {
-            this.numbers = numbers;
-        }
-
-        static Side of(boolean[] mask, int height, int width, int minArea) {
-            byte[] classes = new byte[mask.length];
-            for (int p = 0; p < mask.length; p++) {
-                classes[p] = (byte) (mask[p] ? 1 : 0);
-            }
-            ConnectedComponents all = ConnectedComponents.of(LabelMap.adopt(height, width, 2, classes));
-            int[] renumbered = new int[all.count() + 1];
-            Side side = new Side(all.toArray());
-            for (int object = 1; object <= all.count(); object++) {
-                if (all.area(object) >= minArea) {
-                    side.areas.add(all.area(object));
-                    side.total += all.area(object);
-                    renumbered[object] = side.areas.size();
-                }
-            }
-            for (int p = 0; p < mask.length; p++) {
-                side.numbers[p] = renumbered[side.numbers[p]];
-            }
-            return side;
-        }
-
-        int area(int object) {
-            return areas.get(object - 1);
-        }
+    /** The objects of a mask that have at least the minimum area. */
+    private static ConnectedComponents objects(boolean[] mask, int height, int width, int minArea) {
+        var all = new ConnectedComponents(LabelMap.generate(height, width, 2, p -> mask[p] ? 1 : 0));
+        return new ConnectedComponents(
+                LabelMap.generate(height, width, 2, p -> mask[p] && all.area(all.at(p)) >= minArea ? 1 : 0));
     }
 }

@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.metric;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
@@ -74,18 +75,9 @@ public final class RandomFeatures {
         return features;
     }
 
-    private float[] input(FloatTensor image, LabelMap labels) {
-        int plane = labels.size();
-        float[] input = new float[channels * plane];
-        for (int i = 0; i < image.size(); i++) {
-            input[i] = image.at(i);
-        }
-        for (int p = 0; p < plane; p++) {
-            if (labels.at(p) > 0) {
-                input[(image.dim(0) + labels.at(p) - 1) * plane + p] = 1;
-            }
-        }
-        return input;
+    private static float[] input(FloatTensor image, LabelMap labels) {
+        return FloatTensor.concatRows(List.of(image, labels.oneHot().rows(1, labels.classes())))
+                .toArray();
     }
 
     /** Valid (unpadded) convolution followed by ReLU. */

@@ -2,6 +2,7 @@ package org.asyndgan.imaging.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ConnectedComponentsTest {
@@ -12,9 +13,10 @@ class ConnectedComponentsTest {
         // 0 1 0 2
         // 0 0 0 1
         ConnectedComponents objects =
-                ConnectedComponents.of(LabelMap.of(3, 4, 3, new byte[] {1, 0, 0, 2, 0, 1, 0, 2, 0, 0, 0, 1}));
+                new ConnectedComponents(LabelMap.of(3, 4, 3, new byte[] {1, 0, 0, 2, 0, 1, 0, 2, 0, 0, 0, 1}));
 
-        assertThat(objects.toArray()).containsExactly(1, 0, 0, 2, 0, 1, 0, 2, 0, 0, 0, 3);
+        assertThat(IntStream.range(0, 12).map(objects::at).toArray())
+                .containsExactly(1, 0, 0, 2, 0, 1, 0, 2, 0, 0, 0, 3);
         assertThat(objects.count()).isEqualTo(3);
         assertThat(objects.area(1)).isEqualTo(2);
         assertThat(objects.classOf(2)).isEqualTo(2);

@@ -131,10 +131,6 @@ public enum AdversarialLoss {
     }
 
     private static FloatTensor derivatives(FloatTensor logits, DoubleUnaryOperator derivative) {
-        float[] derivatives = new float[logits.size()];
-        for (int i = 0; i < derivatives.length; i++) {
-            derivatives[i] = (float) (derivative.applyAsDouble(logits.at(i)) / derivatives.length);
-        }
-        return FloatTensor.adopt(derivatives, logits.shape());
+        return FloatTensor.generate(i -> derivative.applyAsDouble(logits.at(i)) / logits.size(), logits.shape());
     }
 }
