@@ -372,7 +372,7 @@ class PredictionTest {
         while (!training.isFinished()) {
             training.step();
         }
-        NetworkFile.write(weights, "segmentation", run, training.parameters(), Map.of());
+        NetworkFile.of("segmentation", run, training.parameters(), Map.of()).writeTo(weights);
     }
 
     private static RunSettings settings(List<String> channels, int background, int value) {

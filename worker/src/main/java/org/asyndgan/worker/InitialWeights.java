@@ -78,7 +78,7 @@ public final class InitialWeights {
         String subject = (hasCopy ? "Training started from " : setting + " names ") + file;
         NetworkFile weights = read(file, subject);
         try {
-            StateDictionary.assignExactly(parameters, weights.tensors());
+            StateDictionary.assign(parameters, weights.tensors());
         } catch (IllegalArgumentException e) {
             throw new CodedException(
                     ErrorCode.INITIAL_WEIGHTS_MISMATCH,

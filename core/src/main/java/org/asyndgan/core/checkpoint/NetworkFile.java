@@ -34,17 +34,10 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
             .build();
 
     /**
-     * Writes the file atomically.
+     * Captures the current values of a network's parameters.
      *
      * @param network {@code generator}, {@code discriminator} or {@code segmentation}
      */
-    public static void write(
-            Path file, String network, RunSettings run, Parameters parameters, Map<String, String> more)
-            throws IOException {
-        of(network, run, parameters, more).writeTo(file);
-    }
-
-    /** Returns the content that {@link #write} would write, without writing a file. */
     public static NetworkFile of(String network, RunSettings run, Parameters parameters, Map<String, String> more) {
         Map<String, String> metadata = new TreeMap<>(more);
         metadata.putAll(Map.of("format", "pt", NETWORK, network, RUN, run.toJson()));
@@ -81,10 +74,8 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         CRC32C checksum = new CRC32C();
         for (FloatTensor tensor : new TreeMap<>(tensors).values()) {
             ByteBuffer bytes = ByteBuffer.allocate(Float.BYTES * tensor.size());
-            for (int i = 0; i < tensor.size(); i++) {
-                bytes.putFloat(tensor.at(i));
-            }
-            checksum.update(bytes.flip());
+            bytes.asFloatBuffer().put(tensor.buffer());
+            checksum.update(bytes);
         }
         return Long.toHexString(checksum.getValue());
     }
@@ -94,6 +85,7 @@ public record NetworkFile(Map<String, FloatTensor> tensors, Map<String, String> 
         return new NetworkFile(SafeTensors.read(file), SafeTensors.open(file).metadata());
     }
 
+    /** Writes the file atomically. */
     public void writeTo(Path file) throws IOException {
         AtomicFile.write(file, fresh -> SafeTensors.write(fresh, tensors, metadata));
     }

@@ -42,7 +42,7 @@ final class TorchExecution implements Execution {
     private void requireFit(FloatTensor input) {
         String shape = Arrays.toString(input.shape());
         if (!checkedShapes.contains(shape)) {
-            network.outputShape(input.dim(0), input.dim(2), input.dim(3));
+            network.requireFit(input.dim(0), input.dim(2), input.dim(3));
             checkedShapes.add(shape);
         }
     }

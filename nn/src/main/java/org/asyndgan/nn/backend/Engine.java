@@ -52,9 +52,11 @@ public final class Engine {
             backend = new Nd4jBackend();
             return;
         }
-        Backend.Provider provider = providers().get(name);
+        Map<String, Backend.Provider> providers = providers();
+        Backend.Provider provider = providers.get(name);
         if (provider == null) {
-            throw refused("There is no engine " + name + " on the class path; engines are " + names()
+            String others = providers.isEmpty() ? "" : " and " + String.join(", ", providers.keySet());
+            throw refused("There is no engine " + name + " on the class path; engines are " + Nd4jBackend.NAME + others
                     + ". Start with ./asyndgan --engine torch, which adds that engine, or set"
                     + " asyndgan.engine.backend to one of them.");
         }
@@ -71,11 +73,6 @@ public final class Engine {
             throw refused("The engine nd4j has no device " + device + " to choose: a -Pcuda build uses an older GPU"
                     + " automatically. Use --engine torch for a current GPU, or omit --device.");
         }
-    }
-
-    private static String names() {
-        var names = new TreeMap<>(providers());
-        return names.isEmpty() ? Nd4jBackend.NAME : Nd4jBackend.NAME + " and " + String.join(", ", names.keySet());
     }
 
     private static Map<String, Backend.Provider> providers() {

@@ -1,6 +1,5 @@
 package org.asyndgan.nn.backend;
 
-import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 import org.asyndgan.nn.layer.Layer;
@@ -17,16 +16,13 @@ import org.asyndgan.nn.layer.Signal;
 public record NetworkDefinition(String name, int channels, ParameterVector parameters, Layer layer) {
 
     /**
-     * Infers the output shape [B', C', H', W'] without running the network.
+     * Checks an input shape without running the network.
      *
      * @throws IllegalArgumentException if a layer rejects its input shape
      */
-    public int[] outputShape(int batch, int height, int width) {
+    public void requireFit(int batch, int height, int width) {
         try (var workspace = Workspace.measuring()) {
-            FeatureMaps output = layer.bind(workspace, Signal.allocate(workspace, batch, channels, height, width))
-                    .output()
-                    .value();
-            return output.shape();
+            layer.bind(workspace, Signal.allocate(workspace, batch, channels, height, width));
         }
     }
 }

@@ -40,11 +40,18 @@ public final class StateDictionary {
     }
 
     /**
-     * Replaces all parameters.
+     * Replaces all parameters, like PyTorch's strict loading.
      *
-     * @param tensors by name; unknown names are ignored
+     * @throws IllegalArgumentException if a tensor is missing, unknown or of the wrong shape
      */
     public static void assign(Parameters parameters, Map<String, FloatTensor> tensors) {
+        Set<String> names = parameters.layout().stream().map(Parameter::name).collect(Collectors.toSet());
+        tensors.forEach((name, tensor) -> {
+            if (!names.contains(name)) {
+                throw new IllegalArgumentException("Tensor " + name + ", " + tensor
+                        + ", is not in this network; the weights belong to a network with other settings");
+            }
+        });
         float[] vector = new float[parameters.count()];
         for (Parameter tensor : parameters.layout()) {
             FloatTensor given = tensors.get(tensor.name());
@@ -58,22 +65,6 @@ public final class StateDictionary {
             own.copyTo(0, vector, tensor.offset(), own.size());
         }
         parameters.assign(vector);
-    }
-
-    /**
-     * Replaces all parameters, like PyTorch's strict loading.
-     *
-     * @throws IllegalArgumentException if a tensor is missing, unknown or of the wrong shape
-     */
-    public static void assignExactly(Parameters parameters, Map<String, FloatTensor> tensors) {
-        Set<String> names = parameters.layout().stream().map(Parameter::name).collect(Collectors.toSet());
-        tensors.forEach((name, tensor) -> {
-            if (!names.contains(name)) {
-                throw new IllegalArgumentException("Tensor " + name + ", " + tensor
-                        + ", is not in this network; the weights belong to a network with other settings");
-            }
-        });
-        assign(parameters, tensors);
     }
 
     private static boolean isConvolution(Parameter tensor) {
@@ -103,14 +94,6 @@ public final class StateDictionary {
 
     /** Permutes a tensor from [p, q, r] to [r, q, p]. */
     private static FloatTensor transpose(FloatTensor tensor, int p, int q, int r) {
-        float[] transposed = new float[tensor.size()];
-        for (int i = 0; i < p; i++) {
-            for (int j = 0; j < q; j++) {
-                for (int k = 0; k < r; k++) {
-                    transposed[(k * q + j) * p + i] = tensor.at((i * q + j) * r + k);
-                }
-            }
-        }
-        return FloatTensor.adopt(transposed, r, q, p);
+        return FloatTensor.generate(i -> tensor.at((i % p * q + i / p % q) * r + i / (p * q)), r, q, p);
     }
 }

@@ -174,7 +174,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         initialWeights.ifPresent(checksum -> metadata.put("initialWeights", checksum));
         String file = source == SampleSource.SYNTHETIC ? SegmentationTrainer.NETWORK_FILE : name() + ".safetensors";
         try {
-            NetworkFile.write(state.resolve(file), "segmentation", run, training.parameters(), metadata);
+            NetworkFile.of("segmentation", run, training.parameters(), metadata).writeTo(state.resolve(file));
             if (source == SampleSource.SYNTHETIC) {
                 score.writeTo(state.resolve(SegmentationTrainer.SCORE_FILE));
             }
