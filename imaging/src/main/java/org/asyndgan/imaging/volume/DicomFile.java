@@ -148,9 +148,8 @@ final class DicomFile {
     }
 
     private static ByteBuffer inflated(ByteBuffer bytes) throws IOException {
-        byte[] rest = new byte[bytes.remaining()];
-        bytes.get(rest);
-        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(rest), new Inflater(true))) {
+        var rest = new ByteArrayInputStream(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
+        try (InputStream in = new InflaterInputStream(rest, new Inflater(true))) {
             byte[] whole = in.readNBytes((int) MAX_BYTES);
             return ByteBuffer.wrap(whole).order(ByteOrder.LITTLE_ENDIAN);
         }
@@ -166,9 +165,7 @@ final class DicomFile {
             }
             ByteBuffer fragment = take(bytes, item.length);
             if (!isTable) {
-                byte[] part = new byte[fragment.remaining()];
-                fragment.get(part);
-                frame.writeBytes(part);
+                frame.write(fragment.array(), fragment.arrayOffset(), fragment.remaining());
             }
             isTable = false;
         }

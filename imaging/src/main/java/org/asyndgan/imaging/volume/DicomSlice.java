@@ -192,13 +192,12 @@ record DicomSlice(
         static final PaddingRange NONE = new PaddingRange(0, -1);
 
         static PaddingRange of(DicomFile file, boolean isSigned) {
-            if (file.bytes(Element.PADDING).remaining() < 2) {
+            int first = file.number(Element.PADDING, -1);
+            if (first < 0) {
                 return NONE;
             }
-            long one = value(file.number(Element.PADDING, 0), isSigned);
-            long other = file.bytes(Element.PADDING_LIMIT).remaining() < 2
-                    ? one
-                    : value(file.number(Element.PADDING_LIMIT, 0), isSigned);
+            long one = value(first, isSigned);
+            long other = value(file.number(Element.PADDING_LIMIT, first), isSigned);
             return new PaddingRange(Math.min(one, other), Math.max(one, other));
         }
 

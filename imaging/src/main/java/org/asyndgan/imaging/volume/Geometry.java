@@ -32,17 +32,6 @@ final class Geometry {
         this.corners = corners;
     }
 
-    /** Creates a geometry from the voxel counts [3] and the affine [3][4] from (i, j, k, 1) to patient coordinates. */
-    static Geometry ofAffine(int[] size, double[][] toPatient) {
-        double[][] columns = new double[4][3];
-        for (int row = 0; row < 3; row++) {
-            for (int column = 0; column < 4; column++) {
-                columns[column][row] = toPatient[row][column];
-            }
-        }
-        return ofAxes(size, Arrays.copyOf(columns, 3), columns[3]);
-    }
-
     /** Creates a geometry from the voxel counts [3], the step along each axis [3][3] and the first voxel's position. */
     static Geometry ofAxes(int[] size, double[][] axes, double[] origin) {
         double[][] corners = new double[size[2]][];

@@ -60,14 +60,10 @@ final class LosslessJpeg {
             throw new IllegalArgumentException("it holds " + raster);
         }
         ByteBuffer samples = ByteBuffer.allocate(pixels * bytes).order(ByteOrder.LITTLE_ENDIAN);
+        VoxelType type = bytes == 1 ? VoxelType.UINT8 : VoxelType.UINT16;
         for (int p = 0; p < pixels; p++) {
-            int sample = raster.getSample(p % width, p / width, 0);
-            if (bytes == 1) {
-                samples.put((byte) sample);
-            } else {
-                samples.putShort((short) sample);
-            }
+            type.put(samples, p * bytes, raster.getSample(p % width, p / width, 0));
         }
-        return samples.flip();
+        return samples;
     }
 }

@@ -5,37 +5,37 @@ import java.util.stream.IntStream;
 
 /** The header fields of nifti1.h and nifti2.h: element count, then offset and type in NIfTI-1 and in NIfTI-2. */
 enum NiftiField {
-    DIM_INFO(1, 39, Type.CHAR, 524, Type.CHAR),
-    DIM(8, 40, Type.SHORT, 16, Type.LONG),
+    DIM_INFO(1, 39, VoxelType.INT8, 524, VoxelType.INT8),
+    DIM(8, 40, VoxelType.INT16, 16, VoxelType.INT64),
     /** The fields intent_p1 to intent_p3. */
-    INTENT_P(3, 56, Type.FLOAT, 80, Type.DOUBLE),
-    INTENT_CODE(1, 68, Type.SHORT, 504, Type.INT),
-    DATATYPE(1, 70, Type.SHORT, 12, Type.SHORT),
-    BITPIX(1, 72, Type.SHORT, 14, Type.SHORT),
-    PIXDIM(8, 76, Type.FLOAT, 104, Type.DOUBLE),
-    VOX_OFFSET(1, 108, Type.FLOAT, 168, Type.LONG),
-    SCL_SLOPE(1, 112, Type.FLOAT, 176, Type.DOUBLE),
-    SCL_INTER(1, 116, Type.FLOAT, 184, Type.DOUBLE),
-    XYZT_UNITS(1, 123, Type.CHAR, 500, Type.INT),
-    CAL_MAX(1, 124, Type.FLOAT, 192, Type.DOUBLE),
-    CAL_MIN(1, 128, Type.FLOAT, 200, Type.DOUBLE),
-    DESCRIP(80, 148, Type.CHAR, 240, Type.CHAR),
-    AUX_FILE(24, 228, Type.CHAR, 320, Type.CHAR),
-    QFORM_CODE(1, 252, Type.SHORT, 344, Type.INT),
-    SFORM_CODE(1, 254, Type.SHORT, 348, Type.INT),
+    INTENT_P(3, 56, VoxelType.FLOAT32, 80, VoxelType.FLOAT64),
+    INTENT_CODE(1, 68, VoxelType.INT16, 504, VoxelType.INT32),
+    DATATYPE(1, 70, VoxelType.INT16, 12, VoxelType.INT16),
+    BITPIX(1, 72, VoxelType.INT16, 14, VoxelType.INT16),
+    PIXDIM(8, 76, VoxelType.FLOAT32, 104, VoxelType.FLOAT64),
+    VOX_OFFSET(1, 108, VoxelType.FLOAT32, 168, VoxelType.INT64),
+    SCL_SLOPE(1, 112, VoxelType.FLOAT32, 176, VoxelType.FLOAT64),
+    SCL_INTER(1, 116, VoxelType.FLOAT32, 184, VoxelType.FLOAT64),
+    XYZT_UNITS(1, 123, VoxelType.INT8, 500, VoxelType.INT32),
+    CAL_MAX(1, 124, VoxelType.FLOAT32, 192, VoxelType.FLOAT64),
+    CAL_MIN(1, 128, VoxelType.FLOAT32, 200, VoxelType.FLOAT64),
+    DESCRIP(80, 148, VoxelType.INT8, 240, VoxelType.INT8),
+    AUX_FILE(24, 228, VoxelType.INT8, 320, VoxelType.INT8),
+    QFORM_CODE(1, 252, VoxelType.INT16, 344, VoxelType.INT32),
+    SFORM_CODE(1, 254, VoxelType.INT16, 348, VoxelType.INT32),
     /** The fields quatern_b to quatern_d, followed by qoffset_x to qoffset_z. */
-    QUATERN(6, 256, Type.FLOAT, 352, Type.DOUBLE),
+    QUATERN(6, 256, VoxelType.FLOAT32, 352, VoxelType.FLOAT64),
     /** The fields srow_x to srow_z. */
-    SROW(12, 280, Type.FLOAT, 400, Type.DOUBLE),
-    INTENT_NAME(16, 328, Type.CHAR, 508, Type.CHAR);
+    SROW(12, 280, VoxelType.FLOAT32, 400, VoxelType.FLOAT64),
+    INTENT_NAME(16, 328, VoxelType.INT8, 508, VoxelType.INT8);
 
     private final int count;
     private final int offset1;
-    private final Type type1;
+    private final VoxelType type1;
     private final int offset2;
-    private final Type type2;
+    private final VoxelType type2;
 
-    NiftiField(int count, int offset1, Type type1, int offset2, Type type2) {
+    NiftiField(int count, int offset1, VoxelType type1, int offset2, VoxelType type2) {
         this.count = count;
         this.offset1 = offset1;
         this.type1 = type1;
@@ -49,55 +49,24 @@ enum NiftiField {
     }
 
     double[] getAll(ByteBuffer header) {
-        return offsets(header)
-                .mapToDouble(at -> switch (type(header)) {
-                    case CHAR -> header.get(at);
-                    case SHORT -> header.getShort(at);
-                    case INT -> header.getInt(at);
-                    case LONG -> (double) header.getLong(at);
-                    case FLOAT -> header.getFloat(at);
-                    case DOUBLE -> header.getDouble(at);
-                })
+        return IntStream.range(0, count)
+                .mapToDouble(i -> type(header).get(header, offset(header, i)))
                 .toArray();
     }
 
     /** Sets the elements to the values; the last value fills the remaining elements. */
     void set(ByteBuffer header, double... values) {
-        int[] offsets = offsets(header).toArray();
         for (int i = 0; i < count; i++) {
-            double value = values[Math.min(i, values.length - 1)];
-            switch (type(header)) {
-                case CHAR -> header.put(offsets[i], (byte) value);
-                case SHORT -> header.putShort(offsets[i], (short) value);
-                case INT -> header.putInt(offsets[i], (int) value);
-                case LONG -> header.putLong(offsets[i], (long) value);
-                case FLOAT -> header.putFloat(offsets[i], (float) value);
-                case DOUBLE -> header.putDouble(offsets[i], value);
-            }
+            type(header).put(header, offset(header, i), values[Math.min(i, values.length - 1)]);
         }
     }
 
-    private IntStream offsets(ByteBuffer header) {
-        int first = header.capacity() == NiftiHeader.LENGTH_1 ? offset1 : offset2;
-        return IntStream.range(0, count).map(i -> first + i * type(header).bytes);
+    private int offset(ByteBuffer header, int element) {
+        return (header.capacity() == NiftiHeader.LENGTH_1 ? offset1 : offset2)
+                + element * type(header).bytes();
     }
 
-    private Type type(ByteBuffer header) {
+    private VoxelType type(ByteBuffer header) {
         return header.capacity() == NiftiHeader.LENGTH_1 ? type1 : type2;
-    }
-
-    private enum Type {
-        CHAR(1),
-        SHORT(2),
-        INT(4),
-        LONG(8),
-        FLOAT(4),
-        DOUBLE(8);
-
-        private final int bytes;
-
-        Type(int bytes) {
-            this.bytes = bytes;
-        }
     }
 }

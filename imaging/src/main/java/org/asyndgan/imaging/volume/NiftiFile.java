@@ -33,32 +33,31 @@ final class NiftiFile implements VolumeFormat {
     public List<Volume> read(Path path, Use use) throws IOException {
         try (InputStream in = open(path)) {
             ByteBuffer bytes = header(path, in);
-            NiftiHeader header = NiftiHeader.of(bytes);
-            long axes = header.dimensions()[0];
+            long axes = (long) NiftiField.DIM.get(bytes);
             if (axes < 2 || axes > 7) {
                 throw VolumeFormat.invalid(path, "it has " + axes + " axes, but 2 to 7 are supported");
             }
-            double[] lengths = Arrays.stream(header.dimensions(), 1, (int) axes + 1)
-                    .asDoubleStream()
-                    .toArray();
+            double[] lengths = Arrays.copyOfRange(NiftiField.DIM.getAll(bytes), 1, (int) axes + 1);
             int count = Volume.count(lengths, path);
             int[] size = {(int) lengths[0], (int) lengths[1], axes > 2 ? (int) lengths[2] : 1};
-            if (header.offset() < bytes.capacity()) {
+            long offset = (long) NiftiField.VOX_OFFSET.get(bytes);
+            if (offset < bytes.capacity()) {
                 throw VolumeFormat.invalid(path, "its data offset points inside the header");
             }
-            VoxelType type = VoxelType.of(Integer.toString(header.type()), path);
-            boolean isScaled = header.slope() != 0 && Double.isFinite(header.slope());
-            if (isScaled && !Double.isFinite(header.intercept())) {
+            VoxelType type = VoxelType.of(Integer.toString((int) NiftiField.DATATYPE.get(bytes)), path);
+            double slope = NiftiField.SCL_SLOPE.get(bytes);
+            double intercept = NiftiField.SCL_INTER.get(bytes);
+            if (slope == 0 || !Double.isFinite(slope)) {
+                slope = 1;
+                intercept = 0;
+            } else if (!Double.isFinite(intercept)) {
                 throw VolumeFormat.invalid(
-                        path,
-                        "it has an invalid rescale slope or intercept: " + header.slope() + " and "
-                                + header.intercept());
+                        path, "it has an invalid rescale slope or intercept: " + slope + " and " + intercept);
             }
-            in.skipNBytes(header.offset() - bytes.capacity());
-            double slope = isScaled ? header.slope() : 1;
-            float[] voxels = type.read(in, bytes.order(), count, slope, isScaled ? header.intercept() : 0);
+            in.skipNBytes(offset - bytes.capacity());
+            float[] voxels = type.read(in, bytes.order(), count, slope, intercept);
             double rounding = type.isFloat() || slope % 1 == 0 ? 0 : Math.abs(slope) / 2;
-            return volume(path, header, size, rounding, voxels).channels(size[0] * size[1] * size[2]);
+            return volume(path, new NiftiHeader(bytes), size, rounding, voxels).channels(size[0] * size[1] * size[2]);
         }
     }
 
@@ -95,25 +94,20 @@ final class NiftiFile implements VolumeFormat {
         }
         int length = first.getInt(0);
         if (length == NiftiHeader.LENGTH_1) {
-            requireMagic(path, magic(first, 344), "n+1", "ni1");
+            requireMagic(path, first, 344, "n+1", "ni1");
             return first;
         }
         if (length != NiftiHeader.LENGTH_2) {
             throw VolumeFormat.invalid(path, "it has no NIfTI header");
         }
-        requireMagic(path, magic(first, 4), "n+2", "ni2");
+        requireMagic(path, first, 4, "n+2", "ni2");
         ByteBuffer whole = ByteBuffer.allocate(length).order(first.order());
         whole.put(first.rewind()).put(VoxelType.exactly(in, length - NiftiHeader.LENGTH_1));
         return whole;
     }
 
-    private static String magic(ByteBuffer header, int at) {
-        byte[] magic = new byte[3];
-        header.get(at, magic);
-        return new String(magic, StandardCharsets.US_ASCII);
-    }
-
-    private static void requireMagic(Path path, String magic, String single, String pair) {
+    private static void requireMagic(Path path, ByteBuffer header, int at, String single, String pair) {
+        String magic = StandardCharsets.US_ASCII.decode(header.slice(at, 3)).toString();
         if (magic.equals(pair)) {
             throw VolumeFormat.invalid(
                     path, "it is the header of a pair of files; save the volume as one .nii or .nii.gz file");
@@ -124,8 +118,8 @@ final class NiftiFile implements VolumeFormat {
     }
 
     private static Volume volume(Path path, NiftiHeader header, int[] size, double rounding, float[] voxels) {
-        Optional<Geometry> sform = place(header.sform(), size);
-        Optional<Geometry> qform = place(header.qform(), size);
+        Optional<Geometry> sform = header.sform(size);
+        Optional<Geometry> qform = header.qform(size);
         List<String> remarks = new ArrayList<>();
         if (sform.isPresent() && qform.isPresent()) {
             sform.get()
@@ -134,7 +128,7 @@ final class NiftiFile implements VolumeFormat {
                             "The sform and the qform of " + path + " differ in " + difference + ". The sform is used"));
         }
         Optional<Geometry> placed = sform.or(() -> qform);
-        Geometry geometry = placed.orElseGet(() -> Geometry.ofAffine(size, header.unplaced()));
+        Geometry geometry = placed.orElseGet(() -> header.unplaced(size));
         return new Volume(
                 geometry,
                 placed.isPresent(),
@@ -143,9 +137,5 @@ final class NiftiFile implements VolumeFormat {
                 rounding,
                 voxels,
                 remarks);
-    }
-
-    private static Optional<Geometry> place(Optional<double[][]> affine, int[] size) {
-        return affine.map(toPatient -> Geometry.ofAffine(size, toPatient)).filter(Geometry::isProper);
     }
 }

@@ -3,31 +3,14 @@ package org.asyndgan.imaging.volume;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.ToDoubleBiFunction;
 
 /**
- * A parsed NIfTI-1 or NIfTI-2 header.
+ * Interprets the geometry fields of a NIfTI-1 or NIfTI-2 header.
  *
- * @param dimensions [8], the number of axes and their lengths
- * @param type the datatype code
- * @param offset file offset of the first voxel, in bytes
- * @param slope the scaling slope, as stored
- * @param intercept the scaling intercept, as stored
- * @param sliceAxis slice_dim of dim_info as 0 … 2, if set
- * @param sform the affine [3][4] of the sform, in mm, if there is one
- * @param qform the affine [3][4] of the qform, in mm, if there is one
- * @param spacing [3], the voxel size in mm
+ * @param bytes {@link #LENGTH_1} or {@link #LENGTH_2} bytes in the file's byte order
  */
-@SuppressWarnings("ArrayRecordComponent") // passed through, never compared
-record NiftiHeader(
-        long[] dimensions,
-        int type,
-        long offset,
-        double slope,
-        double intercept,
-        Optional<Integer> sliceAxis,
-        Optional<double[][]> sform,
-        Optional<double[][]> qform,
-        double[] spacing) {
+record NiftiHeader(ByteBuffer bytes) {
 
     static final int LENGTH_1 = 348;
     static final int LENGTH_2 = 540;
@@ -41,43 +24,22 @@ record NiftiHeader(
     private static final double METRES = 1000;
     private static final double MICROMETRES = 0.001;
 
-    /** Parses a header of {@link #LENGTH_1} or {@link #LENGTH_2} bytes in the file's byte order. */
-    static NiftiHeader of(ByteBuffer header) {
-        double[] pixdim = NiftiField.PIXDIM.getAll(header);
-        int sliceDim = (int) NiftiField.DIM_INFO.get(header) >> SLICE_DIM_SHIFT & SLICE_DIM_MASK;
-        double unit =
-                switch ((int) NiftiField.XYZT_UNITS.get(header) & SPACE_UNITS_MASK) {
-                    case 1 -> METRES;
-                    case 3 -> MICROMETRES;
-                    default -> 1;
-                };
-        double[] spacing = new double[3];
-        for (int axis = 0; axis < 3; axis++) {
-            double stored = Math.abs(pixdim[axis + 1]) * unit;
-            spacing[axis] = stored > 0 && Double.isFinite(stored) ? stored : 1;
-        }
-        double[][] sform = toPatient(affine(NiftiField.SROW.getAll(header)), unit);
-        double[][] qform = toPatient(qformAffine(NiftiField.QUATERN.getAll(header), pixdim), unit);
-        return new NiftiHeader(
-                Arrays.stream(NiftiField.DIM.getAll(header))
-                        .mapToLong(length -> (long) length)
-                        .toArray(),
-                (int) NiftiField.DATATYPE.get(header),
-                (long) NiftiField.VOX_OFFSET.get(header),
-                NiftiField.SCL_SLOPE.get(header),
-                NiftiField.SCL_INTER.get(header),
-                sliceDim == 0 ? Optional.empty() : Optional.of(sliceDim - 1),
-                NiftiField.SFORM_CODE.get(header) > 0 ? Optional.of(sform) : Optional.empty(),
-                NiftiField.QFORM_CODE.get(header) > 0 ? Optional.of(qform) : Optional.empty(),
-                spacing);
+    /** Returns slice_dim of dim_info as 0 … 2, if it is set. */
+    Optional<Integer> sliceAxis() {
+        int sliceDim = (int) NiftiField.DIM_INFO.get(bytes) >> SLICE_DIM_SHIFT & SLICE_DIM_MASK;
+        return sliceDim == 0 ? Optional.empty() : Optional.of(sliceDim - 1);
     }
 
-    private static double[][] affine(double[] rows) {
-        double[][] affine = new double[3][4];
-        for (int i = 0; i < rows.length; i++) {
-            affine[i / 4][i % 4] = rows[i];
-        }
-        return affine;
+    /** Returns the geometry of the sform, if there is a valid one. */
+    Optional<Geometry> sform(int[] size) {
+        double[] rows = NiftiField.SROW.getAll(bytes);
+        return geometry(NiftiField.SFORM_CODE, size, (row, column) -> rows[4 * row + column]);
+    }
+
+    /** Returns the geometry of the qform, if there is a valid one. */
+    Optional<Geometry> qform(int[] size) {
+        double[][] affine = qformAffine(NiftiField.QUATERN.getAll(bytes), NiftiField.PIXDIM.getAll(bytes));
+        return geometry(NiftiField.QFORM_CODE, size, (row, column) -> affine[row][column]);
     }
 
     /** The qform affine: the rotation of the quaternion (a, b, c, d), scaled by the voxel size, plus the offset. */
@@ -107,21 +69,37 @@ record NiftiHeader(
         return affine;
     }
 
-    /** Converts NIfTI's RAS to DICOM's LPS, in mm. */
-    private static double[][] toPatient(double[][] affine, double unit) {
+    /** Converts an affine [3][4] from NIfTI's RAS to DICOM's LPS, in mm. Empty if its code is unset. */
+    private Optional<Geometry> geometry(NiftiField code, int[] size, ToDoubleBiFunction<Integer, Integer> affine) {
+        double[][] columns = new double[4][3];
         for (int row = 0; row < 3; row++) {
             for (int column = 0; column < 4; column++) {
-                affine[row][column] *= row < 2 ? -unit : unit;
+                columns[column][row] = affine.applyAsDouble(row, column) * (row < 2 ? -unit() : unit());
             }
         }
-        return affine;
+        return Optional.of(Geometry.ofAxes(size, Arrays.copyOf(columns, 3), columns[3]))
+                .filter(geometry -> code.get(bytes) > 0 && geometry.isProper());
     }
 
     /**
-     * Returns the fallback affine for a file with neither sform nor qform. Columns follow i and rows follow -j, so
+     * Returns the fallback geometry for a file with neither sform nor qform. Columns follow i and rows follow -j, so
      * anterior is displayed at the top if j increases towards it.
      */
-    double[][] unplaced() {
-        return new double[][] {{spacing[0], 0, 0, 0}, {0, -spacing[1], 0, 0}, {0, 0, spacing[2], 0}};
+    Geometry unplaced(int[] size) {
+        double[][] axes = new double[3][3];
+        for (int axis = 0; axis < 3; axis++) {
+            double stored = Math.abs(NiftiField.PIXDIM.getAll(bytes)[axis + 1]) * unit();
+            axes[axis][axis] = (axis == 1 ? -1 : 1) * (stored > 0 && Double.isFinite(stored) ? stored : 1);
+        }
+        return Geometry.ofAxes(size, axes, new double[3]);
+    }
+
+    /** The spatial unit in mm. */
+    private double unit() {
+        return switch ((int) NiftiField.XYZT_UNITS.get(bytes) & SPACE_UNITS_MASK) {
+            case 1 -> METRES;
+            case 3 -> MICROMETRES;
+            default -> 1;
+        };
     }
 }

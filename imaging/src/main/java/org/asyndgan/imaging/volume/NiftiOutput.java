@@ -77,15 +77,12 @@ final class NiftiOutput {
         NiftiField.SCL_SLOPE.set(header, 1);
         Stream.of(NiftiField.SCL_INTER, NiftiField.INTENT_P, NiftiField.CAL_MAX, NiftiField.CAL_MIN)
                 .forEach(field -> field.set(header, 0));
-        byte[] bytes = new byte[header.capacity() + NO_EXTENSION + voxels.length * type.bytes()];
+        int start = header.capacity() + NO_EXTENSION;
+        byte[] bytes = new byte[start + voxels.length * type.bytes()];
         header.get(0, bytes, 0, header.capacity());
-        ByteBuffer data = ByteBuffer.wrap(bytes).order(header.order()).position(header.capacity() + NO_EXTENSION);
-        for (float value : voxels) {
-            switch (type) {
-                case UINT8 -> data.put((byte) value);
-                case FLOAT32 -> data.putFloat(value);
-                default -> data.putShort((short) value);
-            }
+        ByteBuffer data = ByteBuffer.wrap(bytes).order(header.order());
+        for (int i = 0; i < voxels.length; i++) {
+            type.put(data, start + i * type.bytes(), voxels[i]);
         }
         Files.createDirectories(to.toAbsolutePath().getParent());
         try (OutputStream out = new GZIPOutputStream(new BufferedOutputStream(Files.newOutputStream(to)))) {

@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The numeric types of voxels, their names in each format, and their decoding. */
+/** The numeric types of voxels, their names in each format, and their encoding. */
 enum VoxelType {
     UINT8(2, 1, "uchar|unsigned char|uint8(_t)?|met_uchar"),
     INT16(4, 2, "(signed )?short( int)?|int16(_t)?|met_short"),
@@ -71,7 +71,7 @@ enum VoxelType {
                 voxels = Arrays.copyOf(voxels, from + length > count / 16 ? count : 2 * (from + length));
             }
             for (int i = 0; i < length; i++) {
-                float value = (float) (at(data, i) * slope + intercept);
+                float value = (float) (get(data, i * bytes) * slope + intercept);
                 voxels[from + i] = Float.isInfinite(value) ? Float.NaN : value;
             }
         }
@@ -88,22 +88,35 @@ enum VoxelType {
         return read;
     }
 
-    private double at(ByteBuffer data, int i) {
+    /** Reads the value at a byte offset. */
+    double get(ByteBuffer data, int offset) {
         return switch (this) {
-            case UINT8 -> data.get(i) & 0xff;
-            case INT16 -> data.getShort(2 * i);
-            case INT32 -> data.getInt(4 * i);
-            case FLOAT32 -> data.getFloat(4 * i);
-            case FLOAT64 -> data.getDouble(8 * i);
-            case INT8 -> data.get(i);
-            case UINT16 -> data.getShort(2 * i) & 0xffff;
-            case UINT32 -> data.getInt(4 * i) & 0xffffffffL;
-            case INT64 -> data.getLong(8 * i);
+            case UINT8 -> data.get(offset) & 0xff;
+            case INT16 -> data.getShort(offset);
+            case INT32 -> data.getInt(offset);
+            case FLOAT32 -> data.getFloat(offset);
+            case FLOAT64 -> data.getDouble(offset);
+            case INT8 -> data.get(offset);
+            case UINT16 -> data.getShort(offset) & 0xffff;
+            case UINT32 -> data.getInt(offset) & 0xffffffffL;
+            case INT64 -> data.getLong(offset);
             case UINT64 -> {
                 // Convert as unsigned. The dropped lowest bit is beyond the precision of a double.
-                long raw = data.getLong(8 * i);
+                long raw = data.getLong(offset);
                 yield raw >= 0 ? raw : (raw >>> 1) * 2.0;
             }
         };
+    }
+
+    /** Writes a value that this type can hold at a byte offset. */
+    void put(ByteBuffer data, int offset, double value) {
+        switch (this) {
+            case INT8, UINT8 -> data.put(offset, (byte) value);
+            case INT16, UINT16 -> data.putShort(offset, (short) value);
+            case INT32, UINT32 -> data.putInt(offset, (int) (long) value);
+            case INT64, UINT64 -> data.putLong(offset, (long) value);
+            case FLOAT32 -> data.putFloat(offset, (float) value);
+            case FLOAT64 -> data.putDouble(offset, value);
+        }
     }
 }
