@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.image.Resize;
 
@@ -18,7 +19,7 @@ public record CaseMemory(long kept, long reading) {
         long reading = 0;
         for (CaseFiles files : folder.cases()) {
             if (!files.scan().isVolume()) {
-                ImageHeader header = ImageFile.header(files.image());
+                ImageHeader header = ImageDecoder.header(files.image());
                 Resize working = settings.scaled(header.height(), header.width(), 1, 1);
                 kept += keptBytes((long) working.height() * working.width(), settings);
                 reading = Math.max(reading, 2 * header.decodedBytes() + 8L * header.height() * header.width());

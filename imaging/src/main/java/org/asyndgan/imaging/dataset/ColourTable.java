@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
@@ -113,7 +114,7 @@ record ColourTable(Map<Integer, Integer> values, Map<String, Integer> names) {
 
     /** Returns the colours of a file; none if it is lossy or floating-point, which {@link LabelReader} rejects. */
     private static SortedSet<Integer> coloursIn(Path file) {
-        StoredImage label = ImageFile.read(file);
+        StoredImage label = ImageDecoder.read(file);
         SortedSet<Integer> found = new TreeSet<>();
         if (!label.isLossy() && !label.isFloat()) {
             RawImage pixels = label.numbers(false);

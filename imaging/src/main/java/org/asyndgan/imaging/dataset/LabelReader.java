@@ -2,9 +2,10 @@ package org.asyndgan.imaging.dataset;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.file.Palette;
 import org.asyndgan.imaging.file.StoredImage;
@@ -34,7 +35,7 @@ public final class LabelReader {
     /**
      * Reads the headers of all label pictures, and their pixels if they may have one colour per class.
      *
-     * @throws DatasetException ADG-206 if one is not a valid image, ADG-215 if they have too many colours
+     * @throws CodedException ADG-206 if one is not a valid image, ADG-215 if they have too many colours
      */
     public static LabelReader of(SiteFolder site) {
         Optional<Reference> longest = Optional.empty();
@@ -44,7 +45,7 @@ public final class LabelReader {
                 .toList();
         boolean hasRgb = false;
         for (Path label : labels) {
-            ImageHeader header = ImageFile.header(label);
+            ImageHeader header = ImageDecoder.header(label);
             hasRgb = hasRgb || (header.palette().isEmpty() && header.colours() == 3 && isInColour(label));
             Optional<Palette> coloured = header.palette().filter(Palette::isColoured);
             // Some tools store only the colours that a file uses, so choose the palette with the most colours.
@@ -59,18 +60,8 @@ public final class LabelReader {
     }
 
     private static boolean isInColour(Path file) {
-        StoredImage label = ImageFile.read(file);
+        StoredImage label = ImageDecoder.read(file);
         return !label.isLossy() && !label.isFloat() && label.numbers(false).channels() > 1;
-    }
-
-    /**
-     * Returns the label values by class name from a {@code labelmap.txt} in the folder or its parent.
-     *
-     * @return the background as 0 and the other lines from 1 on; empty without the file
-     * @throws DatasetException ADG-215 if the file is invalid
-     */
-    public static Map<String, Integer> namesIn(Path siteFolder) {
-        return ColourTable.in(siteFolder).map(ColourTable::names).orElse(Map.of());
     }
 
     /** Returns the colours {@code #rrggbb} of the values from 1 on; empty without RGB masks or with a labelmap.txt. */

@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.dataset;
 
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.file.Orientation;
 import org.asyndgan.imaging.file.StoredImage;
@@ -39,15 +40,15 @@ public record LoadedCase(CaseFiles file, Scan scan, RawImage label, boolean isTu
         }
         requireSameSize(file);
         Scan scan = Scan.read(file.scan(), plane);
-        StoredImage stored = ImageFile.read(file.label());
-        boolean isTurned = scan.isTurned() || stored.orientation() != Orientation.UPRIGHT;
+        StoredImage stored = ImageDecoder.read(file.label());
+        boolean isTurned = scan.isTurned() || !stored.orientation().isUpright();
         return new LoadedCase(file, scan, labels.numbers(stored, file.label()), isTurned, stored.isWhiteZero());
     }
 
     /** Compares the sizes in the headers before decoding, because the memory estimate assumes that they match. */
     private static void requireSameSize(CaseFiles file) {
-        ImageHeader image = ImageFile.header(file.image());
-        ImageHeader label = ImageFile.header(file.label());
+        ImageHeader image = ImageDecoder.header(file.image());
+        ImageHeader label = ImageDecoder.header(file.label());
         if (image.height() != label.height() || image.width() != label.width()) {
             throw new DatasetException(
                     ErrorCode.SIZE_MISMATCH,
@@ -58,7 +59,7 @@ public record LoadedCase(CaseFiles file, Scan scan, RawImage label, boolean isTu
     }
 
     private static String turned(Orientation orientation) {
-        return orientation == Orientation.UPRIGHT ? "" : " after applying EXIF orientation " + orientation.tag();
+        return orientation.isUpright() ? "" : " after applying EXIF orientation " + orientation.tag();
     }
 
     /** The classes of all slices, stacked; fails with ADG-207 if a label value is not in the table. */

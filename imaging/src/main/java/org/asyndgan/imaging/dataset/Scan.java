@@ -13,7 +13,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.file.Orientation;
+import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.IntensityWindow;
@@ -74,9 +74,9 @@ public final class Scan {
     }
 
     private void addPicture(int number, Path file) {
-        StoredImage stored = ImageFile.read(file);
+        StoredImage stored = ImageDecoder.read(file);
         RawImage image = stored.shown();
-        isTurned |= stored.orientation() != Orientation.UPRIGHT;
+        isTurned |= !stored.orientation().isUpright();
         isFloat |= stored.isFloat();
         pictures.add(image);
         if (files.files().size() > 1

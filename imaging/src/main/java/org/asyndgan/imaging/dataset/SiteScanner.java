@@ -75,7 +75,9 @@ final class SiteScanner {
                 NnUnet.site(folder, called),
                 cases,
                 LabelMapping.NONE,
-                declared.withClasses(LabelReader.namesIn(folder)).withClasses(segments(cases)),
+                declared.withClasses(
+                                ColourTable.in(folder).map(ColourTable::names).orElse(Map.of()))
+                        .withClasses(segments(cases)),
                 skipped.total(manifest.map(Manifest::unusedColumns).orElse(List.of())));
     }
 

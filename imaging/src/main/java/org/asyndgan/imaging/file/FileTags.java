@@ -124,22 +124,28 @@ final class FileTags {
         return marker >= 0xFFC0 && marker <= 0xFFCF && marker != 0xFFC4 && marker != 0xFFC8 && marker != 0xFFCC;
     }
 
+    /** Walks all chunks, because the decoder reports a truncated PNG no differently from a damaged one. */
     private static Optional<byte[]> exifOfPng(ImageInputStream stream) throws IOException {
+        Optional<byte[]> exif = Optional.empty();
         if (stream.readLong() != 0x89504E470D0A1A0AL) {
-            return Optional.empty();
+            return exif;
         }
-        while (true) {
-            long length = stream.readUnsignedInt();
-            int type = stream.readInt();
-            if (type == 0x65584966 && length < 1 << 20) {
-                byte[] content = new byte[(int) length];
-                stream.readFully(content);
-                return Optional.of(content);
+        try {
+            while (true) {
+                int length = stream.readInt();
+                int type = stream.readInt();
+                long next = stream.getStreamPosition() + length + Integer.BYTES;
+                if (type == 0x49454E44 || length < 0) {
+                    return exif;
+                }
+                if (type == 0x65584966 && length < 1 << 20) {
+                    exif = Optional.of(new byte[length]);
+                    stream.readFully(exif.get());
+                }
+                stream.seek(next);
             }
-            if (type == 0x49454E44) {
-                return Optional.empty();
-            }
-            stream.seek(stream.getStreamPosition() + length + 4);
+        } catch (EOFException e) {
+            throw ImageDecoder.truncated(e);
         }
     }
 
@@ -167,7 +173,7 @@ final class FileTags {
     }
 
     Orientation orientation() {
-        return Orientation.ofTag(number(ORIENTATION).orElse(1));
+        return new Orientation(number(ORIENTATION).orElse(1));
     }
 
     /** BitsPerSample of a TIFF; empty for other formats. */

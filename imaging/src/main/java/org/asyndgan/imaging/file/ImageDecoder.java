@@ -11,7 +11,6 @@ import java.awt.image.IndexColorModel;
 import java.awt.image.Raster;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +25,7 @@ import javax.imageio.ImageTypeSpecifier;
 import javax.imageio.spi.ImageReaderSpi;
 import javax.imageio.stream.ImageInputStream;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.image.Dihedral;
 
 /**
  * Decodes PNG, JPEG, TIFF, BMP and GIF files.
@@ -38,8 +38,6 @@ public final class ImageDecoder {
     private static final String OTHER_FORMAT = "it is not a PNG, TIFF, JPEG, BMP or GIF";
     private static final String COPY_AGAIN = "Copy it again from its source.";
     private static final String LFS = "version https://git-lfs";
-    private static final long PNG = 0x89504E470D0A1A0AL;
-    private static final int PNG_END = 0x49454E44;
     private static final String BROKEN = "its content is damaged or unsupported";
 
     static {
@@ -49,16 +47,12 @@ public final class ImageDecoder {
 
     private ImageDecoder() {}
 
-    /** Decodes a file; throws {@link UnreadableException} if it is unsupported or damaged. */
+    /** Decodes a file; fails with ADG-206 if it is damaged or its format is unsupported. */
     public static StoredImage read(Path file) {
         return open(file, ImageDecoder::decode);
     }
 
-    /**
-     * Reads only the header.
-     *
-     * @throws UnreadableException if the file is unsupported or damaged
-     */
+    /** Reads only the header; fails with ADG-206 if the file is not a valid image. */
     public static ImageHeader header(Path file) {
         return open(file, ImageDecoder::describe);
     }
@@ -81,15 +75,16 @@ public final class ImageDecoder {
                 reader.dispose();
             }
         } catch (UnreadableException e) {
-            throw e;
+            throw e.in(file);
         } catch (IOException | RuntimeException e) {
             // Decoders throw arbitrary runtime exceptions on damaged files.
             String message = String.valueOf(e.getMessage());
-            if (isTruncation(e) || lacksChunks(file)) {
-                throw truncated(e);
+            if (isTruncation(e)) {
+                throw truncated(e).in(file);
             }
             boolean isUnsupported = message.toLowerCase(Locale.ROOT).startsWith("unsupported");
-            throw new UnreadableException(isUnsupported ? BROKEN + " (" + message + ")" : BROKEN, SAVE_AGAIN, e);
+            throw new UnreadableException(isUnsupported ? BROKEN + " (" + message + ")" : BROKEN, SAVE_AGAIN, e)
+                    .in(file);
         }
     }
 
@@ -123,32 +118,7 @@ public final class ImageDecoder {
                 || lower.contains("eofexception");
     }
 
-    /** Whether the file is a PNG that ends before its IEND chunk. */
-    private static boolean lacksChunks(Path file) {
-        try (RandomAccessFile png = new RandomAccessFile(file.toFile(), "r")) {
-            if (png.length() < Long.BYTES || png.readLong() != PNG) {
-                return false;
-            }
-            while (true) {
-                int length = png.readInt();
-                boolean isLast = png.readInt() == PNG_END;
-                long next = png.getFilePointer() + length + Integer.BYTES;
-                if (isLast || length < 0) {
-                    return false;
-                }
-                if (next > png.length()) {
-                    return true;
-                }
-                png.seek(next);
-            }
-        } catch (EOFException e) {
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    private static UnreadableException truncated(Exception cause) {
+    static UnreadableException truncated(Exception cause) {
         return new UnreadableException("it is truncated", COPY_AGAIN, cause);
     }
 
@@ -232,28 +202,19 @@ public final class ImageDecoder {
     }
 
     private static StoredImage stored(Raster raster, ColorModel colours, FileTags tags) {
-        int bits = bits(raster, colours, tags);
-        boolean isWhiteZero = tags.isWhiteZero();
-        Optional<Palette> palette = colours instanceof IndexColorModel indexed && !isWhiteZero
-                ? Optional.of(Palette.of(indexed))
-                : Optional.empty();
-        int bands = raster.getNumBands();
-        return new StoredImage(
-                raster,
-                new StoredImage.Kind(
-                        bands < 3 ? 1 : 3, bits, isFloat(raster), isWhiteZero, bands % 2 == 0, tags.isLossy()),
-                tags.orientation(),
-                palette);
+        return new StoredImage(raster, bits(raster, colours, tags), tags, palette(colours, tags));
     }
 
-    private static boolean isFloat(Raster raster) {
-        int type = raster.getDataBuffer().getDataType();
-        return type == DataBuffer.TYPE_FLOAT || type == DataBuffer.TYPE_DOUBLE;
+    private static Optional<Palette> palette(ColorModel colours, FileTags tags) {
+        return colours instanceof IndexColorModel indexed && !tags.isWhiteZero()
+                ? Optional.of(Palette.of(indexed))
+                : Optional.empty();
     }
 
     private static int bits(Raster raster, ColorModel colours, FileTags tags) {
-        if (isFloat(raster)) {
-            return raster.getDataBuffer().getDataType() == DataBuffer.TYPE_FLOAT ? 32 : 64;
+        int type = raster.getDataBuffer().getDataType();
+        if (type == DataBuffer.TYPE_FLOAT || type == DataBuffer.TYPE_DOUBLE) {
+            return DataBuffer.getDataTypeSize(type);
         }
         int bits = colours instanceof IndexColorModel ? tags.bits().orElse(8) : colours.getComponentSize(0);
         if (colours instanceof DirectColorModel && bits != 8) {
@@ -273,9 +234,7 @@ public final class ImageDecoder {
         int width = reader.getWidth(0);
         ImageTypeSpecifier type = reader.getRawImageType(0);
         ColorModel colours = type == null ? null : type.getColorModel();
-        Optional<Palette> palette = colours instanceof IndexColorModel indexed && !tags.isWhiteZero()
-                ? Optional.of(Palette.of(indexed))
-                : Optional.empty();
+        Optional<Palette> palette = palette(colours, tags);
         // The JPEG reader reports no raw type if it converts the colours itself.
         int samples = type == null ? 3 : type.getNumBands();
         boolean isGrey = palette.map(found -> !found.isColoured())
@@ -283,13 +242,12 @@ public final class ImageDecoder {
         int bytes = type == null
                 ? 1
                 : Math.max(1, DataBuffer.getDataTypeSize(type.getSampleModel().getDataType()) / 8);
-        boolean swaps = tags.orientation().swapsAxes();
+        Dihedral transform = tags.orientation().transform();
         return new ImageHeader(
-                swaps ? width : height,
-                swaps ? height : width,
+                transform.turnedHeight(height, width),
+                transform.turnedWidth(height, width),
                 isGrey ? 1 : 3,
-                samples,
-                bytes,
+                (long) height * width * samples * bytes,
                 palette,
                 tags.orientation());
     }

@@ -8,21 +8,8 @@ import java.util.Optional;
  * @param height the height after applying the orientation, in pixels
  * @param width the width after applying the orientation, in pixels
  * @param colours 1 or 3, without alpha; 3 also for a palette with colours
- * @param samples stored samples per pixel, including alpha
- * @param bytes the number of bytes per decoded sample
+ * @param decodedBytes the size of the decoded image in memory
  * @param palette the palette, if the image is indexed
  */
 public record ImageHeader(
-        int height,
-        int width,
-        int colours,
-        int samples,
-        int bytes,
-        Optional<Palette> palette,
-        Orientation orientation) {
-
-    /** Returns the size of the decoded image in memory, in bytes. */
-    public long decodedBytes() {
-        return (long) height * width * samples * bytes;
-    }
-}
+        int height, int width, int colours, long decodedBytes, Optional<Palette> palette, Orientation orientation) {}

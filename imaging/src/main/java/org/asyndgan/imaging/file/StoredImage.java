@@ -1,8 +1,10 @@
 package org.asyndgan.imaging.file;
 
 import java.awt.image.Raster;
+import java.util.DoubleSummaryStatistics;
 import java.util.Optional;
-import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.RawImage;
 
 /**
@@ -15,43 +17,35 @@ public final class StoredImage {
     private static final int FULL = 65_535;
 
     private final Raster raster;
-    private final Kind kind;
-    private final Orientation orientation;
+    private final int colours;
+    private final int bits;
+    private final FileTags tags;
     private final Optional<Palette> palette;
 
-    StoredImage(Raster raster, Kind kind, Orientation orientation, Optional<Palette> palette) {
+    /**
+     * Wraps the samples of a file.
+     *
+     * @param raster one or three bands of colour, optionally followed by alpha
+     * @param bits bits per sample: 1 to 8 or 16 for integers, 32 or 64 for floating point
+     */
+    StoredImage(Raster raster, int bits, FileTags tags, Optional<Palette> palette) {
         this.raster = raster;
-        this.kind = kind;
-        this.orientation = orientation;
+        this.colours = raster.getNumBands() < 3 ? 1 : 3;
+        this.bits = bits;
+        this.tags = tags;
         this.palette = palette;
     }
 
-    /**
-     * The sample format.
-     *
-     * @param colours 1 or 3, the bands before alpha
-     * @param bits bits per sample: 1 to 8 or 16 for integers, 32 or 64 for floating point
-     * @param isWhiteZero whether the file is a WhiteIsZero TIFF
-     * @param hasAlpha whether the last band is alpha
-     * @param isLossy whether the samples were JPEG-compressed
-     */
-    record Kind(int colours, int bits, boolean isFloat, boolean isWhiteZero, boolean hasAlpha, boolean isLossy) {
-
-        int ceiling() {
-            return (1 << bits) - 1;
-        }
-    }
-
     public int height() {
-        return orientation.swapsAxes() ? raster.getWidth() : raster.getHeight();
+        return orientation().transform().turnedHeight(raster.getHeight(), raster.getWidth());
     }
 
     public int width() {
-        return orientation.swapsAxes() ? raster.getHeight() : raster.getWidth();
+        return orientation().transform().turnedWidth(raster.getHeight(), raster.getWidth());
     }
 
     public Orientation orientation() {
-        return orientation;
+        return tags.orientation();
     }
 
     public Optional<Palette> palette() {
@@ -59,15 +53,15 @@ public final class StoredImage {
     }
 
     public boolean isLossy() {
-        return kind.isLossy();
+        return tags.isLossy();
     }
 
     public boolean isFloat() {
-        return kind.isFloat();
+        return bits > 16;
     }
 
     public boolean isWhiteZero() {
-        return kind.isWhiteZero();
+        return tags.isWhiteZero();
     }
 
     /**
@@ -78,14 +72,12 @@ public final class StoredImage {
      */
     public RawImage shown() {
         if (palette.isPresent()) {
-            return greyIfEqual(resolved(palette.get()));
+            return resolved(palette.get());
         }
-        if (kind.isFloat()) {
-            return greyIfEqual(scaled());
+        if (isFloat()) {
+            return scaled();
         }
-        int ceiling = kind.ceiling();
-        int factor = kind.bits() < 8 ? 255 / ceiling : 1;
-        return greyIfEqual(planes(sample -> (kind.isWhiteZero() ? ceiling - sample : sample) * factor));
+        return integers(isWhiteZero());
     }
 
     /**
@@ -99,10 +91,19 @@ public final class StoredImage {
      */
     public RawImage numbers(boolean byIndex) {
         if (palette.isPresent()) {
-            return byIndex ? planes(sample -> sample) : greyIfEqual(resolved(palette.get()));
+            return byIndex ? planes(colours, Math.max(8, bits), (c, index) -> (int) index) : resolved(palette.get());
         }
-        int factor = kind.bits() < 8 ? 255 / kind.ceiling() : 1;
-        return greyIfEqual(planes(sample -> sample * factor));
+        return integers(/* isInverted= */ false);
+    }
+
+    private RawImage integers(boolean isInverted) {
+        int factor = bits < 8 ? 255 / ceiling() : 1;
+        return planes(
+                colours, Math.max(8, bits), (c, sample) -> factor * (int) (isInverted ? ceiling() - sample : sample));
+    }
+
+    private int ceiling() {
+        return (1 << bits) - 1;
     }
 
     /** Whether a label's alpha channel carries information. */
@@ -116,26 +117,18 @@ public final class StoredImage {
     }
 
     public Alpha alpha() {
-        if (!kind.hasAlpha()) {
+        if (raster.getNumBands() % 2 != 0) {
             return Alpha.HARMLESS;
         }
         int band = raster.getNumBands() - 1;
         boolean varies = false;
         boolean hasColour = false;
         boolean contradicts = false;
-        int[] alpha = new int[raster.getWidth()];
-        int[] colour = new int[raster.getWidth()];
-        int first = raster.getSample(raster.getMinX(), raster.getMinY(), band);
-        int firstColour = raster.getSample(raster.getMinX(), raster.getMinY(), 0);
-        for (int row = 0; row < raster.getHeight(); row++) {
-            readRow(row, band, alpha);
-            for (int c = 0; c < kind.colours(); c++) {
-                readRow(row, c, colour);
-                for (int column = 0; column < colour.length; column++) {
-                    varies |= alpha[column] != first;
-                    hasColour |= colour[column] != firstColour;
-                    contradicts |= alpha[column] != kind.ceiling() && colour[column] != 0;
-                }
+        for (int p = 0; p < pixels(); p++) {
+            for (int c = 0; c < colours; c++) {
+                varies |= sample(band, p) != sample(band, 0);
+                hasColour |= sample(c, p) != sample(0, 0);
+                contradicts |= sample(band, p) != ceiling() && sample(c, p) != 0;
             }
         }
         if (!varies) {
@@ -144,65 +137,49 @@ public final class StoredImage {
         return hasColour ? contradicts ? Alpha.CONTRADICTS : Alpha.HARMLESS : Alpha.CARRIES_ALL;
     }
 
-    private void readRow(int row, int band, int[] into) {
-        raster.getSamples(raster.getMinX(), raster.getMinY() + row, into.length, 1, band, into);
+    private int pixels() {
+        return raster.getHeight() * raster.getWidth();
     }
 
-    private RawImage planes(IntUnaryOperator meaning) {
-        return planes(kind.colours(), Math.max(8, kind.bits()), (c, sample) -> meaning.applyAsInt((int) sample));
+    /** The sample of a band at a row-major position of the stored image. */
+    private double sample(int band, int position) {
+        int width = raster.getWidth();
+        return raster.getSampleDouble(raster.getMinX() + position % width, raster.getMinY() + position / width, band);
     }
 
     /** Converts every sample and moves it to its upright position. All channels of a palette read the index. */
-    private RawImage planes(int channels, int bits, Conversion conversion) {
-        RawImage.Builder image = RawImage.builder(channels, height(), width(), bits);
-        double[] row = new double[raster.getWidth()];
-        for (int c = 0; c < channels; c++) {
-            for (int r = 0; r < raster.getHeight(); r++) {
-                raster.getSamples(
-                        raster.getMinX(), raster.getMinY() + r, row.length, 1, palette.isPresent() ? 0 : c, row);
-                for (int column = 0; column < row.length; column++) {
-                    int y = orientation.shownRow(r, column, raster.getHeight(), row.length);
-                    int x = orientation.shownColumn(r, column, raster.getHeight(), row.length);
-                    image.set(c, y, x, conversion.of(c, row[column]));
-                }
-            }
-        }
-        return image.build();
+    private RawImage planes(int channels, int depth, Conversion conversion) {
+        Dihedral transform = orientation().transform();
+        RawImage image = new RawImage(channels, height(), width(), depth, i -> {
+            int channel = i / pixels();
+            int source = transform.source(i % pixels(), raster.getHeight(), raster.getWidth());
+            return conversion.of(channel, sample(palette.isPresent() ? 0 : channel, source));
+        });
+        return image.greyIfEqual();
     }
 
-    private RawImage resolved(Palette colours) {
+    private RawImage resolved(Palette entries) {
         return planes(
-                colours.isColoured() ? 3 : 1,
+                entries.isColoured() ? 3 : 1,
                 8,
-                (c, index) -> colours.sample(Math.min((int) index, colours.size() - 1), c));
+                (c, index) -> entries.sample(Math.min((int) index, entries.size() - 1), c));
     }
 
     private RawImage scaled() {
-        double low = Double.POSITIVE_INFINITY;
-        double high = Double.NEGATIVE_INFINITY;
-        double[] row = new double[raster.getWidth()];
-        for (int c = 0; c < kind.colours(); c++) {
-            for (int r = 0; r < raster.getHeight(); r++) {
-                raster.getSamples(raster.getMinX(), raster.getMinY() + r, row.length, 1, c, row);
-                for (double sample : row) {
-                    if (Double.isFinite(sample)) {
-                        low = Math.min(low, sample);
-                        high = Math.max(high, sample);
-                    }
-                }
-            }
-        }
+        DoubleSummaryStatistics finite = IntStream.range(0, colours * pixels())
+                .mapToDouble(i -> sample(i / pixels(), i % pixels()))
+                .filter(Double::isFinite)
+                .summaryStatistics();
+        double low = finite.getMin();
+        double high = finite.getMax();
         boolean isUnit = low >= 0 && high <= 1;
         double black = isUnit ? 0 : low;
         double scale = isUnit ? FULL : high > low ? FULL / (high - low) : 0;
-        return planes(kind.colours(), 16, (c, sample) -> {
+        boolean isInverted = isWhiteZero();
+        return planes(colours, 16, (c, sample) -> {
             int grey = Double.isFinite(sample) ? (int) Math.round((sample - black) * scale) : 0;
-            return kind.isWhiteZero() ? FULL - grey : grey;
+            return isInverted ? FULL - grey : grey;
         });
-    }
-
-    private static RawImage greyIfEqual(RawImage image) {
-        return image.isGrey() ? image.firstChannel() : image;
     }
 
     private interface Conversion {

@@ -2,8 +2,8 @@ package org.asyndgan.imaging.image;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A decoded image: unsigned 8-bit or 16-bit samples in one or three channels.
@@ -20,13 +20,28 @@ public final class RawImage {
     private final byte[] bytes;
     private final char[] samples;
 
-    private RawImage(int channels, int height, int width, int bits, byte[] bytes, char[] samples) {
+    /**
+     * Creates an image from the sample at each row-major position of [C, H, W].
+     *
+     * @param channels 1 or 3
+     * @param bits 8 or 16
+     */
+    public RawImage(int channels, int height, int width, int bits, IntUnaryOperator sampleAt) {
+        int size = Math.multiplyExact(Math.multiplyExact(channels, height), width);
+        requireShape(channels, height, width, bits);
         this.channels = channels;
         this.height = height;
         this.width = width;
         this.bits = bits;
-        this.bytes = bytes;
-        this.samples = samples;
+        this.bytes = new byte[bits == 8 ? size : 0];
+        this.samples = new char[bits == 8 ? 0 : size];
+        for (int i = 0; i < size; i++) {
+            if (bits == 8) {
+                bytes[i] = (byte) sampleAt.applyAsInt(i);
+            } else {
+                samples[i] = (char) sampleAt.applyAsInt(i);
+            }
+        }
     }
 
     private static void requireShape(int channels, int height, int width, int bits) {
@@ -44,21 +59,7 @@ public final class RawImage {
 
     /** Creates a grey image from its samples in row-major order. */
     public static RawImage grey(int height, int width, int bits, IntUnaryOperator sampleAt) {
-        Builder image = builder(1, height, width, bits);
-        for (int p = 0; p < height * width; p++) {
-            image.set(0, p / width, p % width, sampleAt.applyAsInt(p));
-        }
-        return image.build();
-    }
-
-    /**
-     * Creates a builder for an image of this shape.
-     *
-     * @param channels 1 or 3
-     * @param bits 8 or 16
-     */
-    public static Builder builder(int channels, int height, int width, int bits) {
-        return new Builder(channels, height, width, bits);
+        return new RawImage(1, height, width, bits, sampleAt);
     }
 
     public int channels() {
@@ -102,38 +103,16 @@ public final class RawImage {
         return counts;
     }
 
-    /** Whether all channels are equal in every pixel. */
-    public boolean isGrey() {
+    /** Returns one channel if all three are equal in every pixel, and otherwise this image. */
+    public RawImage greyIfEqual() {
         int plane = height * width;
-        for (int p = 0; channels == 3 && p < plane; p++) {
-            if (at(p) != at(plane + p) || at(p) != at(2 * plane + p)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    public RawImage firstChannel() {
-        if (channels == 1) {
-            return this;
-        }
-        int plane = height * width;
-        return new RawImage(
-                1,
-                height,
-                width,
-                bits,
-                bits == 8 ? Arrays.copyOf(bytes, plane) : bytes,
-                bits == 8 ? samples : Arrays.copyOf(samples, plane));
+        boolean isGrey = channels == 3
+                && IntStream.range(0, plane).allMatch(p -> at(p) == at(plane + p) && at(p) == at(2 * plane + p));
+        return isGrey ? grey(height, width, bits, this::at) : this;
     }
 
     public boolean isUniform() {
-        for (int i = 1; i < size(); i++) {
-            if (at(i) != at(0)) {
-                return false;
-            }
-        }
-        return true;
+        return IntStream.range(1, size()).allMatch(i -> at(i) == at(0));
     }
 
     /** Feeds the samples to a digest in row-major order; 16-bit samples are big-endian. */
@@ -150,32 +129,5 @@ public final class RawImage {
     @Override
     public String toString() {
         return "uint" + bits + "[" + channels + ", " + height + ", " + width + "]";
-    }
-
-    /** Fills an image sample by sample. Not thread-safe. */
-    public static final class Builder {
-
-        private final RawImage image;
-
-        private Builder(int channels, int height, int width, int bits) {
-            int size = Math.multiplyExact(Math.multiplyExact(channels, height), width);
-            requireShape(channels, height, width, bits);
-            this.image = new RawImage(
-                    channels, height, width, bits, new byte[bits == 8 ? size : 0], new char[bits == 8 ? 0 : size]);
-        }
-
-        public void set(int channel, int y, int x, int sample) {
-            int position = (channel * image.height + y) * image.width + x;
-            if (image.bits == 8) {
-                image.bytes[position] = (byte) sample;
-            } else {
-                image.samples[position] = (char) sample;
-            }
-        }
-
-        /** Returns the image, which takes ownership of the samples. The builder must not be used again. */
-        public RawImage build() {
-            return image;
-        }
     }
 }

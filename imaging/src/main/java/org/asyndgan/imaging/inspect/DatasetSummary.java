@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseFiles;
@@ -46,7 +47,7 @@ public record DatasetSummary(
     /**
      * Reads and checks every image and label.
      *
-     * @throws DatasetException ADG-205, 206 or 215 to 217 if a file is invalid; ADG-214 if the labels have no
+     * @throws CodedException ADG-205, 206 or 215 to 217 if a file is invalid; ADG-214 if the labels have no
      *     foreground or too many distinct values
      */
     public static DatasetSummary of(DatasetFolder folder) {

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.RawImage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +29,7 @@ class ImageFileTest {
     void readsGreyOfEightBits(String name) {
         TestImages.grey(folder.resolve(name), 3, 0, 17, 255, 1, 2, 3);
 
-        RawImage image = ImageFile.read(folder.resolve(name)).shown();
+        RawImage image = ImageDecoder.read(folder.resolve(name)).shown();
 
         assertThat(image).hasToString("uint8[1, 2, 3]");
         assertThat(samples(image)).containsExactly(0, 17, 255, 1, 2, 3);
@@ -38,7 +40,7 @@ class ImageFileTest {
     void readsGreyOfSixteenBitsWithoutLoss(String name) {
         TestImages.grey16(folder.resolve(name), 2, 0, 40_000, 65_535, 1);
 
-        RawImage image = ImageFile.read(folder.resolve(name)).shown();
+        RawImage image = ImageDecoder.read(folder.resolve(name)).shown();
 
         assertThat(image).hasToString("uint16[1, 2, 2]");
         assertThat(samples(image)).containsExactly(0, 40_000, 65_535, 1);
@@ -49,7 +51,7 @@ class ImageFileTest {
     void readsColourPlaneByPlane(String name) {
         TestImages.rgb(folder.resolve(name), 2, 1, 2, 3, 4, 5, 6);
 
-        RawImage image = ImageFile.read(folder.resolve(name)).shown();
+        RawImage image = ImageDecoder.read(folder.resolve(name)).shown();
 
         assertThat(image).hasToString("uint8[3, 1, 2]");
         assertThat(samples(image)).containsExactly(1, 4, 2, 5, 3, 6);
@@ -79,7 +81,7 @@ class ImageFileTest {
         Arrays.fill(flat, 90);
         TestImages.grey(folder.resolve("a.jpg"), 16, flat);
 
-        RawImage image = ImageFile.read(folder.resolve("a.jpg")).shown();
+        RawImage image = ImageDecoder.read(folder.resolve("a.jpg")).shown();
 
         assertThat(image).hasToString("uint8[1, 16, 16]");
         assertThat(IntStream.of(samples(image))).allMatch(sample -> Math.abs(sample - 90) <= 2);
@@ -89,14 +91,14 @@ class ImageFileTest {
     void dropsAlpha() {
         TestImages.rgba(folder.resolve("a.png"), 1, 9, 8, 7, 100);
 
-        assertThat(samples(ImageFile.read(folder.resolve("a.png")).shown())).containsExactly(9, 8, 7);
+        assertThat(samples(ImageDecoder.read(folder.resolve("a.png")).shown())).containsExactly(9, 8, 7);
     }
 
     @Test
     void takesColourWithEqualChannelsForGrey() {
         TestImages.rgb(folder.resolve("a.png"), 2, 5, 5, 5, 6, 6, 6);
 
-        RawImage image = ImageFile.read(folder.resolve("a.png")).shown();
+        RawImage image = ImageDecoder.read(folder.resolve("a.png")).shown();
 
         assertThat(image.channels()).isEqualTo(1);
         assertThat(samples(image)).containsExactly(5, 6);
@@ -107,7 +109,7 @@ class ImageFileTest {
         // Index 0 is black, 1 red, 2 green.
         TestImages.write(folder.resolve("a.png"), TestImages.indexed(2, new int[] {0, 0xFF0000, 0x00FF00}, 1, 2));
 
-        assertThat(samples(ImageFile.read(folder.resolve("a.png")).shown())).containsExactly(255, 0, 0, 255, 0, 0);
+        assertThat(samples(ImageDecoder.read(folder.resolve("a.png")).shown())).containsExactly(255, 0, 0, 255, 0, 0);
     }
 
     @Test
@@ -115,8 +117,8 @@ class ImageFileTest {
         Path file = folder.resolve("a.png");
         TestImages.text(file, "not a picture");
 
-        assertThatThrownBy(() -> ImageFile.read(file))
-                .isInstanceOf(DatasetException.class)
+        assertThatThrownBy(() -> ImageDecoder.read(file))
+                .isInstanceOf(CodedException.class)
                 .hasMessage("File " + file
                         + " cannot be read: it is not a PNG, TIFF, JPEG, BMP or GIF. Save it again as PNG, TIFF or"
                         + " JPEG with 8 or 16 bits per sample. (ADG-206)");
@@ -129,7 +131,7 @@ class ImageFileTest {
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length / 2));
 
-        assertThatThrownBy(() -> ImageFile.read(file))
+        assertThatThrownBy(() -> ImageDecoder.read(file))
                 .hasMessage("File " + file + " cannot be read: it is truncated. Copy"
                         + " it again from its source. (ADG-206)");
     }
@@ -139,7 +141,7 @@ class ImageFileTest {
         Path file = folder.resolve("a.png");
         Files.write(file, "RIFF\u0012\0\0\0WEBPVP8L".getBytes(StandardCharsets.ISO_8859_1));
 
-        assertThatThrownBy(() -> ImageFile.read(file))
+        assertThatThrownBy(() -> ImageDecoder.read(file))
                 .hasMessage("File " + file + " cannot be read: it is a WebP image, which is not supported. Convert it"
                         + " to PNG, for example with dwebp IN.webp -o OUT.png (package webp of Debian and Ubuntu)."
                         + " (ADG-206)");
@@ -149,7 +151,7 @@ class ImageFileTest {
     void refusesAnEmptyFile() throws IOException {
         Path file = Files.createFile(folder.resolve("a.png"));
 
-        assertThatThrownBy(() -> ImageFile.read(file))
+        assertThatThrownBy(() -> ImageDecoder.read(file))
                 .hasMessageStartingWith("File " + file + " cannot be read: it is not a PNG, TIFF, JPEG, BMP or GIF.");
     }
 

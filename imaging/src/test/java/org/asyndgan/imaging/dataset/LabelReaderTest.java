@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageWriter;
+import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.TiffBytes;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,7 @@ class LabelReaderTest {
         assertThat(values(label("b"))).containsExactly(0, 0, 0, 3);
         assertThat(values(label("c"))).containsExactly(3, 0, 0, 0);
         assertThat(values(label("d"))).containsExactly(0, 0, 0, 0);
-        assertThat(LabelReader.namesIn(root.resolve("mercy"))).isEmpty();
+        assertThat(ColourTable.in(root.resolve("mercy"))).isEmpty();
     }
 
     @Test
@@ -106,7 +107,7 @@ class LabelReaderTest {
 
         assertThat(values(label("a"))).containsExactly(0, 2, 0, 0);
         assertThat(reader().colours()).isEmpty();
-        assertThat(LabelReader.namesIn(root.resolve("mercy")))
+        assertThat(ColourTable.in(root.resolve("mercy")).orElseThrow().names())
                 .isEqualTo(Map.of("background", 0, "artery", 1, "vein", 2));
 
         pair("b", rgb(0, 0xFA3253, 0x010203, 0));
@@ -118,7 +119,7 @@ class LabelReaderTest {
         for (String line : List.of("vein:256,0,0::", "vein:1,2,3::")) {
             TestImages.text(root.resolve("labelmap.txt"), "artery:1,2,3::", line);
 
-            assertThatThrownBy(() -> LabelReader.namesIn(root)).hasMessageContainingAll("Line 2", "ADG-215");
+            assertThatThrownBy(() -> ColourTable.in(root)).hasMessageContainingAll("Line 2", "ADG-215");
         }
     }
 
@@ -147,7 +148,7 @@ class LabelReaderTest {
                 .containsExactly(Arrays.stream(expected.split(" "))
                         .mapToInt(Integer::parseInt)
                         .toArray());
-        assertThat(ImageFileTest.samples(ImageFile.read(image).shown()))
+        assertThat(ImageFileTest.samples(ImageDecoder.read(image).shown()))
                 .containsExactly(1, 0, 0, 0, 2, 0, 0, 0, 3, 0, 0, 0);
     }
 
@@ -165,8 +166,8 @@ class LabelReaderTest {
         }
         TestImages.write(root.resolve("a.bmp"), new BufferedImage(2, 2, BufferedImage.TYPE_USHORT_565_RGB));
 
-        assertThatThrownBy(() -> ImageFile.read(gif)).hasMessageContainingAll("2 images", "ADG-206");
-        assertThatThrownBy(() -> ImageFile.read(root.resolve("a.bmp")))
+        assertThatThrownBy(() -> ImageDecoder.read(gif)).hasMessageContainingAll("2 images", "ADG-206");
+        assertThatThrownBy(() -> ImageDecoder.read(root.resolve("a.bmp")))
                 .hasMessageContainingAll("16 bits per pixel", "ADG-206");
     }
 
@@ -340,6 +341,6 @@ class LabelReaderTest {
     }
 
     private int[] values(Path label) {
-        return ImageFileTest.samples(reader().numbers(ImageFile.read(label), label));
+        return ImageFileTest.samples(reader().numbers(ImageDecoder.read(label), label));
     }
 }

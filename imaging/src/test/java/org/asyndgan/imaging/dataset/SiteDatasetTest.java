@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.Plane;
@@ -209,7 +210,7 @@ class SiteDatasetTest {
         }
 
         private void refused(ThrowingCallable call, String message) {
-            assertThatThrownBy(call).isInstanceOf(DatasetException.class).hasMessage(message);
+            assertThatThrownBy(call).isInstanceOf(CodedException.class).hasMessage(message);
         }
     }
 

@@ -14,6 +14,7 @@ import javax.imageio.ImageIO;
 import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
+import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.RawImage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +73,7 @@ class UnusualInputsTest {
     @ParameterizedTest
     @ValueSource(strings = {"LZW", "Deflate", "PackBits"})
     void readsATiledCompressedTiff(String compression) throws IOException {
-        RawImage image = ImageFile.read(tiff(compression, 1)).shown();
+        RawImage image = ImageDecoder.read(tiff(compression, 1)).shown();
 
         assertThat(image).hasToString("uint8[1, 48, 48]");
         assertThat(ImageFileTest.samples(image)).containsExactly(pixels());
@@ -82,7 +83,7 @@ class UnusualInputsTest {
     void refusesAMultiPageTiff() throws IOException {
         Path file = tiff("LZW", 3);
 
-        assertThatThrownBy(() -> ImageFile.read(file)).hasMessageContainingAll("ADG-206", "3 images");
+        assertThatThrownBy(() -> ImageDecoder.read(file)).hasMessageContainingAll("ADG-206", "3 images");
     }
 
     private SiteFolder siteWith(String manifest) throws IOException {

@@ -60,8 +60,9 @@ class ImageDecoderTest {
         TiffBytes.of(1, 2, 12, 0x12, 0x34, 0x56).write(file);
 
         assertThatThrownBy(() -> ImageDecoder.read(file))
-                .isInstanceOf(UnreadableException.class)
-                .hasMessage("its samples are integers of 12 bits, but only 8 or 16 are supported");
+                .hasMessageContainingAll(
+                        "cannot be read: its samples are integers of 12 bits, but only 8 or 16 are supported. ",
+                        "ADG-206");
     }
 
     /** The last tag, the byte count, points past the end of the file, so the decoder fails with a cast error. */
@@ -76,15 +77,13 @@ class ImageDecoderTest {
         Files.write(file, bytes.array());
 
         assertThatThrownBy(() -> ImageDecoder.read(file))
-                .isInstanceOf(UnreadableException.class)
-                .hasMessage("it is truncated");
+                .hasMessageContainingAll("cannot be read: it is truncated. ", "ADG-206");
     }
 
     @Test
     void saysWhyAFileCannotBeOpened() {
         assertThatThrownBy(() -> ImageDecoder.read(folder.resolve("gone.png")))
-                .isInstanceOf(UnreadableException.class)
-                .hasMessage("it cannot be opened (No such file or folder)");
+                .hasMessageContainingAll("cannot be read: it cannot be opened (No such file or folder). ", "ADG-206");
     }
 
     @Test
@@ -263,9 +262,8 @@ class ImageDecoderTest {
         Files.write(file, Arrays.copyOf(whole, (int) (share * whole.length)));
 
         assertThatThrownBy(() -> ImageDecoder.read(file))
-                .isInstanceOfSatisfying(UnreadableException.class, refusal -> assertThat(refusal.remedy())
-                        .isEqualTo("Copy it again from its source."))
-                .hasMessage("it is truncated");
+                .hasMessage(
+                        "File " + file + " cannot be read: it is truncated. Copy it again from its source. (ADG-206)");
     }
 
     private static byte[] noise(String kind) throws IOException {
@@ -291,7 +289,7 @@ class ImageDecoderTest {
         Path file = folder.resolve("a.png");
         Files.writeString(file, "version https://git-lfs.github.com/spec/v1\noid sha256:00\nsize 12345\n");
 
-        assertThatThrownBy(() -> ImageDecoder.read(file)).hasMessage("it is a Git LFS pointer, not an image");
+        assertThatThrownBy(() -> ImageDecoder.read(file)).hasMessageContaining("it is a Git LFS pointer, not an image");
     }
 
     private void refused(TiffBytes content, String why, String remedy) {
@@ -299,9 +297,7 @@ class ImageDecoderTest {
         content.write(file);
 
         assertThatThrownBy(() -> ImageDecoder.read(file))
-                .isInstanceOfSatisfying(UnreadableException.class, refusal -> assertThat(refusal.remedy())
-                        .isEqualTo(remedy))
-                .hasMessage(why);
+                .hasMessage("File " + file + " cannot be read: " + why + ". " + remedy + " (ADG-206)");
     }
 
     /** The smallest EXIF part: a TIFF file with the tag Orientation alone. */

@@ -52,11 +52,11 @@ class LateralityTest {
 
     /** One square of 2 x 2 pixels for each of the classes 1 and 2. */
     private static RawImage label(int x1, int y1, int x2, int y2) {
-        RawImage.Builder label = RawImage.builder(1, SIDE, SIDE, 8);
+        int[] label = new int[SIDE * SIDE];
         for (int p = 0; p < 4; p++) {
-            label.set(0, y1 + p / 2, x1 + p % 2, 1);
-            label.set(0, y2 + p / 2, x2 + p % 2, 2);
+            label[(y1 + p / 2) * SIDE + x1 + p % 2] = 1;
+            label[(y2 + p / 2) * SIDE + x2 + p % 2] = 2;
         }
-        return label.build();
+        return RawImage.grey(SIDE, SIDE, 8, p -> label[p]);
     }
 }

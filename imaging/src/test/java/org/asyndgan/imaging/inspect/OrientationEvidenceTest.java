@@ -88,15 +88,12 @@ class OrientationEvidenceTest {
     private RawImage image(Scene scene) {
         double phase = random.nextDouble(7);
         double turn = random.nextDouble(7);
-        RawImage.Builder builder = RawImage.builder(1, SIDE, SIDE, 8);
-        for (int row = 0; row < SIDE; row++) {
-            for (int column = 0; column < SIDE; column++) {
-                double y = 2.0 * row / SIDE - 1;
-                double x = 2.0 * column / SIDE - 1;
-                double blobs = Math.sin(3 * (y * Math.cos(turn) + x * Math.sin(turn)) + phase);
-                builder.set(0, row, column, (int) (128 + 50 * scene.at(y, x) + 50 * blobs));
-            }
-        }
-        return builder.build();
+        return RawImage.grey(SIDE, SIDE, 8, p -> {
+            int row = p / SIDE;
+            double y = 2.0 * row / SIDE - 1;
+            double x = 2.0 * (p % SIDE) / SIDE - 1;
+            double blobs = Math.sin(3 * (y * Math.cos(turn) + x * Math.sin(turn)) + phase);
+            return (int) (128 + 50 * scene.at(y, x) + 50 * blobs);
+        });
     }
 }
