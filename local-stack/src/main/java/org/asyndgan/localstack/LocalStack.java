@@ -40,7 +40,8 @@ public record LocalStack(LocalBroker broker, LocalRegistry registry) implements 
     public static LocalStack prepare(Path folder) {
         requireOpenFiles(0);
         return new LocalStack(
-                LocalBroker.prepare(folder.resolve("broker")), LocalRegistry.prepare(folder.resolve("registry")));
+                new LocalBroker(folder.resolve("broker"), settings -> {}),
+                new LocalRegistry(folder.resolve("registry"), LoopbackPort.free()));
     }
 
     /** Fails with ADG-117 if this process may not open enough files to serve this many sites. */
@@ -68,7 +69,11 @@ public record LocalStack(LocalBroker broker, LocalRegistry registry) implements 
         try {
             broker.start();
         } catch (CodedException e) {
-            closeOnceStarted(registryStarts);
+            // Only the broker's failure is reported.
+            registryStarts
+                    .thenRun(registry::close)
+                    .exceptionally(unreported -> null)
+                    .join();
             throw e;
         }
         try {
@@ -84,14 +89,5 @@ public record LocalStack(LocalBroker broker, LocalRegistry registry) implements 
     public void close() {
         registry.close();
         broker.close();
-    }
-
-    private void closeOnceStarted(CompletableFuture<Void> registryStarts) {
-        try {
-            registryStarts.join();
-            registry.close();
-        } catch (CompletionException e) {
-            // Only the broker's failure is reported.
-        }
     }
 }
