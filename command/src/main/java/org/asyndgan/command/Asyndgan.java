@@ -86,8 +86,7 @@ public final class Asyndgan implements Runnable {
                         && arguments[0].equals(
                                 command.getAnnotation(Command.class).name()))
                 .toList();
-        // Picocli applies a model transformer only to a command with its own CommandLine.
-        (named.isEmpty() ? COMMANDS : named).forEach(command -> root.addSubcommand(new CommandLine(command)));
+        (named.isEmpty() ? COMMANDS : named).forEach(root::addSubcommand);
         return complete(root);
     }
 

@@ -1,17 +1,14 @@
 package org.asyndgan.command;
 
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.live.LiveProperties;
 import org.asyndgan.live.LiveWorker;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Mixin;
 
 /** {@code asyndgan live}: serves the live page of a run from existing brokers. */
 @Command(
         name = "live",
-        modelTransformer = LiveCommand.LiveFlags.class,
         description = {
             "Serves a live dashboard of a run: state, sites, losses, preview images and scores.",
             "It is read-only and shows the whole run even if started late. Without --run it follows the latest run."
@@ -19,23 +16,11 @@ import picocli.CommandLine.Spec;
         footer = "  ./asyndgan live --kit kits/live --http-port 8088")
 public final class LiveCommand implements Callable<Integer> {
 
-    @Spec
-    private CommandSpec spec;
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.of(LiveProperties.class);
 
     @Override
     public Integer call() {
-        return LiveWorker.run(WorkerFlags.start(spec));
-    }
-
-    static final class LiveFlags extends WorkerFlags {
-
-        LiveFlags() {
-            super(LiveProperties.class);
-        }
-
-        @Override
-        Optional<RunFlags> runFlags() {
-            return Optional.empty();
-        }
+        return LiveWorker.run(flags.start());
     }
 }

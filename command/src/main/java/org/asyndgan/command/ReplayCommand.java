@@ -1,13 +1,11 @@
 package org.asyndgan.command;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.run.LocalReplay;
 import org.asyndgan.generator.worker.GeneratorReplay;
-import org.asyndgan.worker.setting.WorkerArguments;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,7 +16,6 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan replay}: recomputes a run from its log. */
 @Command(
         name = "replay",
-        modelTransformer = ReplayCommand.ReplayFlags.class,
         description = {
             "Replays a run's generator from its log and compares the weights with the recorded ones at every step."
                     + " Nothing is written to Kafka.",
@@ -47,16 +44,21 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "The run's initial weights, if they are not in --state.")
     private String initialWeights;
 
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.of();
+
     @Override
     public Integer call() {
         LogFile.anywhere();
-        WorkerArguments arguments = WorkerFlags.arguments(spec);
         if (!local.isGiven()) {
             GeneratorReplay.run(
-                    arguments, initialWeights, fromSnapshot, spec.commandLine().getOut()::println);
+                    flags.arguments(),
+                    initialWeights,
+                    fromSnapshot,
+                    spec.commandLine().getOut()::println);
             return 0;
         }
-        if (!arguments.flags().isEmpty() || !arguments.kit().isEmpty() || initialWeights != null) {
+        if (flags.isGiven() || initialWeights != null) {
             throw new ParameterException(
                     spec.commandLine(),
                     "Run " + local.name
@@ -65,13 +67,5 @@ public final class ReplayCommand implements Callable<Integer> {
         }
         return new LocalReplay(RunFolder.existing(local.runs, local.name))
                 .execute(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
-    }
-
-    static final class ReplayFlags extends WorkerFlags {
-
-        @Override
-        Optional<RunFlags> runFlags() {
-            return Optional.empty();
-        }
     }
 }

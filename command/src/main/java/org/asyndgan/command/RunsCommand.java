@@ -9,7 +9,6 @@ import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
-import org.asyndgan.worker.setting.WorkerProperties;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -159,9 +158,7 @@ public final class RunsCommand implements Runnable {
     }
 
     private SiteDecisions decisions() {
-        Path folder = state != null
-                ? state
-                : Path.of(System.getenv().getOrDefault("ASYNDGAN_STATE", WorkerProperties.DEFAULT_STATE));
+        Path folder = state != null ? state : WorkerFlags.defaultState();
         return new SiteDecisions(AuditLog.existing(folder, Optional.ofNullable(site)));
     }
 

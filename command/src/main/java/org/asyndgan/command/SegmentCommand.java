@@ -12,6 +12,7 @@ import org.asyndgan.segmentation.prediction.Prediction;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.segmentation.worker.SegmenterProperties;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -20,7 +21,6 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan segment}: runs the segmentation trainer against existing brokers. */
 @Command(
         name = "segment",
-        modelTransformer = SegmentCommand.SegmenterFlags.class,
         description = {
             "Trains a U-Net on a run's synthetic data set, evaluates it on held-out real images, and writes"
                     + " report.html to its state folder.",
@@ -62,6 +62,9 @@ public final class SegmentCommand implements Callable<Integer> {
     @Option(names = "--score-only", hidden = true)
     private boolean scoreOnly;
 
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.of(SegmenterProperties.class).withRunConditions();
+
     @Override
     public Integer call() {
         if (predict != null) {
@@ -78,8 +81,7 @@ public final class SegmentCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--weights, --out, --overwrite and --keep-scale require --predict. Add --predict DIR, or remove them to train.");
         }
-        return SegmentationTrainer.run(
-                WorkerFlags.start(spec), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
+        return SegmentationTrainer.run(flags.start(), scoreOnly ? Optional.empty() : Optional.of(TrainerReport::write));
     }
 
     private int predict() {
@@ -100,11 +102,5 @@ public final class SegmentCommand implements Callable<Integer> {
             }
         }
         return 0;
-    }
-
-    static final class SegmenterFlags extends WorkerFlags {
-        SegmenterFlags() {
-            super(SegmenterProperties.class);
-        }
     }
 }

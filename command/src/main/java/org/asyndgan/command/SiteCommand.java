@@ -7,6 +7,7 @@ import org.asyndgan.discriminator.worker.PolicyProperties;
 import org.asyndgan.discriminator.worker.SiteProperties;
 import org.asyndgan.worker.setting.WorkerArguments;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -14,7 +15,6 @@ import picocli.CommandLine.Spec;
 /** {@code asyndgan site}: runs one site's discriminator where its images are stored. */
 @Command(
         name = "site",
-        modelTransformer = SiteCommand.SiteFlags.class,
         description = {
             "Trains one site's discriminator on its local images, which never leave the site.",
             "The site sends only its masks, and the gradients and losses for synthetic images.",
@@ -37,20 +37,17 @@ public final class SiteCommand implements Callable<Integer> {
                     "Writes the data that the site would publish, and a summary, to this folder without connecting.")
     private Path dryRun;
 
+    @Mixin
+    private final WorkerFlags flags = WorkerFlags.of(SiteProperties.class, PolicyProperties.class).withRunConditions();
+
     @Override
     public Integer call() {
-        WorkerArguments arguments = WorkerFlags.start(spec);
+        WorkerArguments arguments = flags.start();
         if (dryRun == null) {
             return DiscriminatorWorker.run(arguments);
         }
         spec.commandLine().getOut().println(DiscriminatorWorker.dryRun(arguments, dryRun));
         spec.commandLine().getOut().flush();
         return 0;
-    }
-
-    static final class SiteFlags extends WorkerFlags {
-        SiteFlags() {
-            super(SiteProperties.class, PolicyProperties.class);
-        }
     }
 }

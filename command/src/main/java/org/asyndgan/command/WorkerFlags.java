@@ -21,62 +21,79 @@ import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsFile;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.asyndgan.worker.setting.WorkerProperties;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
- * Gives a worker's command one flag for each setting that has a {@link Flag}, and converts the parsed flags to {@link
- * WorkerArguments}. A command names its properties records in a subclass, which is its {@code modelTransformer}.
+ * A picocli mixin with one flag for each setting that has a {@link Flag}. Converts the parsed flags to {@link
+ * WorkerArguments}.
  */
-abstract class WorkerFlags implements IModelTransformer {
-
-    private static final String SOURCES = "sources";
-    private static final String RUN = "run";
+final class WorkerFlags {
 
     private final List<Class<?>> records;
+    private Optional<RunFlags> runFlags = Optional.empty();
 
-    WorkerFlags(Class<?>... own) {
-        records = new ArrayList<>(List.of(own));
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Option(
+            names = "--kit",
+            paramLabel = "DIR",
+            description = "This party's kit folder, created by provision; contains addresses and keys.")
+    private Path kit;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "An application.yml. Precedence: flags, environment, this file, kit.")
+    private Path config;
+
+    @Option(
+            names = "--set",
+            paramLabel = "SETTING=VALUE",
+            description = "Sets a property by its full name, such as asyndgan.http.linger=30s. Put passwords in --config.")
+    private Map<String, String> more = new LinkedHashMap<>();
+
+    private WorkerFlags(List<Class<?>> records) {
+        this.records = records;
+    }
+
+    /** Returns the flags for a worker's own properties records, and those common to all workers. */
+    static WorkerFlags of(Class<?>... own) {
+        List<Class<?>> records = new ArrayList<>(List.of(own));
         records.addAll(List.of(WorkerProperties.class, LinkProperties.class, HttpProperties.class));
+        return new WorkerFlags(records);
     }
 
-    /** Returns the flags for run settings, if any. By default, a run must match every flag that is set. */
-    Optional<RunFlags> runFlags() {
+    WorkerFlags with(RunFlags flags) {
+        runFlags = Optional.of(flags);
+        return this;
+    }
+
+    /** Adds the flags for run settings, as conditions: a run must match every flag that is set. */
+    WorkerFlags withRunConditions() {
         String[] paths = RunSettings.DEFAULT.values().keySet().toArray(String[]::new);
-        return Optional.of(new RunFlags(RunSettings.DEFAULT, "name").showing("if set, runs must match", paths));
-    }
-
-    @Override
-    public CommandSpec transform(CommandSpec command) {
-        command.addMixin(SOURCES, CommandSpec.forAnnotatedObject(new SettingSources()));
-        records.stream()
-                .flatMap(record -> Stream.of(record.getRecordComponents()))
-                .filter(setting -> setting.isAnnotationPresent(Flag.class))
-                .forEach(setting -> command.addOption(optionOf(setting)));
-        runFlags().ifPresent(flags -> command.addMixin(RUN, CommandSpec.forAnnotatedObject(flags)));
-        return command;
+        return with(new RunFlags(RunSettings.DEFAULT, "name").showing("if set, runs must match", paths));
     }
 
     /** Returns the {@link #arguments} and starts logging to the console and the state folder's {@code COMMAND.log}. */
-    static WorkerArguments start(CommandSpec command) {
-        WorkerArguments arguments = arguments(command);
-        Object state = arguments
-                .flags()
-                .getOrDefault(
-                        "asyndgan.state",
-                        System.getenv().getOrDefault("ASYNDGAN_STATE", WorkerProperties.DEFAULT_STATE));
+    WorkerArguments start() {
+        WorkerArguments arguments = arguments();
+        Object state = arguments.flags().getOrDefault("asyndgan.state", defaultState());
         LogFile.ofWorker(Path.of(state.toString(), command.name() + ".log"));
         return arguments;
     }
 
+    /** The state folder if there is no {@code --state}. */
+    static Path defaultState() {
+        return Path.of(System.getenv().getOrDefault("ASYNDGAN_STATE", WorkerProperties.DEFAULT_STATE));
+    }
+
     /** Collects the parsed flags. Throws {@link IllegalArgumentException} if {@code --run-file} is unreadable. */
-    static WorkerArguments arguments(CommandSpec command) {
-        SettingSources sources = (SettingSources) command.mixins().get(SOURCES).userObject();
-        CommandSpec runFlags = command.mixins().get(RUN);
-        Map<String, Object> run =
-                new HashMap<>(runFlags == null ? Map.of() : ((RunFlags) runFlags.userObject()).given());
+    WorkerArguments arguments() {
+        Map<String, Object> run = new HashMap<>(runFlags.map(RunFlags::given).orElse(Map.of()));
         Map<String, Object> flags = new LinkedHashMap<>();
         Optional.ofNullable(run.remove("name")).ifPresent(name -> flags.put("asyndgan.run", name));
         for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
@@ -85,12 +102,26 @@ abstract class WorkerFlags implements IModelTransformer {
                 flags.put(Settings.nameOf(setting), value instanceof List ? value : value.toString());
             }
         }
-        flags.putAll(sources.more);
-        Map<String, Object> files = new HashMap<>(sources.kit == null ? Map.of() : Kit.settings(sources.kit));
-        if (sources.config != null) {
-            files.putAll(SettingsFile.read(sources.config));
+        flags.putAll(more);
+        Map<String, Object> files = new HashMap<>(kit == null ? Map.of() : Kit.settings(kit));
+        if (config != null) {
+            files.putAll(SettingsFile.read(config));
         }
         return new WorkerArguments(flags, files, base -> base.with(run));
+    }
+
+    /** Whether any flag for a setting, a kit or a settings file was given. */
+    boolean isGiven() {
+        return kit != null || config != null || !arguments().flags().isEmpty();
+    }
+
+    @Spec
+    void addFlagsTo(CommandSpec mixin) {
+        records.stream()
+                .flatMap(record -> Stream.of(record.getRecordComponents()))
+                .filter(setting -> setting.isAnnotationPresent(Flag.class))
+                .forEach(setting -> mixin.addOption(optionOf(setting)));
+        runFlags.ifPresent(flags -> mixin.addMixin("run", CommandSpec.forAnnotatedObject(flags)));
     }
 
     private static OptionSpec optionOf(RecordComponent setting) {
@@ -107,27 +138,5 @@ abstract class WorkerFlags implements IModelTransformer {
                         + (binding == null || type == boolean.class ? "" : " Default: " + binding.defaultValue() + "."))
                 .userObject(setting);
         return (type == List.class ? option.auxiliaryTypes(String.class).splitRegex(",") : option).build();
-    }
-
-    private static final class SettingSources {
-
-        @Option(
-                names = "--kit",
-                paramLabel = "DIR",
-                description = "This party's kit folder, created by provision; contains addresses and keys.")
-        Path kit;
-
-        @Option(
-                names = "--config",
-                paramLabel = "FILE",
-                description = "An application.yml. Precedence: flags, environment, this file, kit.")
-        Path config;
-
-        @Option(
-                names = "--set",
-                paramLabel = "SETTING=VALUE",
-                description =
-                        "Sets a property by its full name, such as asyndgan.http.linger=30s. Put passwords in --config.")
-        Map<String, String> more = new LinkedHashMap<>();
     }
 }

@@ -120,10 +120,7 @@ class MisspeltSettingsTest {
                   site:
                     label-map: [255=1, 128=1]
                 """);
-        WorkerArguments arguments = WorkerFlags.arguments(Asyndgan.commandLine()
-                .parseArgs("site", "--name=flag", DATA, "--config=" + file)
-                .subcommand()
-                .commandSpec());
+        WorkerArguments arguments = WorkerFlagsTest.parse("site", "--name=flag", DATA, "--config=" + file);
 
         assertThat(Settings.bind(arguments, SiteProperties.class))
                 .extracting(SiteProperties::name, SiteProperties::copyCheck, SiteProperties::labelMap)

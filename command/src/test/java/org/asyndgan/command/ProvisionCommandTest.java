@@ -42,11 +42,8 @@ class ProvisionCommandTest {
         assertThat(provision(FIRST + "https://127.0.0.1:3")).isZero();
         Path file = Files.writeString(
                 folder.resolve("own.properties"), "asyndgan.link.brokers=file\nasyndgan.link.federation=file");
-        WorkerArguments arguments = WorkerFlags.arguments(Asyndgan.commandLine()
-                .parseArgs(
-                        "generator", "--kit=" + folder.resolve("kits/generator"), "--config=" + file, "--brokers=flag")
-                .subcommand()
-                .commandSpec());
+        WorkerArguments arguments = WorkerFlagsTest.parse(
+                "generator", "--kit=" + folder.resolve("kits/generator"), "--config=" + file, "--brokers=flag");
 
         assertThat(Settings.bind(arguments, LinkProperties.class))
                 .extracting(LinkProperties::brokers, LinkProperties::federation, LinkProperties::registry)

@@ -26,7 +26,6 @@ import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** A data set of nnU-Net with NIfTI volumes, given to commands as it is. */
 class VolumesTest {
@@ -78,14 +77,10 @@ class VolumesTest {
                 .filter(line -> line.contains("--image-size="))
                 .findFirst()
                 .orElseThrow();
-        CommandLine generator = Asyndgan.commandLine()
-                .parseArgs(("generator" + flags).split(" +"))
-                .subcommand()
-                .commandSpec()
-                .commandLine();
 
-        RunSettings run =
-                WorkerFlags.arguments(generator.getCommandSpec()).runFlags().apply(RunSettings.DEFAULT);
+        RunSettings run = WorkerFlagsTest.parse(("generator" + flags).split(" +"))
+                .runFlags()
+                .apply(RunSettings.DEFAULT);
 
         DatasetFolder found = DatasetFolder.open(data);
         assertThat(run)

@@ -68,8 +68,8 @@ class WorkerFlagsTest {
                 .endsWith("Default: state.");
     }
 
-    private static WorkerArguments parse(String... arguments) {
-        return WorkerFlags.arguments(
-                Asyndgan.commandLine().parseArgs(arguments).subcommand().commandSpec());
+    static WorkerArguments parse(String... arguments) {
+        var command = Asyndgan.commandLine().parseArgs(arguments).subcommand().commandSpec();
+        return ((WorkerFlags) command.mixins().get("flags").userObject()).arguments();
     }
 }
