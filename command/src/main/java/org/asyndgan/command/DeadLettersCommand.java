@@ -1,12 +1,7 @@
 package org.asyndgan.command;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.command.plan.RunFolder;
@@ -32,13 +27,12 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "  ./asyndgan dead-letters demo",
-            "  ./asyndgan dead-letters --run nuclei --kit federation/operator --json"
+            "  ./asyndgan dead-letters --run nuclei --kit federation/operator"
         })
 public final class DeadLettersCommand implements Callable<Integer> {
 
     private static final int MAX_REASON = 300;
     private static final String ROW = "%-24s  %-36s  %-12s  %-17s  %s%n";
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     @Spec
     private CommandSpec spec;
@@ -61,11 +55,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
     @Option(names = "--limit", paramLabel = "N", description = "Maximum number of records to print (${DEFAULT-VALUE}).")
     private int limit = 100;
 
-    @Option(names = "--json", description = "Prints JSON.")
-    private boolean isJson;
-
     @Override
-    public Integer call() throws JsonProcessingException {
+    public Integer call() {
         LogFile.anywhere();
         if (local.isGiven() == (run != null || kit != null || cluster.isGiven())) {
             throw new ParameterException(
@@ -86,18 +77,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
         }
     }
 
-    private void print(DeadLetters found) throws JsonProcessingException {
+    private void print(DeadLetters found) {
         PrintWriter out = spec.commandLine().getOut();
-        if (isJson) {
-            out.println(JSON.writeValueAsString(
-                    found.entries().stream().map(DeadLettersCommand::fields).toList()));
-        } else {
-            printTable(found, out);
-        }
-        out.flush();
-    }
-
-    private static void printTable(DeadLetters found, PrintWriter out) {
         if (found.entries().isEmpty()) {
             out.println("No records were rejected.");
         } else {
@@ -122,17 +103,5 @@ public final class DeadLettersCommand implements Callable<Integer> {
     private static String printable(String text) {
         String line = text.replaceAll("[\\p{Cntrl}\\p{Cf}]", "?");
         return line.length() <= MAX_REASON ? line : line.substring(0, MAX_REASON) + "…";
-    }
-
-    private static Map<String, Object> fields(RunTail.Entry<DeadLetter> entry) {
-        DeadLetter letter = entry.value();
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("at", entry.at().toString());
-        fields.put("topic", letter.topic());
-        fields.put("offset", letter.offset());
-        fields.put("site", letter.site().map(SiteId::slug).orElse(null));
-        fields.put("kind", letter.why().kind().label());
-        fields.put("reason", letter.why().reason());
-        return fields;
     }
 }

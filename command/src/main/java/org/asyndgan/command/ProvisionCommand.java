@@ -11,7 +11,6 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.federation.Federation;
 import org.asyndgan.federation.FederationAddresses;
 import org.asyndgan.federation.Kit;
-import org.asyndgan.transport.RegistrySettings;
 import org.asyndgan.transport.log.LinkSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,9 +57,6 @@ public final class ProvisionCommand implements Callable<Integer> {
 
     @Option(names = "--registry", paramLabel = "URL", description = "The registry proxy, https://HOST:PORT.")
     private String registry;
-
-    @Option(names = "--admin-registry", paramLabel = "URL", description = "Registry URL for this call only.")
-    private String adminRegistry;
 
     @Option(names = "--hosts", split = ",", paramLabel = "HOST", description = "Extra broker or proxy host names.")
     private List<String> hosts;
@@ -120,7 +116,8 @@ public final class ProvisionCommand implements Callable<Integer> {
             return 0;
         }
         print("Connecting to " + addresses.adminBrokers() + ".");
-        federation.provision(link(Kit.read(federation.kit("operator"))));
+        Kit operator = Kit.read(federation.kit("operator"));
+        federation.provision(new LinkSettings(operator.federation(), operator.broker(), operator.registry()));
         print("Federation " + addresses.name() + " is ready for runs. Its sites are " + federation.sites() + ".");
         return 0;
     }
@@ -155,13 +152,6 @@ public final class ProvisionCommand implements Callable<Integer> {
                 Objects.requireNonNullElse(adminBrokers, old.adminBrokers()),
                 Objects.requireNonNullElse(registry, old.registry()),
                 Objects.requireNonNullElse(hosts, old.hosts()));
-    }
-
-    private LinkSettings link(Kit operator) {
-        RegistrySettings proxy = operator.registry();
-        String url = Objects.requireNonNullElse(adminRegistry, proxy.url());
-        return new LinkSettings(
-                operator.federation(), operator.broker(), new RegistrySettings(url, proxy.timeout(), proxy.client()));
     }
 
     private void require(boolean condition, String message) {

@@ -2,13 +2,10 @@ package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import org.asyndgan.core.generator.Arrival;
 import org.asyndgan.core.protocol.Rejection;
@@ -33,7 +30,7 @@ class DeadLettersCommandIT {
     private static Path runs;
 
     private static String elsewhere;
-    private static String json;
+    private static String ofLatestRun;
 
     @BeforeAll
     static void aRunIsOver() throws Exception {
@@ -51,7 +48,7 @@ class DeadLettersCommandIT {
             }
             String[] there = {"dead-letters", "--run=tiny", "--brokers=" + brokers, "--registry=" + registry};
             elsewhere = told(there).out();
-            json = told(there[0], there[2], there[3], "--json").out();
+            ofLatestRun = told(there[0], there[2], there[3]).out();
         }
     }
 
@@ -69,17 +66,8 @@ class DeadLettersCommandIT {
     }
 
     @Test
-    void isJsonForPrograms() throws Exception {
-        JsonNode all = new ObjectMapper().readTree(json);
-
-        assertThat(all).hasSize(1);
-        JsonNode one = all.get(0);
-        assertThat(Instant.parse(one.get("at").textValue())).isBefore(Instant.now());
-        assertThat(one.get("topic").textValue()).isEqualTo("asyndgan.gradients.mercy.tiny");
-        assertThat(one.get("offset").longValue()).isZero();
-        assertThat(one.get("site").textValue()).isEqualTo("mercy");
-        assertThat(one.get("kind").textValue()).isEqualTo("invalid");
-        assertThat(one.get("reason").textValue()).isEqualTo(REASON);
+    void showsTheLatestRunByDefault() {
+        assertThat(ofLatestRun).isEqualTo(elsewhere);
     }
 
     @Test
