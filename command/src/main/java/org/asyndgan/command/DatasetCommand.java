@@ -29,7 +29,8 @@ import picocli.CommandLine.Spec;
         name = "dataset",
         description = {
             "Writes a run's synthetic images and masks as an nnU-Net v2 data set, with a data card.",
-            "demo and train do this automatically, in runs/RUN/synthetic.",
+            "demo and train do this automatically, in runs/RUN/synthetic. For a federation, pass the segmentation"
+                    + " trainer's kit.",
             "With --own, a hospital's real cases are added, converted to the form of the synthetic ones."
         },
         footer = {
@@ -41,14 +42,11 @@ public final class DatasetCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--kit", paramLabel = "DIR", description = "The segmentation trainer's kit.")
-    private Path kit;
-
     @Option(names = "--run", paramLabel = "NAME", description = "Name of the run (default: latest).")
     private Optional<String> name = Optional.empty();
 
     @Mixin
-    private final ClusterOptions cluster = new ClusterOptions();
+    private final WorkerFlags flags = WorkerFlags.ofLink();
 
     @Option(names = "--out", paramLabel = "DIR", required = true, description = "New folder for the data set.")
     private Path out;
@@ -95,7 +93,7 @@ public final class DatasetCommand implements Callable<Integer> {
 
     private SyntheticFolder download(Path target) {
         SyntheticFolder folder = new SyntheticFolder(target);
-        LinkSettings link = cluster.link(kit);
+        LinkSettings link = flags.link();
         RunSettings run;
         try (RunCatalog runs = new RunCatalog(link)) {
             run = runs.require(name).settings();

@@ -1,7 +1,6 @@
 package org.asyndgan.command;
 
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.command.plan.RunFolder;
@@ -23,7 +22,8 @@ import picocli.CommandLine.Spec;
         name = "dead-letters",
         description = {
             "Prints the latest records that a run's workers rejected, with time, offset, site, kind and reason.",
-            "RUN is a finished demo or train run on this machine. For a federation, pass the operator's kit."
+            "RUN is a finished demo or train run on this machine. For a federation, pass the operator's kit;"
+                    + " other parties cannot read dead letters."
         },
         footer = {
             "  ./asyndgan dead-letters demo",
@@ -44,13 +44,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
     private String run;
 
     @Mixin
-    private final ClusterOptions cluster = new ClusterOptions();
-
-    @Option(
-            names = "--kit",
-            paramLabel = "DIR",
-            description = "The operator/ folder created by provision. Other parties cannot read dead letters.")
-    private Path kit;
+    private final WorkerFlags flags = WorkerFlags.ofLink();
 
     @Option(names = "--limit", paramLabel = "N", description = "Maximum number of records to print (${DEFAULT-VALUE}).")
     private int limit = 100;
@@ -58,7 +52,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         LogFile.anywhere();
-        if (local.isGiven() == (run != null || kit != null || cluster.isGiven())) {
+        if (local.isGiven() == (run != null || flags.isGiven())) {
             throw new ParameterException(
                     spec.commandLine(),
                     "Specify either a local RUN, or a federation with --kit or with --brokers and --registry.");
@@ -66,7 +60,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
         if (limit < 1) {
             throw new ParameterException(spec.commandLine(), "--limit " + limit + " must be 1 or more.");
         }
-        print(local.isGiven() ? ofLocalRun() : DeadLetters.latest(cluster.link(kit), Optional.ofNullable(run), limit));
+        print(local.isGiven() ? ofLocalRun() : DeadLetters.latest(flags.link(), Optional.ofNullable(run), limit));
         return 0;
     }
 

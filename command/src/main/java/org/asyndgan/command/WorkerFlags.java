@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.federation.Kit;
+import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.setting.Flag;
 import org.asyndgan.worker.setting.HttpProperties;
 import org.asyndgan.worker.setting.LinkProperties;
@@ -53,7 +54,8 @@ final class WorkerFlags {
     @Option(
             names = "--set",
             paramLabel = "SETTING=VALUE",
-            description = "Sets a property by its full name, such as asyndgan.http.linger=30s. Put passwords in --config.")
+            description =
+                    "Sets a property by its full name, such as asyndgan.http.linger=30s. Put passwords in --config.")
     private Map<String, String> more = new LinkedHashMap<>();
 
     private WorkerFlags(List<Class<?>> records) {
@@ -65,6 +67,11 @@ final class WorkerFlags {
         List<Class<?>> records = new ArrayList<>(List.of(own));
         records.addAll(List.of(WorkerProperties.class, LinkProperties.class, HttpProperties.class));
         return new WorkerFlags(records);
+    }
+
+    /** Returns the flags for the brokers and the registry, for a command that is not a worker. */
+    static WorkerFlags ofLink() {
+        return new WorkerFlags(List.of(LinkProperties.class));
     }
 
     WorkerFlags with(RunFlags flags) {
@@ -108,6 +115,10 @@ final class WorkerFlags {
             files.putAll(SettingsFile.read(config));
         }
         return new WorkerArguments(flags, files, base -> base.with(run));
+    }
+
+    LinkSettings link() {
+        return Settings.bind(arguments(), LinkProperties.class).settings();
     }
 
     /** Whether any flag for a setting, a kit or a settings file was given. */
