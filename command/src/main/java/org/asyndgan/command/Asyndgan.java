@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.JvmErrors;
 import org.asyndgan.command.progress.LogFile;
@@ -71,10 +72,7 @@ public final class Asyndgan implements Runnable {
         try {
             return commandLine(arguments).execute(arguments);
         } catch (LinkageError | OutOfMemoryError e) {
-            LogFile.anywhere();
-            LoggerFactory.getLogger(Asyndgan.class).error("{}", e.getMessage(), e);
-            System.err.println(message(e));
-            return CommandLine.ExitCode.SOFTWARE;
+            return reportFailure(e, System.err::println);
         }
     }
 
@@ -101,7 +99,7 @@ public final class Asyndgan implements Runnable {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true)
                 .setParameterExceptionHandler(Asyndgan::reportUsageError)
-                .setExecutionExceptionHandler(Asyndgan::reportFailure);
+                .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, command.getErr()::println));
     }
 
     /**
@@ -134,10 +132,10 @@ public final class Asyndgan implements Runnable {
         return USAGE;
     }
 
-    private static int reportFailure(Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
+    private static int reportFailure(Throwable failure, Consumer<String> errors) {
         LogFile.anywhere();
         LoggerFactory.getLogger(Asyndgan.class).error("{}", failure.getMessage(), failure);
-        command.getErr().println(message(failure));
+        errors.accept(message(failure));
         return CommandLine.ExitCode.SOFTWARE;
     }
 

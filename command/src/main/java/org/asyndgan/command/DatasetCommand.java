@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.report.CombinedFolder;
 import org.asyndgan.command.report.SyntheticFolder;
@@ -37,7 +36,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic",
             "  ./asyndgan dataset --from synthetic --own /data/mercy --out combined"
         })
-public final class DatasetCommand implements Callable<Integer> {
+public final class DatasetCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
@@ -73,7 +72,7 @@ public final class DatasetCommand implements Callable<Integer> {
     private boolean ignoresWarnings;
 
     @Override
-    public Integer call() {
+    public void run() {
         LogFile.anywhere();
         Path target = out.toAbsolutePath().normalize();
         if (own == null) {
@@ -81,14 +80,13 @@ public final class DatasetCommand implements Callable<Integer> {
                 throw new ParameterException(spec.commandLine(), "--from and --label-map need --own");
             }
             download(target);
-            return 0;
+            return;
         }
         DatasetFolder sites = DatasetFolder.open(own).with(labels.mapping());
         SyntheticFolder synthetic = from != null
                 ? new SyntheticFolder(from)
                 : download(target.resolveSibling(target.getFileName() + "-synthetic"));
         new CombinedFolder(synthetic).write(sites, target, ignoresWarnings).forEach(this::print);
-        return 0;
     }
 
     private SyntheticFolder download(Path target) {

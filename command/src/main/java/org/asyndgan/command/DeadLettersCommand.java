@@ -2,7 +2,6 @@ package org.asyndgan.command;
 
 import java.io.PrintWriter;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.protocol.SiteId;
@@ -25,11 +24,8 @@ import picocli.CommandLine.Spec;
             "RUN is a finished demo or train run on this machine. For a federation, pass the operator's kit;"
                     + " other parties cannot read dead letters."
         },
-        footer = {
-            "  ./asyndgan dead-letters demo",
-            "  ./asyndgan dead-letters --run nuclei --kit federation/operator"
-        })
-public final class DeadLettersCommand implements Callable<Integer> {
+        footer = {"  ./asyndgan dead-letters demo", "  ./asyndgan dead-letters --run nuclei --kit federation/operator"})
+public final class DeadLettersCommand implements Runnable {
 
     private static final int MAX_REASON = 300;
     private static final String ROW = "%-24s  %-36s  %-12s  %-17s  %s%n";
@@ -50,7 +46,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
     private int limit = 100;
 
     @Override
-    public Integer call() {
+    public void run() {
         LogFile.anywhere();
         if (local.isGiven() == (run != null || flags.isGiven())) {
             throw new ParameterException(
@@ -61,7 +57,6 @@ public final class DeadLettersCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--limit " + limit + " must be 1 or more.");
         }
         print(local.isGiven() ? ofLocalRun() : DeadLetters.latest(flags.link(), Optional.ofNullable(run), limit));
-        return 0;
     }
 
     private DeadLetters ofLocalRun() {

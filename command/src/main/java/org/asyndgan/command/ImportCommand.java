@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.imaging.dataset.SiteImport;
 import org.asyndgan.imaging.hdf5.Hdf5Import;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan import --from brats.h5 --site ours --out /data/brain",
             "  ./asyndgan inspect --data /data/brain"
         })
-public final class ImportCommand implements Callable<Integer> {
+public final class ImportCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
@@ -53,13 +52,11 @@ public final class ImportCommand implements Callable<Integer> {
     private boolean overwrite;
 
     @Override
-    public Integer call() {
+    public void run() {
         LogFile.anywhere();
         List<String> lines = Files.isRegularFile(from)
                 ? new Hdf5Import(site, modality.orElse("t2"), out, overwrite).take(from)
                 : new SiteImport(site, modality, out, overwrite).take(from);
         lines.forEach(spec.commandLine().getOut()::println);
-        spec.commandLine().getOut().flush();
-        return 0;
     }
 }

@@ -69,7 +69,6 @@ public final class InspectCommand implements Callable<Integer> {
                     ErrorCode.RESULT_UNUSABLE, e.getMessage() + ". Choose another file with --sheet.", e);
         }
         out.println("Contact sheet, which shows real images: " + sheet);
-        out.flush();
         return 0;
     }
 

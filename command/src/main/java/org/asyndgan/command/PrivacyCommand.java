@@ -4,7 +4,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.OptionalDouble;
-import java.util.concurrent.Callable;
 import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.privacy.PrivacyLedger;
 import org.asyndgan.core.privacy.PrivacyPlan;
@@ -43,7 +42,7 @@ public final class PrivacyCommand implements Runnable {
                         + " The plan covers one run."
             },
             footer = "  ./asyndgan privacy plan --images 500 --patients 45 --batch 8 --steps 2000 --epsilon 3")
-    static final class PlanCommand implements Callable<Integer> {
+    static final class PlanCommand implements Runnable {
 
         private static final double[] NOISES = {1, 2, 4, 8, 16, 32};
 
@@ -79,7 +78,7 @@ public final class PrivacyCommand implements Runnable {
         private double delta = 1e-5;
 
         @Override
-        public Integer call() {
+        public void run() {
             require(images >= 1 && batch >= 1 && steps >= 1, "--images, --batch and --steps must be at least 1");
             require(patients == null || (patients >= 1 && patients <= images), "--patients must be from 1 to --images");
             require(
@@ -108,8 +107,6 @@ public final class PrivacyCommand implements Runnable {
                     delta,
                     ceiling.auc(),
                     100 * ceiling.truePositives(0.01));
-            out.flush();
-            return 0;
         }
 
         private void require(boolean isMet, String message) {
@@ -167,7 +164,7 @@ public final class PrivacyCommand implements Runnable {
             name = "ledger",
             description = "Prints the charges in a site's privacy ledger per run, and the total epsilon.",
             footer = "  ./asyndgan privacy ledger /var/lib/asyndgan-ledger")
-    static final class LedgerCommand implements Callable<Integer> {
+    static final class LedgerCommand implements Runnable {
 
         @Spec
         private CommandSpec spec;
@@ -188,7 +185,7 @@ public final class PrivacyCommand implements Runnable {
         private boolean adopt;
 
         @Override
-        public Integer call() {
+        public void run() {
             if (!(delta > 0 && delta < 1)) {
                 throw new ParameterException(spec.commandLine(), "--delta must lie between 0 and 1.");
             }
@@ -221,8 +218,6 @@ public final class PrivacyCommand implements Runnable {
                     "Epsilon %.3f at delta %s, zero-out adjacency (RDP), for all runs combined.%n",
                     ledger.epsilon(delta),
                     delta);
-            out.flush();
-            return 0;
         }
     }
 }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.federation.Federation;
@@ -35,7 +34,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan provision --out federation --add-site lariboisiere",
             "  ./asyndgan provision --out federation --revoke mercy"
         })
-public final class ProvisionCommand implements Callable<Integer> {
+public final class ProvisionCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
@@ -83,7 +82,7 @@ public final class ProvisionCommand implements Callable<Integer> {
     private boolean offline;
 
     @Override
-    public Integer call() {
+    public void run() {
         LogFile.anywhere();
         Optional<FederationAddresses> existing = Federation.addressesIn(out);
         requireConsistentOptions(existing.isEmpty());
@@ -106,20 +105,19 @@ public final class ProvisionCommand implements Callable<Integer> {
         if (renew) {
             print("The new certificates are valid for " + validDays
                     + " days. Old kits work until they expire, so you can replace them in any order.");
-            return 0;
+            return;
         }
         Optional.ofNullable(addSite).or(() -> sites.stream().findFirst()).ifPresent(this::printHelmCommands);
         if (offline || existing.isEmpty()) {
             print(
                     "Next: start the brokers and the registry proxy (docs/deploy.md), then run ./asyndgan provision --out "
                             + out);
-            return 0;
+            return;
         }
         print("Connecting to " + addresses.adminBrokers() + ".");
         Kit operator = Kit.read(federation.kit("operator"));
         federation.provision(new LinkSettings(operator.federation(), operator.broker(), operator.registry()));
         print("Federation " + addresses.name() + " is ready for runs. Its sites are " + federation.sites() + ".");
-        return 0;
     }
 
     private void printHelmCommands(String site) {

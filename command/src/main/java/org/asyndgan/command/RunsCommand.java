@@ -1,6 +1,5 @@
 package org.asyndgan.command;
 
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -167,8 +166,6 @@ public final class RunsCommand implements Runnable {
     }
 
     private void print(String text) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(text);
-        out.flush();
+        spec.commandLine().getOut().println(text);
     }
 }

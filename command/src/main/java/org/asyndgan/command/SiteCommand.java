@@ -38,7 +38,8 @@ public final class SiteCommand implements Callable<Integer> {
     private Path dryRun;
 
     @Mixin
-    private final WorkerFlags flags = WorkerFlags.of(SiteProperties.class, PolicyProperties.class).withRunConditions();
+    private final WorkerFlags flags =
+            WorkerFlags.of(SiteProperties.class, PolicyProperties.class).withRunConditions();
 
     @Override
     public Integer call() {
@@ -47,7 +48,6 @@ public final class SiteCommand implements Callable<Integer> {
             return DiscriminatorWorker.run(arguments);
         }
         spec.commandLine().getOut().println(DiscriminatorWorker.dryRun(arguments, dryRun));
-        spec.commandLine().getOut().flush();
         return 0;
     }
 }
