@@ -61,10 +61,6 @@ public final class RunFlags {
                     + " or paper-nuclei (the paper's networks, for a GPU).")
     private String preset;
 
-    public RunFlags() {
-        this(RunSettings.DEFAULT);
-    }
-
     /** Creates flags for all settings except the paths in {@code withoutFlag}. */
     public RunFlags(RunSettings defaults, String... withoutFlag) {
         this.defaults = defaults;
@@ -90,7 +86,7 @@ public final class RunFlags {
      * @throws IllegalArgumentException if a setting is invalid or the networks do not fit the images
      */
     public RunSettings settings() {
-        return checked(over(defaults));
+        return checked(defaults.with(given()));
     }
 
     /** Returns the settings if workers can train with them, or throws {@link IllegalArgumentException}. */
@@ -98,11 +94,6 @@ public final class RunFlags {
         run.requireNetworksFit();
         SampleAugmentation.parse(run.segmentation().augmentation());
         return run;
-    }
-
-    /** Applies the user's overrides to {@code base}, without checking that the networks fit the images. */
-    public RunSettings over(RunSettings base) {
-        return base.with(given());
     }
 
     /**
@@ -132,7 +123,7 @@ public final class RunFlags {
 
     /** The name of the run, if one was given. */
     public Optional<String> name() {
-        return isGiven("name") ? Optional.of(over(defaults).name()) : Optional.empty();
+        return isGiven("name") ? Optional.of(defaults.with(given()).name()) : Optional.empty();
     }
 
     private String presetJson() throws IOException {

@@ -73,7 +73,7 @@ class RunFlagsTest {
     }
 
     private static RunFlags parse(String... arguments) {
-        RunFlags flags = new RunFlags();
+        RunFlags flags = new RunFlags(RunSettings.DEFAULT);
         new CommandLine(CommandSpec.create()).addMixin("run", flags).parseArgs(arguments);
         return flags;
     }

@@ -27,8 +27,7 @@ class WorkerFlagsTest {
                         "asyndgan.generator.sites", List.of("a", "b", "c"),
                         "asyndgan.http.port", "80",
                         "asyndgan.exit-with-parent", "true"));
-        assertThat(Settings.bind(given.flags(), GeneratorProperties.class).sites())
-                .containsExactly("a", "b", "c");
+        assertThat(Settings.bind(given, GeneratorProperties.class).sites()).containsExactly("a", "b", "c");
     }
 
     @Test

@@ -14,6 +14,7 @@ import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
+import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,8 @@ class SitePropertiesTest {
             all.put("asyndgan.site." + setting.split("=", 2)[0], setting.split("=", 2)[1]);
         }
 
-        assertThatThrownBy(() -> SiteImages.list(Settings.bind(all, SiteProperties.class), Path.of("state")))
+        assertThatThrownBy(() ->
+                        SiteImages.list(Settings.bind(WorkerArguments.of(all), SiteProperties.class), Path.of("state")))
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining(why);
     }
@@ -50,12 +52,12 @@ class SitePropertiesTest {
     @Test
     void checksForCopiesByDefaultButNeverUnderDifferentialPrivacy() {
         Map<String, Object> all = new HashMap<>(Map.of("asyndgan.site.name", "mercy", "asyndgan.site.data", "data"));
-        assertThat(Settings.bind(all, SiteProperties.class).effectiveCopyCheck())
+        assertThat(Settings.bind(WorkerArguments.of(all), SiteProperties.class).effectiveCopyCheck())
                 .isEqualTo(CopyCheck.Mode.PAUSE);
 
         all.putAll(Map.of("asyndgan.site.privacy-epsilon", "0.5", "asyndgan.site.privacy-ledger", "ledger"));
 
-        assertThat(Settings.bind(all, SiteProperties.class).effectiveCopyCheck())
+        assertThat(Settings.bind(WorkerArguments.of(all), SiteProperties.class).effectiveCopyCheck())
                 .isEqualTo(CopyCheck.Mode.OFF);
     }
 
@@ -74,11 +76,12 @@ class SitePropertiesTest {
                 "asyndgan.site.privacy-epsilon", "3",
                 "asyndgan.site.privacy-ledger", "ledger"));
 
-        assertThatThrownBy(() -> SiteImages.list(Settings.bind(all, SiteProperties.class), Path.of("state")))
+        assertThatThrownBy(() ->
+                        SiteImages.list(Settings.bind(WorkerArguments.of(all), SiteProperties.class), Path.of("state")))
                 .hasMessageContainingAll("ADG-503", "some training images", "privacy-unit=image");
 
         all.put("asyndgan.site.privacy-unit", "image");
-        assertThat(SiteImages.list(Settings.bind(all, SiteProperties.class), Path.of("state"))
+        assertThat(SiteImages.list(Settings.bind(WorkerArguments.of(all), SiteProperties.class), Path.of("state"))
                         .cases(Split.TRAIN))
                 .hasSize(2);
     }

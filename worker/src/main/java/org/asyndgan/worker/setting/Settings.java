@@ -77,10 +77,6 @@ public final class Settings {
         return withBean("command", arguments, type, properties -> properties);
     }
 
-    public static <T extends Record> T bind(Map<String, Object> flags, Class<T> type) {
-        return bind(WorkerArguments.of(flags), type);
-    }
-
     /** Applies a mapping to settings. An {@link IllegalArgumentException} becomes ADG-503, naming the prefix. */
     public static <T> T mapped(String prefix, Supplier<T> mapping) {
         try {

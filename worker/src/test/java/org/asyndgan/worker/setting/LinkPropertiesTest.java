@@ -129,17 +129,18 @@ class LinkPropertiesTest {
 
         @Test
         void noBrokers() {
-            assertThatThrownBy(
-                            () -> Settings.bind(Map.of(), LinkProperties.class).settings())
+            assertThatThrownBy(() -> Settings.bind(WorkerArguments.of(Map.of()), LinkProperties.class)
+                            .settings())
                     .hasMessage("Setting asyndgan.link.brokers is missing; set it to the Kafka brokers' addresses, such"
                             + " as broker-1:9092,broker-2:9092. (ADG-501)");
         }
 
         @Test
         void noRegistry() {
-            assertThatThrownBy(
-                            () -> Settings.bind(Map.of("asyndgan.link.brokers", "localhost:9092"), LinkProperties.class)
-                                    .settings())
+            assertThatThrownBy(() -> Settings.bind(
+                                    WorkerArguments.of(Map.of("asyndgan.link.brokers", "localhost:9092")),
+                                    LinkProperties.class)
+                            .settings())
                     .hasMessage(
                             "Setting asyndgan.link.registry is missing; set it to the schema registry's URL, such as"
                                     + " http://registry:8081. (ADG-501)");
@@ -187,7 +188,8 @@ class LinkPropertiesTest {
 
         @Test
         void aTimeThatIsNone() {
-            assertThatThrownBy(() -> Settings.bind(Map.of("asyndgan.http.linger", "soon"), HttpProperties.class))
+            assertThatThrownBy(() -> Settings.bind(
+                            WorkerArguments.of(Map.of("asyndgan.http.linger", "soon")), HttpProperties.class))
                     .hasMessage("Setting asyndgan.http.linger is \"soon\", which is not a duration such as 30s"
                             + " or 5m. (ADG-502)");
         }
@@ -205,6 +207,6 @@ class LinkPropertiesTest {
     private static LinkProperties bound(Map<String, Object> properties) {
         Map<String, Object> all = new HashMap<>(REQUIRED);
         all.putAll(properties);
-        return Settings.bind(all, LinkProperties.class);
+        return Settings.bind(WorkerArguments.of(all), LinkProperties.class);
     }
 }

@@ -24,7 +24,7 @@ class SettingsTest {
 
         System.setProperty("micronaut.config.files", file.toString());
         try {
-            assertThatThrownBy(() -> Settings.bind(Map.of(), LinkProperties.class))
+            assertThatThrownBy(() -> Settings.bind(WorkerArguments.of(Map.of()), LinkProperties.class))
                     .hasMessageContainingAll("ADG-504", "asyndgan.link.brokers");
         } finally {
             System.clearProperty("micronaut.config.files");
@@ -92,7 +92,7 @@ class SettingsTest {
     @ParameterizedTest
     @CsvSource({"asyndgan.http.port, 65536, 65535", "asyndgan.http.port, -1, 0", "asyndgan.http.linger, -1s, negative"})
     void namesASettingThatIsOutOfRange(String name, String value, String bound) {
-        assertThatThrownBy(() -> Settings.bind(Map.of(name, value), HttpProperties.class))
+        assertThatThrownBy(() -> Settings.bind(WorkerArguments.of(Map.of(name, value)), HttpProperties.class))
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContainingAll("ADG-503", name, bound);
     }
@@ -101,13 +101,16 @@ class SettingsTest {
     void anUnresolvedPlaceholderStopsOnlyTheWorkersThatUseIt() {
         Map<String, Object> flags = Map.of("asyndgan.link.brokers", "${NO_SUCH_VARIABLE}");
 
-        assertThat(Settings.bind(flags, HttpProperties.class).port()).isZero();
-        assertThatThrownBy(() -> Settings.bind(flags, LinkProperties.class)).hasMessageContaining("NO_SUCH_VARIABLE");
+        assertThat(Settings.bind(WorkerArguments.of(flags), HttpProperties.class)
+                        .port())
+                .isZero();
+        assertThatThrownBy(() -> Settings.bind(WorkerArguments.of(flags), LinkProperties.class))
+                .hasMessageContaining("NO_SUCH_VARIABLE");
     }
 
     @Test
     void keepsStateByRunAndWorker() {
-        WorkerProperties worker = Settings.bind(Map.of(), WorkerProperties.class);
+        WorkerProperties worker = Settings.bind(WorkerArguments.of(Map.of()), WorkerProperties.class);
 
         assertThat(worker.stateOf(RunSettings.DEFAULT.with("name", "nuclei"), "site-a"))
                 .isEqualTo(Path.of("state/nuclei/site-a").toAbsolutePath());
