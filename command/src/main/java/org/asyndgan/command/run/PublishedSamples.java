@@ -4,8 +4,9 @@ import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.SampleFile;
-import org.asyndgan.transport.link.SampleLink;
+import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.transport.log.LinkSettings;
 
 /** Reads the synthetic data set that a run has published. */
@@ -20,7 +21,7 @@ public final class PublishedSamples {
      */
     public static SampleFile read(LinkSettings link, RunSettings run, Path temporaryFolder) {
         SampleFile file = new SampleFile(temporaryFolder, run);
-        try (SampleLink samples = new SampleLink(link, run)) {
+        try (RunTail<SyntheticSample> samples = RunTail.samples(link, run)) {
             samples.readToEnd(file::add);
             if (!file.isWhole()) {
                 throw new CodedException(

@@ -31,7 +31,7 @@ import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.RegistrySettings;
 import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.link.RunCatalog;
-import org.asyndgan.transport.link.SampleLink;
+import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.StopSignal;
 import org.asyndgan.worker.Worker;
@@ -108,8 +108,8 @@ class GeneratorWorkerIT {
         ends(generator("one", Map.of(), Map.of("steps", 7)), Worker.FAILED);
         assertThat(errors()).contains("Run one", "steps=4", "but 7", "ADG-505");
         try (RunCatalog catalog = new RunCatalog(link());
-                SampleLink samples =
-                        new SampleLink(link(), catalog.require(Optional.empty()).settings())) {
+                RunTail<SyntheticSample> samples = RunTail.samples(
+                        link(), catalog.require(Optional.empty()).settings())) {
             List<SyntheticSample> published = new ArrayList<>();
             samples.readToEnd(published::add);
             assertThat(published).hasSize(1);

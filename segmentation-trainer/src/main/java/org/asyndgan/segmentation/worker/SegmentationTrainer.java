@@ -6,7 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.asyndgan.transport.link.SampleLink;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.worker.RunContext;
 import org.asyndgan.worker.RunTask;
 import org.asyndgan.worker.Worker;
@@ -59,10 +60,10 @@ public final class SegmentationTrainer implements WorkerRole {
 
     @Override
     public RunTask open(RunContext context) {
-        SampleLink samples = context.own(new SampleLink(context.link(), context.run()));
+        RunTail<SyntheticSample> samples = context.own(RunTail.samples(context.link(), context.run()));
         var telemetry = new SegmenterTelemetry(context.telemetry(), context.run());
-        SegmenterTask task =
-                context.own(new SegmenterTask(context.run(), properties, context.state(), samples, telemetry, report));
+        SegmenterTask task = context.own(
+                new SegmenterTask(context.run(), properties, context.state(), samples::poll, telemetry, report));
         task.recover();
         return task;
     }

@@ -17,6 +17,7 @@ import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.transport.Decoded;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.codec.SchemaRegistry;
@@ -28,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tails the topics of an open run for monitoring. Records of each topic arrive in order.
+ * Tails the topics of an open run from the beginning. Records of each topic arrive in order.
  *
  * <p>Unreadable records and records that impersonate another site are skipped. The first per topic is logged.
  */
@@ -43,7 +44,7 @@ public final class RunTail<T> implements AutoCloseable {
     private final SchemaRegistry registry;
     private final LogReader reader;
 
-    RunTail(LinkSettings link, List<? extends Topic<? extends T>> followed) {
+    private RunTail(LinkSettings link, List<? extends Topic<? extends T>> followed) {
         try {
             registry = resources.add(new SchemaRegistry(link.registry()));
             reader = resources.add(
@@ -66,6 +67,10 @@ public final class RunTail<T> implements AutoCloseable {
 
     public static RunTail<Preview> previews(LinkSettings link, RunSettings run) {
         return new RunTail<>(link, List.of(link.topics(run).previews()));
+    }
+
+    public static RunTail<SyntheticSample> samples(LinkSettings link, RunSettings run) {
+        return new RunTail<>(link, List.of(link.topics(run).samples()));
     }
 
     /** Tails the journal, previews and events: {@code FoldRecord}, {@link Preview} and {@link RunEvent} values. */
@@ -98,7 +103,12 @@ public final class RunTail<T> implements AutoCloseable {
         return entries;
     }
 
-    void readToEnd(Topic<T> only, Consumer<? super T> consumer) {
+    /** Passes all existing values that have not been delivered yet to the consumer. Requires a tail of one topic. */
+    public void readToEnd(Consumer<? super T> consumer) {
+        if (topics.size() != 1) {
+            throw new IllegalStateException("Only a single topic can be read to its end, not " + topics.keySet());
+        }
+        Topic<?> only = topics.values().iterator().next();
         reader.readUpTo(only, reader.end(only), record -> decode(record)
                 .map(Entry::value)
                 .ifPresent(consumer));

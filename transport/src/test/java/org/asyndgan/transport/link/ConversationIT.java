@@ -84,7 +84,7 @@ class ConversationIT {
         assertThat(firsts).containsExactly(mask(MERCY, "m1", 0), gradient(MERCY, 0));
 
         generator.publishSamples(List.of(sample(0, 2)));
-        SampleLink trainer = run.open(new SampleLink(run.link, SETTINGS));
+        RunTail<SyntheticSample> trainer = run.open(RunTail.samples(run.link, SETTINGS));
         List<SyntheticSample> published = new ArrayList<>();
         trainer.readToEnd(published::add);
         assertThat(published).containsExactly(sample(0, 2));
@@ -104,7 +104,7 @@ class ConversationIT {
         }
 
         List<Integer> indices = new ArrayList<>();
-        run.open(new SampleLink(run.link, SETTINGS)).readToEnd(sample -> indices.add(sample.index()));
+        run.open(RunTail.samples(run.link, SETTINGS)).readToEnd(sample -> indices.add(sample.index()));
         assertThat(indices).containsExactly(0, 1, 2, 3, 2, 3, 4, 5);
     }
 

@@ -77,7 +77,7 @@ class InvalidRecordsIT {
                         new Arrival.Answered(MERCY, gradient(MERCY, 0), 1));
         assertThat(atLeast(1, site::poll)).containsExactly(new SiteInbox.Invalid(0, NO_AVRO));
         List<SyntheticSample> published = new ArrayList<>();
-        run.open(new SampleLink(run.link, SETTINGS)).readToEnd(published::add);
+        run.open(RunTail.samples(run.link, SETTINGS)).readToEnd(published::add);
         assertThat(published).containsExactly(sample(0, 1));
         assertThatThrownBy(() -> generator.read(MERCY, 0)).hasMessageEndingWith("(ADG-123)");
     }
