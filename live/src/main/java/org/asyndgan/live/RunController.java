@@ -13,7 +13,6 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.live.view.RunSummary;
 import org.asyndgan.worker.page.Drawing;
 import org.asyndgan.worker.page.PageFiles;
@@ -71,10 +70,7 @@ record RunController(ShownRun shown, InstantSource clock) {
                 .previewAt(step, probe)
                 .flatMap(preview -> Drawing.of(kind)
                         .map(drawing -> drawing.png(
-                                preview.labels(),
-                                preview.image().dim(0),
-                                EightBit.encode(preview.image()),
-                                shown.view().isRgb())))
+                                preview.labels(), preview.image(), shown.view().isRgb())))
                 .map(png -> HttpResponse.ok(png).header("Cache-Control", "private, max-age=3600"))
                 .orElseGet(HttpResponse::notFound);
     }

@@ -15,7 +15,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
-import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.worker.page.Drawing;
 
 /**
@@ -68,7 +67,7 @@ public final class TensorBoardFile implements AutoCloseable {
                 .number(1, (long) preview.labels().height())
                 .number(2, (long) preview.labels().width() * Drawing.tiles(channels, isRgb))
                 .number(3, isRgb ? 3L : 1L)
-                .bytes(4, Drawing.IMAGE.png(preview.labels(), channels, EightBit.encode(preview.image()), isRgb));
+                .bytes(4, Drawing.image(preview.image(), isRgb));
         ProtoMessage value = new ProtoMessage()
                 .text(1, "probe/" + (preview.probe() + 1) + "-" + preview.site())
                 .message(4, image);

@@ -1,20 +1,19 @@
 package org.asyndgan.discriminator.page;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.worker.page.Drawing;
 
 /**
  * The site's real images, for display on its own page only.
  *
- * <p>The most similar real image is found by mean squared error between {@value #SIDE} x {@value #SIDE} thumbnails.
+ * <p>The most similar real image is found by mean squared error between 16 x 16 thumbnails.
  * This detects copies, not image quality. Thumbnails of up to {@value #MAX_COUNT} images are computed on first use.
  * Thread-safe.
  */
@@ -33,18 +32,16 @@ final class RealImages {
         this.isRgb = isRgb;
     }
 
-    byte[] png(Drawing drawing, TrainingSample sample) {
-        return drawing.png(sample.labels(), sample.image().dim(0), EightBit.encode(sample.image()), isRgb);
-    }
-
-    /** Returns a synthetic image with the mask it was generated from. */
-    TrainingSample synthetic(ScoredImage scored) {
-        return new TrainingSample(scored.image(), masks.labels(scored.mask()));
-    }
-
-    /** Returns the real sample that belongs to a mask, in the orientation in which the mask was used. */
-    TrainingSample sample(MaskUse use) {
-        return masks.sample(use);
+    /** Renders a synthetic image, its mask or a real counterpart; empty for an unknown kind. */
+    Optional<byte[]> png(ScoredImage scored, String kind) {
+        return switch (kind) {
+            case "synthetic" -> Optional.of(Drawing.image(scored.image(), isRgb));
+            case "real" -> Optional.of(Drawing.image(masks.sample(scored.mask()).image(), isRgb));
+            case "nearest" -> Optional.of(Drawing.image(nearest(scored).image(), isRgb));
+            case "mask", "overlay" ->
+                Drawing.of(kind).map(drawing -> drawing.png(masks.labels(scored.mask()), scored.image(), isRgb));
+            default -> Optional.empty();
+        };
     }
 
     /** Returns the real sample most similar to a synthetic image, in the synthetic image's orientation. */
@@ -65,12 +62,11 @@ final class RealImages {
 
     private synchronized List<Thumbnail> thumbnails() {
         if (thumbnails.isEmpty()) {
-            List<Thumbnail> all = new ArrayList<>();
-            masks.ids().stream()
+            thumbnails = masks.ids().stream()
                     .limit(MAX_COUNT)
-                    .forEach(id -> all.add(new Thumbnail(
-                            id, THUMBNAIL.of(masks.sample(new MaskUse(id, 0)).image()))));
-            thumbnails = List.copyOf(all);
+                    .map(id -> new Thumbnail(
+                            id, THUMBNAIL.of(masks.sample(new MaskUse(id, 0)).image())))
+                    .toList();
         }
         return thumbnails;
     }

@@ -27,7 +27,6 @@ import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
-import org.asyndgan.worker.page.Drawing;
 import org.asyndgan.worker.page.PageFiles;
 import org.asyndgan.worker.page.Series;
 import org.asyndgan.worker.telemetry.WorkerHealth;
@@ -80,18 +79,7 @@ record SiteController(
     @Get("/api/images/{number}/{row}/{kind}.png")
     @Produces(MediaType.IMAGE_PNG)
     Optional<byte[]> image(@PathVariable long number, @PathVariable int row, @PathVariable String kind) {
-        return view.image(number, row).flatMap(scored -> view.real().flatMap(real -> render(scored, real, kind)));
-    }
-
-    private static Optional<byte[]> render(ScoredImage scored, RealImages real, String kind) {
-        return switch (kind) {
-            case "mask" -> Optional.of(real.png(Drawing.MASK, real.synthetic(scored)));
-            case "overlay" -> Optional.of(real.png(Drawing.OVERLAY, real.synthetic(scored)));
-            case "real" -> Optional.of(real.png(Drawing.IMAGE, real.sample(scored.mask())));
-            case "nearest" -> Optional.of(real.png(Drawing.IMAGE, real.nearest(scored)));
-            case "synthetic" -> Optional.of(real.png(Drawing.IMAGE, real.synthetic(scored)));
-            default -> Optional.empty();
-        };
+        return view.image(number, row).flatMap(scored -> view.real().flatMap(real -> real.png(scored, kind)));
     }
 
     /** Returns the runs that the site has seen and its audit log, omitting run files and superseded counts. */

@@ -52,27 +52,18 @@ public enum Drawing {
         return isRgb && channels == 3 ? 1 : channels;
     }
 
-    /**
-     * Renders this view of a mask and its image.
-     *
-     * @param pixels [C, H, W] row-major, 8 bits
-     */
-    public byte[] png(LabelMap labels, int channels, byte[] pixels, boolean isRgb) {
-        int tiles = tiles(channels, isRgb);
+    /** Renders this view of a mask and its image, [C, H, W] in [-1, 1]. */
+    public byte[] png(LabelMap labels, FloatTensor image, boolean isRgb) {
         return switch (this) {
-            case IMAGE -> render(labels.width(), labels.height(), tiles, shown(pixels, channels, isRgb));
+            case IMAGE -> image(image, isRgb);
             case MASK -> mask(labels);
-            case OVERLAY -> mask(labels, tiles, 0);
+            case OVERLAY -> mask(labels, tiles(image.dim(0), isRgb), 0);
         };
     }
 
     /** Renders an image with values in [-1, 1] and shape [C, H, W]. */
     public static byte[] image(FloatTensor image, boolean isRgb) {
-        return render(
-                image.dim(2),
-                image.dim(1),
-                tiles(image.dim(0), isRgb),
-                shown(EightBit.encode(image), image.dim(0), isRgb));
+        return render(image.dim(2), image.dim(1), tiles(image.dim(0), isRgb), shown(image, isRgb));
     }
 
     /** Renders a mask on a black background. */
@@ -91,7 +82,7 @@ public enum Drawing {
     /** Tints the target classes on every tile: true positives green, false negatives orange, false positives blue. */
     public static byte[] segmentation(
             FloatTensor image, boolean isRgb, LabelMap truth, LabelMap prediction, Set<Integer> target) {
-        IntBinaryOperator shown = shown(EightBit.encode(image), image.dim(0), isRgb);
+        IntBinaryOperator shown = shown(image, isRgb);
         return render(truth.width(), truth.height(), tiles(image.dim(0), isRgb), (tile, p) -> {
             int pixel = shown.applyAsInt(tile, p);
             boolean isTarget = target.contains(truth.at(p));
@@ -107,7 +98,9 @@ public enum Drawing {
     }
 
     /** Returns the ARGB colour by tile and position. */
-    private static IntBinaryOperator shown(byte[] pixels, int channels, boolean isRgb) {
+    private static IntBinaryOperator shown(FloatTensor image, boolean isRgb) {
+        byte[] pixels = EightBit.encode(image);
+        int channels = image.dim(0);
         int plane = pixels.length / channels;
         int stride = tiles(channels, isRgb) == channels ? 0 : plane;
         return (tile, p) -> OPAQUE

@@ -1,6 +1,7 @@
 package org.asyndgan.worker.page;
 
 import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,7 +47,7 @@ public final class PageFiles {
 
     private static HttpResponse<byte[]> response(String name, byte[] content) {
         return HttpResponse.ok(content)
-                .contentType(type(name) + ";charset=utf-8")
+                .contentType(MediaType.forFilename(name) + ";charset=utf-8")
                 .header("Cache-Control", "no-cache");
     }
 
@@ -56,15 +57,5 @@ public final class PageFiles {
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read page resource " + name, e);
         }
-    }
-
-    private static String type(String name) {
-        return switch (name.substring(name.lastIndexOf('.') + 1)) {
-            case "html" -> "text/html";
-            case "css" -> "text/css";
-            case "js" -> "text/javascript";
-            case "svg" -> "image/svg+xml";
-            default -> throw new IllegalStateException("Unsupported file type: " + name);
-        };
     }
 }

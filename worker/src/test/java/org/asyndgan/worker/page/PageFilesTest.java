@@ -26,6 +26,13 @@ class PageFilesTest {
     }
 
     @Test
+    void haveTheTypesThatBrowsersRequire() {
+        assertThat(files.of("page.css").header("Content-Type")).isEqualTo("text/css;charset=utf-8");
+        assertThat(files.of("icon.svg").header("Content-Type")).isEqualTo("image/svg+xml;charset=utf-8");
+        assertThat(files.of("charts.js").header("Content-Type")).matches("(text|application)/javascript;charset=utf-8");
+    }
+
+    @Test
     void holdTheVendoredLibraryAsItWasPublished() throws Exception {
         assertThat(sha256("vendor/uplot-1.6.32/uPlot.iife.min.js"))
                 .isEqualTo("19c8d4c6ad88929a79f4ae49d6f7161566dfd0ba3d15cc495e974f787eb78f1f");
