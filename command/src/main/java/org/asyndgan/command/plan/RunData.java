@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,47 +46,46 @@ final class RunData {
      * @throws CodedException ADG-703 if it cannot be written
      */
     static void keep(DatasetFolder data, RunFolder run) {
-        Path folder = run.data();
-        Path fresh = folder.resolveSibling(folder.getFileName() + ".new");
-        List<String> manifest = new ArrayList<>(List.of("file,site,split,patient"));
-        List<String> sums = new ArrayList<>();
         try {
-            FolderTree.remove(fresh);
-            for (SiteFolder site : data.sites()) {
-                Files.createDirectories(fresh.resolve(site.name()).resolve("images"));
-                Files.createDirectories(fresh.resolve(site.name()).resolve("labels"));
-                for (CaseFiles files : site.cases()) {
-                    // A manifest may name an image in a subfolder of images/; labels are matched by file name only.
-                    String name = Path.of(files.name()).getFileName().toString();
-                    SortedMap<Integer, Path> channels = files.scan().files();
-                    for (Map.Entry<Integer, Path> channel : channels.entrySet()) {
-                        String suffix =
-                                channels.keySet().equals(Set.of(0)) ? "" : String.format("_%04d", channel.getKey());
-                        sums.addAll(link(channel.getValue(), fresh, site.name() + "/images/" + name + suffix));
-                    }
-                    sums.addAll(link(files.label(), fresh, site.name() + "/labels/" + name));
-                    manifest.add(QUOTED.format(name) + "," + site.name() + "," + files.split() + ","
-                            + QUOTED.format(files.patient().orElse("")));
-                }
-                if (!site.description().equals(DatasetJson.NONE)) {
-                    site.description()
-                            .writeTo(fresh.resolve(site.name()), site.cases().size(), "", List.of());
-                }
-                Path parent =
-                        site.cases().get(0).label().toAbsolutePath().getParent().getParent();
-                for (Path colours : List.of(parent.resolve(COLOURS), parent.resolveSibling(COLOURS))) {
-                    Path copy = fresh.resolve(site.name()).resolve(COLOURS);
-                    if (Files.exists(colours) && !Files.exists(copy)) {
-                        Files.copy(colours, copy);
-                    }
-                }
-            }
-            Files.write(fresh.resolve("manifest.csv"), manifest);
-            Files.write(fresh.resolve(SUMS), sums);
-            Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
+            FolderTree.write(run.data(), fresh -> write(data, fresh));
         } catch (IOException e) {
             throw run.notWritable(e);
         }
+    }
+
+    private static void write(DatasetFolder data, Path fresh) throws IOException {
+        List<String> manifest = new ArrayList<>(List.of("file,site,split,patient"));
+        List<String> sums = new ArrayList<>();
+        for (SiteFolder site : data.sites()) {
+            Files.createDirectories(fresh.resolve(site.name()).resolve("images"));
+            Files.createDirectories(fresh.resolve(site.name()).resolve("labels"));
+            for (CaseFiles files : site.cases()) {
+                // A manifest may name an image in a subfolder of images/; labels are matched by file name only.
+                String name = Path.of(files.name()).getFileName().toString();
+                SortedMap<Integer, Path> channels = files.scan().files();
+                for (Map.Entry<Integer, Path> channel : channels.entrySet()) {
+                    String suffix = channels.keySet().equals(Set.of(0)) ? "" : String.format("_%04d", channel.getKey());
+                    sums.addAll(link(channel.getValue(), fresh, site.name() + "/images/" + name + suffix));
+                }
+                sums.addAll(link(files.label(), fresh, site.name() + "/labels/" + name));
+                manifest.add(QUOTED.format(name) + "," + site.name() + "," + files.split() + ","
+                        + QUOTED.format(files.patient().orElse("")));
+            }
+            if (!site.description().equals(DatasetJson.NONE)) {
+                site.description()
+                        .writeTo(fresh.resolve(site.name()), site.cases().size(), "", List.of());
+            }
+            Path parent =
+                    site.cases().get(0).label().toAbsolutePath().getParent().getParent();
+            for (Path colours : List.of(parent.resolve(COLOURS), parent.resolveSibling(COLOURS))) {
+                Path copy = fresh.resolve(site.name()).resolve(COLOURS);
+                if (Files.exists(colours) && !Files.exists(copy)) {
+                    Files.copy(colours, copy);
+                }
+            }
+        }
+        Files.write(fresh.resolve("manifest.csv"), manifest);
+        Files.write(fresh.resolve(SUMS), sums);
     }
 
     /** Links a file or folder under a new base name and returns the checksum lines of its files. */

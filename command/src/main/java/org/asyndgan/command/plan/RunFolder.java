@@ -37,7 +37,7 @@ public record RunFolder(Path path) {
 
     /** The files and subfolders that may exist before the generator's first step. */
     private static final Set<String> BEFORE_FIRST_STEP =
-            Set.of("data", "data.new", "broker", "registry", "state", "logs", "run.json", LOCAL, MARKER);
+            Set.of("data", "data.part", "broker", "registry", "state", "logs", "run.json", LOCAL, MARKER);
 
     /**
      * Creates the folder of a new run, replacing a run that failed before its first step.
