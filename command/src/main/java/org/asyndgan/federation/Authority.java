@@ -83,13 +83,7 @@ final class Authority {
         KeyPair pair = generateKeyPair();
         X500Principal subject = new X500Principal("CN=" + name);
         try {
-            var builder = new JcaX509v3CertificateBuilder(
-                    subject,
-                    serial(),
-                    Date.from(now.minus(BACKDATED)),
-                    Date.from(now.plus(CA_VALIDITY)),
-                    subject,
-                    pair.getPublic());
+            var builder = builder(subject, subject, pair, now, CA_VALIDITY);
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             builder.addExtension(
@@ -196,13 +190,8 @@ final class Authority {
         KeyPair pair = generateKeyPair();
         try {
             var extensions = new JcaX509ExtensionUtils();
-            var builder = new JcaX509v3CertificateBuilder(
-                    certificate.getSubjectX500Principal(),
-                    serial(),
-                    Date.from(now.minus(BACKDATED)),
-                    Date.from(now.plus(validity)),
-                    new X500Principal("CN=" + commonName),
-                    pair.getPublic());
+            X500Principal subject = new X500Principal("CN=" + commonName);
+            var builder = builder(certificate.getSubjectX500Principal(), subject, pair, now, validity);
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
             builder.addExtension(
@@ -273,7 +262,15 @@ final class Authority {
         }
     }
 
-    private static BigInteger serial() {
-        return new BigInteger(SERIAL_BITS, RANDOM).setBit(0);
+    private static JcaX509v3CertificateBuilder builder(
+            X500Principal issuer, X500Principal subject, KeyPair pair, Instant now, Duration validity) {
+        BigInteger serial = new BigInteger(SERIAL_BITS, RANDOM).setBit(0);
+        return new JcaX509v3CertificateBuilder(
+                issuer,
+                serial,
+                Date.from(now.minus(BACKDATED)),
+                Date.from(now.plus(validity)),
+                subject,
+                pair.getPublic());
     }
 }
