@@ -31,9 +31,12 @@ final class Secrets {
     /** Atomically writes a file with mode 0600. Creates a missing folder with mode 0700. */
     static void write(Path file, byte[] content) {
         try {
-            Files.createDirectories(
-                    file.getParent(),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            // Early updates of JDK 17 fail to "create" a symbolic link to a folder (JDK-8294193).
+            if (!Files.isDirectory(file.getParent())) {
+                Files.createDirectories(
+                        file.getParent(),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            }
             AtomicFile.writePrivate(file, content);
         } catch (IOException e) {
             throw new CodedException(

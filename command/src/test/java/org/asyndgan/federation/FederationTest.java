@@ -167,6 +167,15 @@ class FederationTest {
     }
 
     @Test
+    void writesThroughASymbolicLinkToAFolder() throws IOException {
+        Path target = Files.createDirectory(folder.resolve("target"));
+
+        Secrets.write(Files.createSymbolicLink(folder.resolve("link"), target).resolve("key"), new byte[] {1});
+
+        assertThat(target.resolve("key")).hasBinaryContent(new byte[] {1});
+    }
+
+    @Test
     void brokersKeepTheirDataOutOfTmp() {
         assertThat(make(MERCY).kit("broker").resolve(BrokerFile.NAME)).content().contains("\nlog.dir=/var/lib/kafka\n");
     }
