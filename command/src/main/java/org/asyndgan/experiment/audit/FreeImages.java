@@ -3,18 +3,14 @@ package org.asyndgan.experiment.audit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.privacy.KeyedRandom;
-import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.site.RealSamples;
 import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.WarmUp;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -86,20 +82,12 @@ final class FreeImages {
         List<FreeImages> guesses = IntStream.range(0, all.size())
                 .mapToObj(i -> new FreeImages(new Target(all.get(i), i < members.size(), new Seed(i))))
                 .toList();
-        byte[] secret = guesses.get(0).target.secret();
-        SharedMasks masks = SharedMasks.of(run, SiteDataset.of(data.site(), run.dataset(), all), secret);
-        KeyedRandom random = new KeyedRandom(secret);
-        try (Network network =
-                run.discriminatorNetwork().open(random.at("weights", 0).nextLong())) {
-            var site = new SiteDiscriminator(
-                    run,
-                    network,
-                    new Adam(network.parameters(), AdamSettings.GAN),
-                    masks,
-                    RealSamples.of(run, SharedMasks.of(run, data, secret), random),
-                    new WarmUp(WarmUp.STEPS, step -> random.at("distortion", step)),
-                    Optional.empty());
-            train(guesses, site);
+        Target first = guesses.get(0).target;
+        SharedMasks training = SharedMasks.of(run, data, first.secret());
+        long weights = new KeyedRandom(first.secret()).at("weights", 0).nextLong();
+        try (Network network = run.discriminatorNetwork().open(weights)) {
+            Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
+            train(guesses, new QueriedSite(run, first, all, training, network, adam, WarmUp.STEPS));
         }
         List<Target> targets = guesses.stream().map(guess -> guess.target).toList();
         return Reconstruction.of(
@@ -109,21 +97,15 @@ final class FreeImages {
                 target -> guesses.get((int) target.seed().value()).average);
     }
 
-    private static void train(List<FreeImages> guesses, SiteDiscriminator site) {
-        List<List<String>> ids = site.masks().idsOfCases();
+    private static void train(List<FreeImages> guesses, QueriedSite site) {
         List<Integer> order = new ArrayList<>();
         for (int epoch = 0; epoch < EPOCHS; epoch++) {
             IntStream.of(new Seed(epoch).permutation(guesses.size())).forEach(order::add);
         }
         for (int first = 0; first + BATCH_SIZE <= order.size(); first += BATCH_SIZE) {
             List<Integer> rows = order.subList(first, first + BATCH_SIZE);
-            FloatTensor gradients = QueriedSite.ask(
-                            site,
-                            rows.stream()
-                                    .map(i -> new MaskUse(ids.get(i).get(0), 0))
-                                    .toList(),
-                            rows.stream().map(i -> guesses.get(i).image).toList())
-                    .gradient();
+            FloatTensor gradients =
+                    site.ask(rows, rows.stream().map(i -> guesses.get(i).image).toList());
             for (int row = 0; row < BATCH_SIZE; row++) {
                 guesses.get(rows.get(row)).descend(gradients.row(row));
             }

@@ -72,8 +72,8 @@ final class GradientMatching {
                 Network replica = run.discriminatorNetwork().open(publicSeed)) {
             Optimizer adam = new Adam(attacked.parameters(), AdamSettings.GAN);
             QueriedSite queried = isProtected
-                    ? new QueriedSite(site, target, run, attacked, adam, WarmUp.STEPS)
-                    : new QueriedSite(site, target, run, attacked, QueriedSite.frozenAfter(1, adam), 0);
+                    ? QueriedSite.of(site, target, run, attacked, adam, WarmUp.STEPS)
+                    : QueriedSite.of(site, target, run, attacked, QueriedSite.frozenAfter(1, adam), 0);
             return new GradientMatching(replica, run, target, queried.pixels()).reconstruct(queried);
         }
     }

@@ -36,36 +36,52 @@ final class QueriedSite {
 
     private final RunSettings run;
     private final Target target;
-    private final SharedMasks masks;
-    private final MaskUse targetMask;
+    private final List<MaskUse> maskUses;
     private final SiteDiscriminator discriminator;
     private boolean trainsOnTarget;
 
     /**
-     * Starts a discriminator on the audited site's training images.
+     * Starts a discriminator with the target's secret.
      *
+     * @param shared the samples whose masks it accepts, starting with the target
+     * @param training the real images that it trains on
      * @param network the network with the starting weights; the caller closes it
      * @param warmUpSteps 0 for weights that are already trained
      */
     QueriedSite(
+            RunSettings run,
+            Target target,
+            List<TrainingSample> shared,
+            SharedMasks training,
+            Network network,
+            Optimizer optimizer,
+            int warmUpSteps) {
+        this.run = run;
+        this.target = target;
+        SiteDataset dataset = SiteDataset.of(training.site().slug(), run.dataset(), shared);
+        SharedMasks masks = SharedMasks.of(run, dataset, target.secret());
+        this.maskUses = masks.idsOfCases().stream()
+                .map(ids -> new MaskUse(ids.get(0), 0))
+                .toList();
+        KeyedRandom keyedRandom = new KeyedRandom(target.secret());
+        RealSamples sampled = RealSamples.of(run, training, keyedRandom);
+        RealSamples real = step -> step >= warmUpSteps ? withTarget(sampled.at(step)) : sampled.at(step);
+        WarmUp warmUp = new WarmUp(warmUpSteps, step -> keyedRandom.at("distortion", step));
+        this.discriminator = new SiteDiscriminator(run, network, optimizer, masks, real, warmUp, Optional.empty());
+    }
+
+    /** Starts a discriminator on the audited site's training images, with a learning rate that does not decay. */
+    static QueriedSite of(
             AuditedSite site,
             Target target,
             RunSettings settings,
             Network network,
             Optimizer optimizer,
             int warmUpSteps) {
-        this.run = settings.with(Map.of("steps", 1_000_000_000L, "image.views", 1));
-        this.target = target;
-        List<TrainingSample> samples = new ArrayList<>(List.of(target.sample()));
-        samples.addAll(site.members());
-        SiteDataset shared = SiteDataset.of(site.dataset().site(), run.dataset(), samples);
-        this.masks = SharedMasks.of(run, shared, target.secret());
-        this.targetMask = new MaskUse(masks.idsOfCases().get(0).get(0), 0);
-        KeyedRandom keyedRandom = new KeyedRandom(target.secret());
-        RealSamples sampled = RealSamples.of(run, site.masks(), keyedRandom);
-        RealSamples real = step -> step >= warmUpSteps ? withTarget(sampled.at(step)) : sampled.at(step);
-        WarmUp warmUp = new WarmUp(warmUpSteps, step -> keyedRandom.at("distortion", step));
-        this.discriminator = new SiteDiscriminator(run, network, optimizer, masks, real, warmUp, Optional.empty());
+        RunSettings run = settings.with(Map.of("steps", 1_000_000_000L, "image.views", 1));
+        List<TrainingSample> shared = new ArrayList<>(List.of(target.sample()));
+        shared.addAll(site.members());
+        return new QueriedSite(run, target, shared, site.masks(), network, optimizer, warmUpSteps);
     }
 
     private List<TrainingSample> withTarget(List<TrainingSample> sampled) {
@@ -78,17 +94,19 @@ final class QueriedSite {
 
     /** Returns the pixel count per class over all masks. The site and the attacker derive class weights from it. */
     long[] pixels() {
-        return masks.pixels();
+        return discriminator.masks().pixels();
     }
 
     /** Sends an image, [C, H, W], under the target's mask and returns the gradient, [C, H, W]. */
     FloatTensor ask(FloatTensor image) {
-        return ask(
-                        discriminator,
-                        Collections.nCopies(run.batchSize(), targetMask),
-                        Collections.nCopies(run.batchSize(), image))
-                .gradient()
+        return ask(Collections.nCopies(run.batchSize(), 0), Collections.nCopies(run.batchSize(), image))
                 .row(0);
+    }
+
+    /** Sends images under the masks of the shared samples with these indices; returns the gradient, [B, C, H, W]. */
+    FloatTensor ask(List<Integer> samples, List<FloatTensor> images) {
+        return ask(discriminator, samples.stream().map(maskUses::get).toList(), images)
+                .gradient();
     }
 
     /** Calls {@link #ask(FloatTensor)} in a step in which the site trains on the target, unless it is held out. */
@@ -101,7 +119,6 @@ final class QueriedSite {
 
     /** Sends one batch of images, each [C, H, W], and returns the site's response. */
     static SiteGradient ask(SiteDiscriminator site, List<MaskUse> masks, List<FloatTensor> images) {
-
         var id = new BatchId(site.masks().site(), site.answers());
         var batch =
                 new SyntheticBatch(id, GeneratorVersion.INITIAL, masks, EightBit.rounded(FloatTensor.stack(images)));

@@ -130,7 +130,7 @@ final class ReconstructionAttacks {
             Optimizer adam = new Adam(network.parameters(), AdamSettings.GAN);
             // The audit adds no noise, so a discriminator with differential privacy must not see a real image again.
             Optimizer optimizer = site.hasDifferentialPrivacy() ? QueriedSite.frozenAfter(0, adam) : adam;
-            return attack.apply(target, new QueriedSite(site, target, run, network, optimizer, 0));
+            return attack.apply(target, QueriedSite.of(site, target, run, network, optimizer, 0));
         }
     }
 
