@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.report.CombinedFolder;
 import org.asyndgan.command.report.SyntheticFolder;
@@ -29,26 +28,24 @@ import picocli.CommandLine.Spec;
         name = "dataset",
         description = {
             "Writes a run's synthetic images and masks as an nnU-Net v2 data set, with a data card.",
-            "demo and train do this automatically, in runs/RUN/synthetic.",
+            "demo and train do this automatically, in runs/RUN/synthetic. For a federation, pass the segmentation"
+                    + " trainer's kit.",
             "With --own, a hospital's real cases are added, converted to the form of the synthetic ones."
         },
         footer = {
             "  ./asyndgan dataset --kit kits/segmenter --run nuclei --out synthetic",
             "  ./asyndgan dataset --from synthetic --own /data/mercy --out combined"
         })
-public final class DatasetCommand implements Callable<Integer> {
+public final class DatasetCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
-
-    @Option(names = "--kit", paramLabel = "DIR", description = "The segmentation trainer's kit.")
-    private Path kit;
 
     @Option(names = "--run", paramLabel = "NAME", description = "Name of the run (default: latest).")
     private Optional<String> name = Optional.empty();
 
     @Mixin
-    private final ClusterOptions cluster = new ClusterOptions();
+    private final WorkerFlags flags = WorkerFlags.ofLink();
 
     @Option(names = "--out", paramLabel = "DIR", required = true, description = "New folder for the data set.")
     private Path out;
@@ -75,7 +72,7 @@ public final class DatasetCommand implements Callable<Integer> {
     private boolean ignoresWarnings;
 
     @Override
-    public Integer call() {
+    public void run() {
         LogFile.anywhere();
         Path target = out.toAbsolutePath().normalize();
         if (own == null) {
@@ -83,19 +80,18 @@ public final class DatasetCommand implements Callable<Integer> {
                 throw new ParameterException(spec.commandLine(), "--from and --label-map need --own");
             }
             download(target);
-            return 0;
+            return;
         }
         DatasetFolder sites = DatasetFolder.open(own).with(labels.mapping());
         SyntheticFolder synthetic = from != null
                 ? new SyntheticFolder(from)
                 : download(target.resolveSibling(target.getFileName() + "-synthetic"));
         new CombinedFolder(synthetic).write(sites, target, ignoresWarnings).forEach(this::print);
-        return 0;
     }
 
     private SyntheticFolder download(Path target) {
         SyntheticFolder folder = new SyntheticFolder(target);
-        LinkSettings link = cluster.link(kit);
+        LinkSettings link = flags.link();
         RunSettings run;
         try (RunCatalog runs = new RunCatalog(link)) {
             run = runs.require(name).settings();

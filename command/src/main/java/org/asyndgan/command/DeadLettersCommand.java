@@ -1,14 +1,7 @@
 package org.asyndgan.command;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.PrintWriter;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.protocol.SiteId;
@@ -28,17 +21,14 @@ import picocli.CommandLine.Spec;
         name = "dead-letters",
         description = {
             "Prints the latest records that a run's workers rejected, with time, offset, site, kind and reason.",
-            "RUN is a finished demo or train run on this machine. For a federation, pass the operator's kit."
+            "RUN is a finished demo or train run on this machine. For a federation, pass the operator's kit;"
+                    + " other parties cannot read dead letters."
         },
-        footer = {
-            "  ./asyndgan dead-letters demo",
-            "  ./asyndgan dead-letters --run nuclei --kit federation/operator --json"
-        })
-public final class DeadLettersCommand implements Callable<Integer> {
+        footer = {"  ./asyndgan dead-letters demo", "  ./asyndgan dead-letters --run nuclei --kit federation/operator"})
+public final class DeadLettersCommand implements Runnable {
 
     private static final int MAX_REASON = 300;
     private static final String ROW = "%-24s  %-36s  %-12s  %-17s  %s%n";
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     @Spec
     private CommandSpec spec;
@@ -50,24 +40,15 @@ public final class DeadLettersCommand implements Callable<Integer> {
     private String run;
 
     @Mixin
-    private final ClusterOptions cluster = new ClusterOptions();
-
-    @Option(
-            names = "--kit",
-            paramLabel = "DIR",
-            description = "The operator/ folder created by provision. Other parties cannot read dead letters.")
-    private Path kit;
+    private final WorkerFlags flags = WorkerFlags.ofLink();
 
     @Option(names = "--limit", paramLabel = "N", description = "Maximum number of records to print (${DEFAULT-VALUE}).")
     private int limit = 100;
 
-    @Option(names = "--json", description = "Prints JSON.")
-    private boolean isJson;
-
     @Override
-    public Integer call() throws JsonProcessingException {
+    public void run() {
         LogFile.anywhere();
-        if (local.isGiven() == (run != null || kit != null || cluster.isGiven())) {
+        if (local.isGiven() == (run != null || flags.isGiven())) {
             throw new ParameterException(
                     spec.commandLine(),
                     "Specify either a local RUN, or a federation with --kit or with --brokers and --registry.");
@@ -75,8 +56,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
         if (limit < 1) {
             throw new ParameterException(spec.commandLine(), "--limit " + limit + " must be 1 or more.");
         }
-        print(local.isGiven() ? ofLocalRun() : DeadLetters.latest(cluster.link(kit), Optional.ofNullable(run), limit));
-        return 0;
+        print(local.isGiven() ? ofLocalRun() : DeadLetters.latest(flags.link(), Optional.ofNullable(run), limit));
     }
 
     private DeadLetters ofLocalRun() {
@@ -86,18 +66,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
         }
     }
 
-    private void print(DeadLetters found) throws JsonProcessingException {
+    private void print(DeadLetters found) {
         PrintWriter out = spec.commandLine().getOut();
-        if (isJson) {
-            out.println(JSON.writeValueAsString(
-                    found.entries().stream().map(DeadLettersCommand::fields).toList()));
-        } else {
-            printTable(found, out);
-        }
-        out.flush();
-    }
-
-    private static void printTable(DeadLetters found, PrintWriter out) {
         if (found.entries().isEmpty()) {
             out.println("No records were rejected.");
         } else {
@@ -122,17 +92,5 @@ public final class DeadLettersCommand implements Callable<Integer> {
     private static String printable(String text) {
         String line = text.replaceAll("[\\p{Cntrl}\\p{Cf}]", "?");
         return line.length() <= MAX_REASON ? line : line.substring(0, MAX_REASON) + "…";
-    }
-
-    private static Map<String, Object> fields(RunTail.Entry<DeadLetter> entry) {
-        DeadLetter letter = entry.value();
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("at", entry.at().toString());
-        fields.put("topic", letter.topic());
-        fields.put("offset", letter.offset());
-        fields.put("site", letter.site().map(SiteId::slug).orElse(null));
-        fields.put("kind", letter.why().kind().label());
-        fields.put("reason", letter.why().reason());
-        return fields;
     }
 }

@@ -5,13 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.federation.Federation;
 import org.asyndgan.federation.FederationAddresses;
 import org.asyndgan.federation.Kit;
-import org.asyndgan.transport.RegistrySettings;
 import org.asyndgan.transport.log.LinkSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +34,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan provision --out federation --add-site lariboisiere",
             "  ./asyndgan provision --out federation --revoke mercy"
         })
-public final class ProvisionCommand implements Callable<Integer> {
+public final class ProvisionCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
@@ -58,9 +56,6 @@ public final class ProvisionCommand implements Callable<Integer> {
 
     @Option(names = "--registry", paramLabel = "URL", description = "The registry proxy, https://HOST:PORT.")
     private String registry;
-
-    @Option(names = "--admin-registry", paramLabel = "URL", description = "Registry URL for this call only.")
-    private String adminRegistry;
 
     @Option(names = "--hosts", split = ",", paramLabel = "HOST", description = "Extra broker or proxy host names.")
     private List<String> hosts;
@@ -87,7 +82,7 @@ public final class ProvisionCommand implements Callable<Integer> {
     private boolean offline;
 
     @Override
-    public Integer call() {
+    public void run() {
         LogFile.anywhere();
         Optional<FederationAddresses> existing = Federation.addressesIn(out);
         requireConsistentOptions(existing.isEmpty());
@@ -110,19 +105,19 @@ public final class ProvisionCommand implements Callable<Integer> {
         if (renew) {
             print("The new certificates are valid for " + validDays
                     + " days. Old kits work until they expire, so you can replace them in any order.");
-            return 0;
+            return;
         }
         Optional.ofNullable(addSite).or(() -> sites.stream().findFirst()).ifPresent(this::printHelmCommands);
         if (offline || existing.isEmpty()) {
             print(
                     "Next: start the brokers and the registry proxy (docs/deploy.md), then run ./asyndgan provision --out "
                             + out);
-            return 0;
+            return;
         }
         print("Connecting to " + addresses.adminBrokers() + ".");
-        federation.provision(link(Kit.read(federation.kit("operator"))));
+        Kit operator = Kit.read(federation.kit("operator"));
+        federation.provision(new LinkSettings(operator.federation(), operator.broker(), operator.registry()));
         print("Federation " + addresses.name() + " is ready for runs. Its sites are " + federation.sites() + ".");
-        return 0;
     }
 
     private void printHelmCommands(String site) {
@@ -155,13 +150,6 @@ public final class ProvisionCommand implements Callable<Integer> {
                 Objects.requireNonNullElse(adminBrokers, old.adminBrokers()),
                 Objects.requireNonNullElse(registry, old.registry()),
                 Objects.requireNonNullElse(hosts, old.hosts()));
-    }
-
-    private LinkSettings link(Kit operator) {
-        RegistrySettings proxy = operator.registry();
-        String url = Objects.requireNonNullElse(adminRegistry, proxy.url());
-        return new LinkSettings(
-                operator.federation(), operator.broker(), new RegistrySettings(url, proxy.timeout(), proxy.client()));
     }
 
     private void require(boolean condition, String message) {

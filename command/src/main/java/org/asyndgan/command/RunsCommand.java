@@ -1,6 +1,5 @@
 package org.asyndgan.command;
 
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +8,6 @@ import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
-import org.asyndgan.worker.setting.WorkerProperties;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -159,9 +157,7 @@ public final class RunsCommand implements Runnable {
     }
 
     private SiteDecisions decisions() {
-        Path folder = state != null
-                ? state
-                : Path.of(System.getenv().getOrDefault("ASYNDGAN_STATE", WorkerProperties.DEFAULT_STATE));
+        Path folder = state != null ? state : WorkerFlags.defaultState();
         return new SiteDecisions(AuditLog.existing(folder, Optional.ofNullable(site)));
     }
 
@@ -170,8 +166,6 @@ public final class RunsCommand implements Runnable {
     }
 
     private void print(String text) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(text);
-        out.flush();
+        spec.commandLine().getOut().println(text);
     }
 }

@@ -27,8 +27,7 @@ class WorkerFlagsTest {
                         "asyndgan.generator.sites", List.of("a", "b", "c"),
                         "asyndgan.http.port", "80",
                         "asyndgan.exit-with-parent", "true"));
-        assertThat(Settings.bind(given.flags(), GeneratorProperties.class).sites())
-                .containsExactly("a", "b", "c");
+        assertThat(Settings.bind(given, GeneratorProperties.class).sites()).containsExactly("a", "b", "c");
     }
 
     @Test
@@ -68,8 +67,8 @@ class WorkerFlagsTest {
                 .endsWith("Default: state.");
     }
 
-    private static WorkerArguments parse(String... arguments) {
-        return WorkerFlags.arguments(
-                Asyndgan.commandLine().parseArgs(arguments).subcommand().commandSpec());
+    static WorkerArguments parse(String... arguments) {
+        var command = Asyndgan.commandLine().parseArgs(arguments).subcommand().commandSpec();
+        return ((WorkerFlags) command.mixins().get("flags").userObject()).arguments();
     }
 }
