@@ -2,22 +2,20 @@ package org.asyndgan.command;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.command.progress.LogFile;
-import org.asyndgan.imaging.dataset.SiteImport;
 import org.asyndgan.imaging.hdf5.Hdf5Import;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code asyndgan import}: converts an HDF5 file or a folder of volumes to a plain site folder. */
+/** {@code asyndgan import}: converts an HDF5 file to a plain site folder. */
 @Command(
         name = "import",
         description = {
-            "Converts one of the paper's HDF5 files to a site folder of slices, or a folder of volumes to a site folder"
-                    + " of NIfTI files. A manifest records the patients and the split.",
+            "Converts one of the paper's HDF5 files to a site folder of slices. A manifest records the patients and the split.",
             "Only HDF5 files need this: all commands read volumes directly. See docs/data.md."
         },
         footer = {
@@ -29,11 +27,7 @@ public final class ImportCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Option(
-            names = "--from",
-            required = true,
-            paramLabel = "PATH",
-            description = "HDF5 file, or site folder of volumes.")
+    @Option(names = "--from", required = true, paramLabel = "PATH", description = "The HDF5 file.")
     private Path from;
 
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "Parent of the new site folder.")
@@ -45,8 +39,8 @@ public final class ImportCommand implements Runnable {
     @Option(
             names = "--modality",
             paramLabel = "NAME",
-            description = "Name or number of the only channel to keep (default: all; t2 for an HDF5 brain file).")
-    private Optional<String> modality = Optional.empty();
+            description = "The images to take from a brain file (${DEFAULT-VALUE}).")
+    private String modality = "t2";
 
     @Option(names = "--overwrite", description = "Replaces the site folder from an earlier import.")
     private boolean overwrite;
@@ -54,9 +48,12 @@ public final class ImportCommand implements Runnable {
     @Override
     public void run() {
         LogFile.anywhere();
-        List<String> lines = Files.isRegularFile(from)
-                ? new Hdf5Import(site, modality.orElse("t2"), out, overwrite).take(from)
-                : new SiteImport(site, modality, out, overwrite).take(from);
-        lines.forEach(spec.commandLine().getOut()::println);
+        if (Files.isDirectory(from)) {
+            throw new CodedException(
+                    ErrorCode.NOTHING_TO_IMPORT, "Folder " + from + " needs no import. Pass it to --data as it is.");
+        }
+        new Hdf5Import(site, modality, out, overwrite)
+                .take(from)
+                .forEach(spec.commandLine().getOut()::println);
     }
 }

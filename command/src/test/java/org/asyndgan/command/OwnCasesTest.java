@@ -16,11 +16,8 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.command.report.NnUNetIntegrity;
 import org.asyndgan.command.report.TestSamples;
-import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.PngFile;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
 import org.junit.jupiter.api.Test;
@@ -95,28 +92,7 @@ class OwnCasesTest {
     }
 
     @Test
-    void importsOneChannelAndKeepsLabelValuesPatientsAndSplits() throws IOException {
-        assertThat(importFrom(volumes(), "--modality=pet")).contains("2 of 2 cases");
-
-        Path out = root.resolve("out/ours");
-        SiteFolder site = SiteFolder.open(out);
-        assertThat(site.cases()).extracting(CaseFiles::group).containsExactly("p, 1", "p2");
-        assertThat(site.cases()).extracting(CaseFiles::split).containsExactly(Split.TRAIN, Split.TEST);
-        assertThat(site.description().channelNames()).isEqualTo(Map.of(0, "PET"));
-        assertThat(site.classNames()).containsEntry(4, "core");
-        assertThat(read(out.resolve("images/a_0000.nii.gz")).channels().get(0)[0])
-                .containsExactly(0.5f, 1, 2, 3);
-        assertThat(read(out.resolve("labels/a.nii.gz")).channels().get(0)[0]).containsExactly(0, 2, 4, 4);
-
-        assertThat(importFrom(root.resolve("mercy"))).contains("ADG-633");
-        assertThat(importFrom(root.resolve("mercy"), "--overwrite", "--modality=1"))
-                .contains("1 of 2 cases", "Case b");
-        assertThat(importFrom(root.resolve("mercy"), "--overwrite", "--modality=T2"))
-                .contains("ADG-634", "PET");
-    }
-
-    @Test
-    void saysThatPicturesNeedNoImport() throws IOException {
+    void saysThatAFolderNeedsNoImport() throws IOException {
         assertThat(importFrom(picture("mercy", "a", 8, 8))).contains("ADG-634", "no import");
     }
 

@@ -90,8 +90,7 @@ public record CaseWriter(Path folder, String suffix) {
         AtomicFile.writeWithoutSync(label, file -> grid.writeLabels(file, values));
     }
 
-    /** The name under which a case is written. */
-    static String flat(String name) {
+    private static String flat(String name) {
         return name.replace('/', '_');
     }
 
