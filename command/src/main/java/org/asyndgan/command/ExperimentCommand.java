@@ -19,6 +19,7 @@ import org.asyndgan.experiment.ResultFolder;
 import org.asyndgan.experiment.ScoreTable;
 import org.asyndgan.experiment.TrainingSet;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.LesionSizeSplit;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.nn.backend.Engine;
@@ -36,14 +37,14 @@ import picocli.CommandLine.Option;
                     + " more training sets or seeds. Interrupted training restarts from the beginning."
         },
         footer = {
+            "  ./asyndgan experiment --data /data/brats --out runs/brats --sites-by-lesion-size 10 --seeds 3",
             "  ./asyndgan experiment --data /data/brain --out runs/brain --target 255 --seeds 3 \\",
             "      --train-on real-all,real-sites,asyndgan,asyndgan+real-sites"
         })
 public final class ExperimentCommand implements Runnable {
 
     private static final String AUGMENTED = "discriminator.augmented";
-    private static final RunSettings DEFAULTS =
-            RunSettings.DEFAULT.with(Map.of("mode", FoldMode.SYNC, "steps", 4000, "segmentation.steps", 1200));
+    private static final RunSettings DEFAULTS = RunSettings.DEFAULT.with(Map.of("mode", FoldMode.SYNC, "steps", 4000));
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
     private Path data;
@@ -72,6 +73,12 @@ public final class ExperimentCommand implements Runnable {
             split = ",",
             description = "Sites to train on (default: all with training data).")
     private List<String> sites = List.of();
+
+    @Option(
+            names = "--sites-by-lesion-size",
+            paramLabel = "N",
+            description = "Regroups the training patients into N equal sites by lesion size, as in the paper.")
+    private Optional<Integer> sizeGroups = Optional.empty();
 
     @Option(names = "--tuning", description = "Evaluates on a fifth of the training patients, not on the test set.")
     private boolean tuning;
@@ -131,7 +138,10 @@ public final class ExperimentCommand implements Runnable {
             scores.table().markdown().lines().forEach(screen::note);
             if (scores.scores().get(0).score().classes().size() > 1) {
                 scores.byClass().markdown().lines().forEach(screen::note);
+                scores.ofForeground()
+                        .ifPresent(table -> table.markdown().lines().forEach(screen::note));
             }
+            scores.claims().markdown().lines().forEach(screen::note);
         }
     }
 
@@ -142,8 +152,12 @@ public final class ExperimentCommand implements Runnable {
         DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
         RunSettings run = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
         screen.note(DataSettings.describe(run));
-        var settings = new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon);
         screen.show(Inspection.of(files, summary), warnings.areIgnored);
+        if (sizeGroups.isPresent()) {
+            files = LesionSizeSplit.of(files, sizeGroups.get(), target);
+            summary = DatasetSummary.of(files, given.image().plane());
+        }
+        var settings = new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon);
         double timesSeen =
                 (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realSamples();
         boolean helps = epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen);
@@ -155,6 +169,6 @@ public final class ExperimentCommand implements Runnable {
         RunForecast forecast =
                 new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1);
         return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run))
-                + " per GAN and " + RunForecast.time(forecast.segmentation(run)) + " per U-Net";
+                + " per GAN and " + RunForecast.time(forecast.uNet(run)) + " per U-Net";
     }
 }

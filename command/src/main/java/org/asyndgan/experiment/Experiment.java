@@ -113,6 +113,7 @@ public final class Experiment {
                 Html.verdict(table.verdict()),
                 Html.heading("Scores on held-out real images"),
                 table.html(),
+                table.claims().html(),
                 Html.heading("U-Nets of the first seed"),
                 Html.pictures(segmentations),
                 Html.note("Green: true positive. Orange: false negative. Blue: false positive."),

@@ -1,6 +1,7 @@
 package org.asyndgan.experiment;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,53 @@ public record ScoreTable(List<UNetScore> scores) {
                 .toList());
     }
 
+    /** Returns all metrics for the classes as one region, such as the whole tumour, if that was scored. */
+    public Optional<TextTable> ofForeground() {
+        List<String> region = List.of(TestSet.FOREGROUND);
+        List<ScoreColumn> columns = MEASURES.stream()
+                .map(column -> new ScoreColumn(
+                        column.title + " of " + TestSet.FOREGROUND,
+                        column.places,
+                        score -> column.measure.applyAsDouble(score.of(region))))
+                .toList();
+        return scores.get(0).score().classes().containsKey(TestSet.FOREGROUND)
+                ? Optional.of(table(columns))
+                : Optional.empty();
+    }
+
+    /** Tests the paper's claims on the mean Dice of each class and region. A dash marks a training set not scored. */
+    public TextTable claims() {
+        List<String> sites = names().filter(ScoreTable::isOneSite).toList();
+        List<List<String>> rows = new ArrayList<>();
+        for (String name : scores.get(0).score().classes().keySet()) {
+            ToDoubleFunction<String> dice = set -> ScoreColumn.diceOf(name).mean(seedsOf(set));
+            double[] gains = sites.stream()
+                    .mapToDouble(site -> dice.applyAsDouble(UNetScore.ASYNDGAN + "+" + site) - dice.applyAsDouble(site))
+                    .filter(Double::isFinite)
+                    .toArray();
+            double ours = dice.applyAsDouble(UNetScore.ASYNDGAN);
+            rows.add(List.of(
+                    name,
+                    TextTable.decimal(ours, 3),
+                    TextTable.decimal(ours / dice.applyAsDouble(UNetScore.REAL_ALL), 3),
+                    TextTable.decimal(
+                            StatUtils.mean(sites.stream().mapToDouble(dice).toArray()), 3),
+                    Arrays.stream(gains).filter(gain -> gain > 0).count() + " of " + gains.length));
+        }
+        return new TextTable(
+                List.of(
+                        "Dice of",
+                        "asyndgan",
+                        "as a fraction of real-all",
+                        "mean of single sites",
+                        "sites that gain from adding it"),
+                rows);
+    }
+
+    private static boolean isOneSite(String name) {
+        return name.startsWith(UNetScore.REAL) && !name.equals(UNetScore.REAL_ALL);
+    }
+
     private Optional<String> bestSite(String prefix) {
         return names().filter(name -> name.startsWith(prefix) && !name.equals(UNetScore.REAL_ALL))
                 .max(Comparator.comparing(this::dice));
@@ -86,6 +134,7 @@ public record ScoreTable(List<UNetScore> scores) {
                 + " held-out patients. asyndgan was trained on AsynDGAN’s images, real-SITE on one site’s real"
                 + " images, and real-all on those of all sites. Scores are computed on the original label files, per patient (per picture without patient ids), and averaged over patients and classes. HD95 is in mm for volumes and in pixels for pictures; lower is better.";
         String byClass = byClass().html()
+                + ofForeground().map(TextTable::html).orElse("")
                 + Html.note("A dash marks a class that appears in no test image; it is excluded from the means.");
         return table().html() + Html.note(legend) + (first.classes().size() > 1 ? byClass : "");
     }

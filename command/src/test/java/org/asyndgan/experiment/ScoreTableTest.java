@@ -43,6 +43,21 @@ class ScoreTableTest {
     }
 
     @Test
+    void testsThePapersClaimsForEachClass() {
+        ScoreTable scores = new ScoreTable(List.of(
+                score("real-all", 0.8),
+                score("real-a", 0.5),
+                score("real-b", 0.7),
+                score("asyndgan", 0.6),
+                score("asyndgan+real-a", 0.65),
+                score("asyndgan+real-b", 0.65)));
+
+        assertThat(scores.claims().rows().get(0)).containsExactly("a<b", "0.600", "0.750", "0.600", "1 of 2");
+        assertThat(new ScoreTable(List.of(score("real-a", 0.5))).claims().rows().get(0))
+                .containsExactly("a<b", "-", "-", "0.500", "0 of 0");
+    }
+
+    @Test
     void padsMarkdownColumns() {
         assertThat(new TextTable(List.of("a", "b"), List.of(List.of("wider", "1")))
                         .markdown()

@@ -5,7 +5,7 @@ import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 
 /**
- * Estimates the duration of a local run, assuming that its U-Nets are trained after its GAN.
+ * Estimates the duration of a local run, whose baseline U-Nets are trained on the cores that its GAN leaves idle.
  *
  * @param sites number of discriminators
  * @param uNets number of U-Nets
@@ -31,23 +31,45 @@ public record RunForecast(StepTimes times, int sites, int uNets, int cores) {
         return GAN_OVERHEAD * Math.max((generator + discriminator) / cores, Math.max(generator, discriminator / sites));
     }
 
-    /** Returns the estimated time to train all U-Nets, in seconds. */
-    public double segmentation(RunSettings run) {
-        double each =
-                times.uNet() * run.segmentation().steps() * run.segmentation().batchSize() * pixels(run);
-        return rounds(uNets) * U_NET_OVERHEAD * each;
+    /** Processor seconds per generator step, summed over the workers. */
+    private double work(RunSettings run) {
+        double image = (times.generation() + times.generator() + times.discriminator()) * pixels(run);
+        return GAN_OVERHEAD * image * run.batchSize() * (run.mode() == FoldMode.SYNC ? sites : 1);
     }
 
+    /** Returns the estimated time to train one U-Net, in seconds. */
+    public double uNet(RunSettings run) {
+        return U_NET_OVERHEAD
+                * times.uNet()
+                * run.segmentation().steps()
+                * run.segmentation().batchSize()
+                * pixels(run);
+    }
+
+    /** The most U-Net steps with which all U-Nets alone take at most this long. */
+    long uNetStepsWithin(double seconds, RunSettings run) {
+        return (long) (run.segmentation().steps() * seconds / (rounds(uNets) * uNet(run)));
+    }
+
+    /** The most generator steps with which the whole run takes at most this long; the inverse of {@link #seconds}. */
     long stepsWithin(double seconds, RunSettings run) {
-        return (long) ((seconds - START_SECONDS - segmentation(run)) / step(run));
+        double left = seconds - START_SECONDS;
+        return (long) Math.min((left - uNet(run)) / step(run), (left * cores - uNets * uNet(run)) / work(run));
+    }
+
+    /** A run takes as long as its GAN and the U-Net that follows it, unless the cores are the limit. */
+    private double seconds(RunSettings run) {
+        return START_SECONDS
+                + Math.max(run.steps() * step(run) + uNet(run), (run.steps() * work(run) + uNets * uNet(run)) / cores);
     }
 
     String describe(RunSettings run) {
         int size = run.image().size();
         return "Estimate for " + cores + (cores == 1 ? " core: " : " cores: ") + run.steps() + " steps at " + size
                 + " x "
-                + size + " pixels and " + uNets + (uNets == 1 ? " U-Net" : " U-Nets") + " in about "
-                + time(START_SECONDS + run.steps() * step(run) + segmentation(run));
+                + size + " pixels and " + uNets + (uNets == 1 ? " U-Net" : " U-Nets") + " of "
+                + run.segmentation().steps() + " steps in about "
+                + time(seconds(run));
     }
 
     /** Formats a duration, such as "a minute", "20 minutes" or "4.2 hours". */

@@ -32,6 +32,11 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     /** Fewer steps give no useful images, so this minimum takes priority over the time budget. */
     private static final long MIN_STEPS = 1000;
 
+    private static final long MIN_U_NET_STEPS = 200;
+
+    /** The U-Nets only measure the data set, so they are shortened until the GAN has more than half of the time. */
+    private static final double MAX_U_NET_SHARE = 0.45;
+
     private static final List<Integer> SIZES = List.of(128, 96, 64);
 
     /** The size at which the defaults were measured on volumes. Larger ones are chosen only with a time budget. */
@@ -63,8 +68,13 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
             RunForecast forecast = new RunForecast(StepTimes.measure(run), sites, uNets, cores);
             // The spacing depends on the size, so the data's settings are applied again.
             RunSettings scheduled = withSchedule(run, shorterSide(run, images), forecast);
-            run = fitted.apply(
-                    requested.with(Map.of("image.size", scheduled.image().size(), "steps", scheduled.steps())));
+            run = fitted.apply(requested.with(Map.of(
+                    "image.size",
+                    scheduled.image().size(),
+                    "steps",
+                    scheduled.steps(),
+                    "segmentation.steps",
+                    scheduled.segmentation().steps())));
             notes.accept(forecast.describe(run) + "; adjust with --hours, --image-size or --steps");
         }
         run = withAugmentation(run, sites, images.trainImages());
@@ -86,12 +96,19 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         // Under differential privacy, more steps require more noise per step.
         long maxSteps =
                 hours.isPresent() && !local.hasDifferentialPrivacy() ? MAX_STEP_FACTOR * defaultSteps : defaultSteps;
+        double seconds = hours.orElse(1) * 3600;
         RunSettings run = requested;
         for (int size : sizes(requested, shorterSide)) {
             run = choose(requested, "image.size", size);
-            long fitting = forecast.stepsWithin(hours.orElse(1) * 3600, run);
+            long uNetSteps = forecast.uNetStepsWithin(MAX_U_NET_SHARE * seconds, run);
+            run = choose(
+                    run,
+                    "segmentation.steps",
+                    Math.min(requested.segmentation().steps(), Math.max(MIN_U_NET_STEPS, uNetSteps)));
+            long fitting = forecast.stepsWithin(seconds, run);
             run = choose(run, "steps", Math.max(MIN_STEPS, Math.min(maxSteps, fitting)));
-            if (fitting >= (given.contains("steps") ? requested.steps() : defaultSteps)) {
+            if (run.segmentation().equals(requested.segmentation())
+                    && fitting >= (given.contains("steps") ? requested.steps() : defaultSteps)) {
                 break;
             }
         }

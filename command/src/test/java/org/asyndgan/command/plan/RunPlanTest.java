@@ -67,6 +67,22 @@ class RunPlanTest {
     }
 
     @Test
+    void shortensTheUNetsUntilTheGanHasMoreThanHalfOfTheTime() {
+        RunForecast slowUNets = new RunForecast(new StepTimes(0, 0.01 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 2);
+
+        // 3 turns x 1.2 x 0.02 s x 16 = 1.152 s per step, in 0.45 x 900 s.
+        assertThat(plan(0.25).withSchedule(SYNC, 64, slowUNets).segmentation().steps())
+                .isEqualTo(351);
+        assertThat(plan(1).withSchedule(SYNC, 64, slowUNets).segmentation().steps())
+                .isEqualTo(1000);
+        assertThat(plan(0.25, "segmentation.steps")
+                        .withSchedule(SYNC, 64, slowUNets)
+                        .segmentation()
+                        .steps())
+                .isEqualTo(1000);
+    }
+
+    @Test
     void augmentsWhereDiscriminatorsSeeEachImageOften() {
         assertThat(augments(plan(1), 10)).isTrue();
         assertThat(augments(plan(1), 100)).isFalse();
@@ -82,10 +98,11 @@ class RunPlanTest {
         assertThat(TWO_CORES.step(ASYNC)).isCloseTo(1.5 * 0.06, within(1e-9));
         assertThat(TWO_CORES.step(SYNC)).isCloseTo(1.5 * (3 * 0.06 + 2 * 0.02), within(1e-9));
         assertThat(new RunForecast(TIMES, 3, 5, 1).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
-        // The U-Nets take 3 turns x 1.2 x 0.02 x 1000 x 16 = 1152 s.
-        assertThat(withUNets.stepsWithin(15 + 1152 + 10, ASYNC)).isEqualTo(111);
+        // Each U-Net takes 1.2 x 0.02 x 1000 x 16 = 384 s, so five leave 10 of the 2 x 965 processor seconds.
+        assertThat(withUNets.stepsWithin(15 + 965, ASYNC)).isEqualTo(111);
         assertThat(withUNets.describe(ASYNC))
-                .isEqualTo("Estimate for 2 cores: 10000 steps at 64 x 64 pixels and 5 U-Nets in about 35 minutes");
+                .isEqualTo(
+                        "Estimate for 2 cores: 10000 steps at 64 x 64 pixels and 5 U-Nets of 1000 steps in about 24 minutes");
     }
 
     @Test
@@ -105,7 +122,9 @@ class RunPlanTest {
                         "image.symmetry",
                         "DIHEDRAL",
                         "steps",
-                        1000)));
+                        1000,
+                        "segmentation.steps",
+                        200)));
     }
 
     private static boolean augments(RunPlan plan, int images) {
