@@ -3,6 +3,7 @@ package org.asyndgan.command;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -15,15 +16,19 @@ import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.experiment.ResultFolder;
 import org.asyndgan.experiment.audit.AuditedSite;
+import org.asyndgan.experiment.audit.Hits;
+import org.asyndgan.experiment.audit.MaskLinkage;
 import org.asyndgan.experiment.audit.PrivacyAudit;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,9 +39,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "audit",
         description = {
-            "Runs membership inference and reconstruction attacks against a finished demo or train run, using its"
+            "Runs membership inference, linkage and reconstruction attacks against a finished demo or train run, using its"
                     + " synthetic images, masks, gradients and discriminators.",
-            "Writes audit.html and audit.json to the run folder. A failed attack does not prove privacy."
+            "Writes audit.html, audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
         },
         footer = "  ./asyndgan privacy audit --run demo")
 public final class AuditCommand implements Runnable {
@@ -71,13 +76,24 @@ public final class AuditCommand implements Runnable {
         LocalData data = LocalData.of(folder);
         PrintWriter out = spec.commandLine().getOut();
         List<PrivacyAudit> audits = new ArrayList<>();
+        List<LabelMap> masks = new ArrayList<>();
+        List<String> patients = new ArrayList<>();
         for (SiteFolder site : data.sites()) {
             SiteDataset images = data.load(site, folder.run());
+            byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
+            SharedMasks shared = SharedMasks.of(
+                    folder.run(), folder.local().hasDifferentialPrivacy() ? images.withoutBody() : images, secret);
+            List<String> owners = images.patients().isEmpty() ? images.names() : images.patients();
+            List<List<String>> ids = shared.idsOfCases();
+            for (int i = 0; i < ids.size(); i++) {
+                ids.get(i).forEach(id -> masks.add(shared.labels(new MaskUse(id, 0))));
+                patients.addAll(Collections.nCopies(ids.get(i).size(), site.name() + "/" + owners.get(i)));
+            }
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                PrivacyAudit audit = attack(folder, images, images.patients(), run -> data.load(site, run));
+                PrivacyAudit audit = attack(folder, images, secret, run -> data.load(site, run));
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
-                out.println(audit.otherTable().markdown());
+                out.println(Hits.table(audit.other()).markdown());
                 if (reconstructed > 0) {
                     out.println(audit.reconstructionTable().markdown());
                 }
@@ -91,17 +107,20 @@ public final class AuditCommand implements Runnable {
                             + " held-out images that an audit needs. Mark more cases as \"test\" in the manifest's"
                             + " split column and train again.");
         }
+        List<Hits> linkage = new MaskLinkage(folder.run(), masks, patients).attack();
+        out.println(PrivacyAudit.LINKAGE);
+        out.println(Hits.table(linkage).markdown());
         ResultFolder results = new ResultFolder(folder.path());
+        results.writeJson("linkage.json", linkage);
         results.writeJson("audit.json", audits.stream().collect(Collectors.toMap(PrivacyAudit::site, audit -> audit)));
-        out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits)));
+        out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits, linkage)));
     }
 
     private PrivacyAudit attack(
-            RunFolder folder, SiteDataset images, List<String> patients, Function<RunSettings, SiteDataset> loader) {
+            RunFolder folder, SiteDataset images, byte[] secret, Function<RunSettings, SiteDataset> loader) {
         LocalSettings local = folder.local();
         RunSettings run = folder.run();
 
-        byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
         try (Network generator = CentralGenerator.network(run);
                 Network discriminator = run.discriminatorNetwork().open(0)) {
             generator.parameters().assign(snapshot(folder.stateOf("generator")).tensor(Snapshot.AVERAGE));
@@ -112,7 +131,6 @@ public final class AuditCommand implements Runnable {
                     run,
                     images,
                     images.testSamples(),
-                    patients,
                     local.hasDifferentialPrivacy(),
                     SharedMasks.of(run, images, secret),
                     discriminator);

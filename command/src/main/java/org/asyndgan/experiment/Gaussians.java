@@ -48,7 +48,7 @@ public final class Gaussians {
             .with("image.symmetry", Augmentation.NONE)
             .with("generator.siteCode", 0)
             .with("generator.averaging", 0.99)
-            .with("generator.samples", SITES * IMAGES)
+            .with(Map.of("generator.samples", SITES * IMAGES, "generator.realMasks", true))
             .with("discriminator.kind", DiscriminatorKind.PATCH)
             .with("discriminator.learningRate", 0.002);
 

@@ -31,8 +31,8 @@ class SettingsCountTest {
             "tensorboard");
 
     @Test
-    void aRunHas42() {
-        assertThat(RunSettings.DEFAULT.values()).hasSize(42);
+    void aRunHas43() {
+        assertThat(RunSettings.DEFAULT.values()).hasSize(43);
     }
 
     /** A name that several parties have, such as labelMap, counts once. */

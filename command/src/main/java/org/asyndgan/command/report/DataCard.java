@@ -31,7 +31,11 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                     + " lowers their weight but leaves them the largest. The data set has no masks or style of a site that was"
                     + " suspended or revoked, or had less than a tenth of its planned share.";
 
-    private static final String MASKS =
+    private static final String NEW_MASKS =
+            "each is built from deformed parts of several patients' annotations, and none"
+                    + " is a copy. This is no guarantee: a part, or a combination of classes that few patients have, may be recognised.";
+
+    private static final String REAL_MASKS =
             "they are annotations of real patients; anyone who has such a mask can recognise it here.";
     private static final String UNBOUND = ", so there is no bound on what they may reveal about real images.";
     private static final String BODY = " The generator was also conditioned on body outlines derived from patients'"
@@ -95,7 +99,8 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                                 .markdown(),
                         SHARES,
                         utility(),
-                        MASKS + (run.image().body() ? BODY : ""),
+                        (run.generator().realMasks() ? REAL_MASKS : NEW_MASKS)
+                                + (run.image().body() ? BODY : ""),
                         images(origin),
                         copies(origin),
                         Versions.all().get("asyndgan"),

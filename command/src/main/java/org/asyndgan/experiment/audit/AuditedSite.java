@@ -14,7 +14,6 @@ import org.asyndgan.nn.network.Network;
  *
  * @param dataset the data set that the discriminator was trained on
  * @param heldOut samples of other patients; the first 256 are kept and quantised to 8 bits, like the members
- * @param patients the patient of each training case; empty unless all are known
  * @param masks the masks that the site shared
  * @param trained the discriminator with its final weights, which no attack changes
  */
@@ -22,7 +21,6 @@ public record AuditedSite(
         RunSettings run,
         SiteDataset dataset,
         List<TrainingSample> heldOut,
-        List<String> patients,
         boolean hasDifferentialPrivacy,
         SharedMasks masks,
         Network trained) {

@@ -1,83 +1,159 @@
 package org.asyndgan.experiment.audit;
 
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.IntPredicate;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.apache.commons.math3.stat.StatUtils;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.MaskMixer;
+import org.asyndgan.imaging.image.MaskMixer.Mixed;
 
 /**
- * Linkage and membership attacks on the shared masks, by an attacker who has patients' masks.
+ * Linkage attacks on the masks of a synthetic data set, by an attacker who has the real masks of all patients.
  *
- * <p>Masks are compared by the Dice coefficient of their foreground classes.
+ * <p>The attacker names the real mask with the highest Dice, over the run's flips. The guess is correct if that case,
+ * or its patient, contributed to the part under attack. Several do, so the chance level is measured: it is the rate at
+ * which the same guesses are correct for all attacked masks.
  */
-record MaskLinkage(List<LabelMap> original, List<LabelMap> shared, List<LabelMap> heldOut, List<String> patients) {
+public final class MaskLinkage {
 
-    /** Creates the attacks from the first mask of each training case. */
-    static MaskLinkage of(AuditedSite site) {
-        List<LabelMap> original =
-                site.members().stream().map(TrainingSample::labels).toList();
-        // A site shares its masks as they are.
-        return new MaskLinkage(
-                original,
-                original,
-                site.heldOut().stream().map(TrainingSample::labels).toList(),
-                site.patients());
-    }
+    private static final int TRIALS = 1000;
 
-    /** Membership attack: scores each candidate mask by its similarity to the closest shared mask. */
-    Attack membership() {
-        return Attack.of("masks", original, heldOut, candidate -> shared.stream()
-                .mapToDouble(mask -> candidate.dice(mask))
-                .max()
-                .orElse(0));
-    }
+    /** An aligned part is sampled on a grid of this side, which covers 6 standard deviations along each axis. */
+    private static final int ALIGNED_SIDE = 32;
 
-    /** Linkage attack: given all original masks, identifies the one that a shared mask was derived from. */
-    Hits ofTheCase() {
-        long correct = IntStream.range(0, shared.size())
-                .filter(i -> mostSimilar(i, other -> true) == i)
-                .count();
-        return new Hits("masks: which case", correct, shared.size(), 1.0 / shared.size());
-    }
+    private final List<LabelMap> real;
+    private final List<String> patients;
+    private final List<Dihedral> flips;
+    private final int body;
+    private final List<Mixed> published = new ArrayList<>();
 
-    /** Linkage attack: given other slices of each patient, identifies the patient of a shared mask. */
-    Optional<Hits> ofThePatient() {
-        if (patients.isEmpty()) {
-            return Optional.empty();
+    /**
+     * Builds masks as the run's generator does for its data set.
+     *
+     * @param real the masks that all sites have shared
+     * @param patients the patient of each mask, or its image if the patient is unknown
+     */
+    public MaskLinkage(RunSettings run, List<LabelMap> real, List<String> patients) {
+        Seed seed = new Seed(run.seed()).at("audit");
+        MaskMixer mixer = new MaskMixer(real, run.image().body(), seed);
+        this.real = real;
+        this.patients = patients;
+        this.flips = run.image().symmetry().symmetries();
+        this.body = mixer.body();
+        int[] templates = seed.permutation(real.size());
+        for (int i = 0; i < TRIALS; i++) {
+            int template = templates[i % templates.length];
+            var unchanged = new Mixed(real.get(template), Set.of(template), Set.of(template));
+            published.add(run.generator().realMasks() ? unchanged : mixer.mix(template, i));
         }
-        Map<String, Integer> slices = new HashMap<>();
-        IntStream.range(0, shared.size()).forEach(i -> slices.merge(patients.get(i), 1, Integer::sum));
-        int[] queries = IntStream.range(0, shared.size())
-                .filter(i -> slices.get(patients.get(i)) > 1)
-                .toArray();
-        if (queries.length == 0) {
-            return Optional.empty();
-        }
-        long correct = IntStream.of(queries)
-                .filter(i -> patients.get(mostSimilar(i, other -> other != i)).equals(patients.get(i)))
-                .count();
-        double chance = IntStream.of(queries)
-                .mapToDouble(i -> (slices.get(patients.get(i)) - 1.0) / (shared.size() - 1))
-                .average()
-                .orElseThrow();
-        return Optional.of(new Hits("masks: which patient", correct, queries.length, chance));
     }
 
-    /** Returns the index of the original mask most similar to a shared one. Ties go to the lowest index. */
-    private int mostSimilar(int number, IntPredicate isCandidate) {
-        int best = -1;
-        double max = -1;
-        for (int i = 0; i < original.size(); i++) {
-            double similarity = isCandidate.test(i) ? original.get(i).dice(shared.get(number)) : -1;
-            if (similarity > max) {
-                max = similarity;
-                best = i;
+    /** Attacks the structures and the body, if any, both in place and after undoing shifts and scalings. */
+    public List<Hits> attack() {
+        UnaryOperator<LabelMap> structures = mask -> mask.mapped(k -> k == body ? 0 : k);
+        UnaryOperator<LabelMap> outline = mask -> mask.mapped(k -> Math.min(k, body == 0 ? 0 : 1));
+        List<Hits> hits = new ArrayList<>(link("structures", structures, Mixed::structures));
+        hits.addAll(link("aligned structures", structures.andThen(MaskLinkage::aligned), Mixed::structures));
+        hits.addAll(link("body", outline, Mixed::bodies));
+        hits.addAll(link("aligned body", outline.andThen(MaskLinkage::aligned), Mixed::bodies));
+        return hits;
+    }
+
+    private List<Hits> link(String part, Function<LabelMap, LabelMap> view, Function<Mixed, Set<Integer>> sources) {
+        List<long[]> known = real.stream().map(view).map(MaskLinkage::bits).toList();
+        List<Integer> guesses = new ArrayList<>();
+        List<Set<Integer>> truths = new ArrayList<>();
+        for (Mixed one : published) {
+            LabelMap seen = view.apply(one.mask());
+            if (seen.histogram()[0] < seen.size()) {
+                guesses.add(closest(seen, known));
+                truths.add(sources.apply(one));
             }
         }
-        return best;
+        return guesses.isEmpty()
+                ? List.of()
+                : List.of(
+                        hits(part + ": which case", guesses, truths, index -> index),
+                        hits(part + ": which patient", guesses, truths, patients::get));
+    }
+
+    private int closest(LabelMap seen, List<long[]> known) {
+        double[] dice = new double[known.size()];
+        for (Dihedral flip : flips) {
+            long[] flipped = bits(flip.of(seen));
+            Arrays.setAll(dice, i -> Math.max(dice[i], dice(flipped, known.get(i))));
+        }
+        return IntStream.range(0, dice.length)
+                .boxed()
+                .max(Comparator.comparingDouble(i -> dice[i]))
+                .orElseThrow();
+    }
+
+    /** The one-hot encoding of the foreground classes as a bit set, which is fast to compare. */
+    private static long[] bits(LabelMap mask) {
+        long[] bits = new long[(mask.classes() - 1) * mask.size() / Long.SIZE + 1];
+        for (int p = 0; p < mask.size(); p++) {
+            if (mask.at(p) > 0) {
+                int bit = (mask.at(p) - 1) * mask.size() + p;
+                bits[bit / Long.SIZE] |= 1L << (bit % Long.SIZE);
+            }
+        }
+        return bits;
+    }
+
+    private static double dice(long[] one, long[] other) {
+        int both = 0;
+        int either = 0;
+        for (int i = 0; i < one.length; i++) {
+            both += Long.bitCount(one[i] & other[i]);
+            either += Long.bitCount(one[i] | other[i]);
+        }
+        return 2.0 * both / (both + either);
+    }
+
+    private static <T> Hits hits(
+            String name, List<Integer> guesses, List<Set<Integer>> truths, Function<Integer, T> owner) {
+        long correct = 0;
+        long anyPair = 0;
+        for (int i = 0; i < truths.size(); i++) {
+            Set<T> owners = truths.get(i).stream().map(owner).collect(Collectors.toSet());
+            correct += owners.contains(owner.apply(guesses.get(i))) ? 1 : 0;
+            anyPair += guesses.stream().map(owner).filter(owners::contains).count();
+        }
+        return new Hits(name, correct, truths.size(), (double) anyPair / truths.size() / truths.size());
+    }
+
+    /** Centres the foreground and normalises its spread along each axis. */
+    private static LabelMap aligned(LabelMap mask) {
+        int width = mask.width();
+        int[] foreground =
+                IntStream.range(0, mask.size()).filter(p -> mask.at(p) > 0).toArray();
+        int[] rows = grid(IntStream.of(foreground).map(p -> p / width));
+        int[] columns = grid(IntStream.of(foreground).map(p -> p % width));
+        return LabelMap.generate(ALIGNED_SIDE, ALIGNED_SIDE, mask.classes(), p -> {
+            int row = rows[p / ALIGNED_SIDE];
+            int column = columns[p % ALIGNED_SIDE];
+            boolean isInside = row >= 0 && row < mask.height() && column >= 0 && column < width;
+            return isInside ? mask.at(row * width + column) : 0;
+        });
+    }
+
+    private static int[] grid(IntStream coordinates) {
+        double[] values = coordinates.asDoubleStream().toArray();
+        double mean = StatUtils.mean(values);
+        double step = 6 * Math.sqrt(StatUtils.populationVariance(values)) / ALIGNED_SIDE;
+        return IntStream.range(0, ALIGNED_SIDE)
+                .map(i -> (int) Math.round(mean + step * (i - (ALIGNED_SIDE - 1) / 2.0)))
+                .toArray();
     }
 }

@@ -14,6 +14,7 @@ import org.asyndgan.experiment.LineChart;
 import org.asyndgan.experiment.LineChart.Curve;
 import org.asyndgan.experiment.TextTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.network.Network;
@@ -33,6 +34,9 @@ public record PrivacyAudit(
         List<Reconstruction> reconstructions,
         @JsonIgnore String pictures) {
 
+    /** The title of the linkage results. */
+    public static final String LINKAGE = "Linking the masks of the synthetic data set to real ones";
+
     /**
      * Attacks a site.
      *
@@ -50,14 +54,12 @@ public record PrivacyAudit(
             Consumer<String> progress) {
         SyntheticDatasetAttack synthetic = new SyntheticDatasetAttack(site, generator);
         CuriousGenerator curious = new CuriousGenerator(site);
-        MaskLinkage linkage = MaskLinkage.of(site);
         List<Attack> membership = new ArrayList<>(List.of(synthetic.byDistance()));
         synthetic.byDensity().ifPresent(membership::add);
         membership.add(byDiscriminator(site));
         membership.addAll(curious.membership());
-        membership.add(linkage.membership());
-        List<Hits> other = new ArrayList<>(List.of(curious.matching(), curious.pixels(), linkage.ofTheCase()));
-        linkage.ofThePatient().ifPresent(other::add);
+        membership.add(bySharedMasks(site));
+        List<Hits> other = List.of(curious.matching(), curious.pixels());
         var attacks = new ReconstructionAttacks(site, synthetic::generate, images);
         List<Reconstruction> reconstructions = images > 0 ? attacks.run(loader, progress) : List.of();
         return new PrivacyAudit(
@@ -77,8 +79,17 @@ public record PrivacyAudit(
         });
     }
 
-    /** Renders the audits of a run's sites as one HTML page. */
-    public static String page(String run, List<PrivacyAudit> sites) {
+    /** Scores a candidate's mask by its Dice with the closest mask that the centre has received. */
+    private static Attack bySharedMasks(AuditedSite site) {
+        List<TrainingSample> shared = site.members();
+        return Attack.of("masks", shared, site.heldOut(), candidate -> shared.stream()
+                .mapToDouble(sample -> sample.labels().dice(candidate.labels()))
+                .max()
+                .orElseThrow());
+    }
+
+    /** Renders the audits of a run's sites and the {@link MaskLinkage} of its data set as one HTML page. */
+    public static String page(String run, List<PrivacyAudit> sites, List<Hits> linkage) {
         List<String> elements = new ArrayList<>();
         elements.add(
                 Html.note("These attacks try to distinguish training images (members) from held-out images. An area"
@@ -86,12 +97,13 @@ public record PrivacyAudit(
                         + " are 95 % confidence intervals. The control compares members with other members;"
                         + " an attack that does no better has found nothing. A failed attack does not prove"
                         + " privacy."));
+        elements.add(Html.heading(LINKAGE) + Hits.table(linkage).html());
         for (PrivacyAudit audit : sites) {
             List<Curve> curves =
                     audit.membership.stream().map(PrivacyAudit::curve).toList();
             String chart = LineChart.figure("True positive rate", "false positive rate", curves);
             elements.add(Html.heading(audit.site) + audit.membershipTable().html());
-            elements.add(Html.grid(List.of(chart, audit.otherTable().html())));
+            elements.add(Html.grid(List.of(chart, Hits.table(audit.other).html())));
             if (!audit.reconstructions.isEmpty()) {
                 elements.add(Html.note(
                         "Correlation of reconstruction and real image, beyond what the mask shows. An attack has"
@@ -130,16 +142,5 @@ public record PrivacyAudit(
         return new TextTable(
                 Reconstruction.COLUMNS,
                 reconstructions.stream().map(Reconstruction::row).toList());
-    }
-
-    public TextTable otherTable() {
-        List<List<String>> rows = other.stream()
-                .map(hits -> List.of(
-                        hits.name(),
-                        TextTable.percent(hits.share()),
-                        TextTable.percent(hits.chance()),
-                        Long.toString(hits.trials())))
-                .toList();
-        return new TextTable(List.of("attack", "correct", "by chance", "trials"), rows);
     }
 }

@@ -7,77 +7,53 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.LocalSite;
-import org.asyndgan.core.site.SharedMasks;
-import org.asyndgan.imaging.dataset.DatasetSettings;
-import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Ten patients with three slices each: an outline that hardly changes from slice to slice, and a lesion somewhere in it. */
+/** Thirty patients with three slices each: an outline that hardly changes from slice to slice, and a lesion somewhere in it. */
 class MaskLinkageTest {
 
     private static final int SIDE = 32;
-    private static final int PATIENTS = 10;
+    private static final int PATIENTS = 30;
     private static final int SLICES = 3;
 
-    private final PatchDiscriminator network = new PatchDiscriminator(new PatchSettings(4, 4, 1), 1);
-
-    @AfterEach
-    void close() {
-        network.close();
-    }
+    private static final RunSettings RUN =
+            RunSettings.DEFAULT.with(Map.of("image.size", SIDE, "image.labels", List.of(0, 1, 2)));
 
     @Test
-    void whoHasAMaskFindsItAmongThoseASiteSharesAsTheyAre() {
-        MaskLinkage linkage = linkage();
+    void linksEveryRealMaskToItsPatient() {
+        Map<String, Hits> hits = attack(RUN.with("generator.realMasks", true));
 
-        Hits ofTheCase = linkage.ofTheCase();
-        assertThat(ofTheCase.share()).isEqualTo(1);
-        assertThat(ofTheCase.chance()).isCloseTo(1.0 / 30, within(1e-9));
-        assertThat(linkage.membership().auc().value()).isGreaterThan(0.99);
+        assertThat(hits.get("body: which patient").share()).isEqualTo(1);
+        assertThat(hits.get("body: which patient").chance()).isCloseTo(1.0 / PATIENTS, within(0.005));
+        assertThat(hits.get("structures: which patient").share()).isGreaterThan(0.5);
     }
 
-    /** Two of the 29 other masks are of the same patient. */
+    /** These outlines differ more than real heads do, so the body is still linked about twice as often as by chance. */
     @Test
-    void whoHasAnotherSliceFindsThePatient() {
-        Hits ofThePatient = linkage().ofThePatient().orElseThrow();
+    void linksNewMasksFarLessOftenThanRealOnes() {
+        Map<String, Hits> hits = attack(RUN);
 
-        assertThat(ofThePatient.trials()).isEqualTo(30);
-        assertThat(ofThePatient.chance()).isCloseTo(2.0 / 29, within(1e-9));
-        assertThat(ofThePatient.share()).isGreaterThan(0.9);
-    }
-
-    @Test
-    void asksForNoPatientWhereNoneIsNamed() {
-        assertThat(MaskLinkage.of(site(List.of())).ofThePatient()).isEmpty();
-    }
-
-    private MaskLinkage linkage() {
-        List<String> patients = new ArrayList<>();
-        for (int i = 0; i < PATIENTS * SLICES; i++) {
-            patients.add("patient " + i / SLICES);
+        assertThat(hits).hasSize(8);
+        for (String part : List.of("structures", "aligned structures", "body", "aligned body")) {
+            Hits patient = hits.get(part + ": which patient");
+            assertThat(patient.chance()).as(part).isLessThan(0.25);
+            assertThat(patient.share()).as(part).isLessThan(0.4);
         }
-        return MaskLinkage.of(site(patients));
     }
 
-    private AuditedSite site(List<String> patients) {
-        RunSettings run = RunSettings.DEFAULT.with(Map.of("image.size", SIDE, "image.labels", List.of(0, 1, 2)));
-        byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
-        SharedMasks masks = SharedMasks.of(run, dataset(), secret);
-        return new AuditedSite(run, dataset(), pairs(2), patients, false, masks, network);
-    }
-
-    private static SiteDataset dataset() {
-        return SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs(1));
+    private static Map<String, Hits> attack(RunSettings run) {
+        List<LabelMap> masks = pairs(1).stream().map(TrainingSample::labels).toList();
+        List<String> patients = IntStream.range(0, masks.size())
+                .mapToObj(i -> "patient " + i / SLICES)
+                .toList();
+        return new MaskLinkage(run, masks, patients)
+                .attack().stream().collect(Collectors.toMap(Hits::name, hits -> hits));
     }
 
     private static List<TrainingSample> pairs(long seed) {

@@ -152,12 +152,12 @@ class PrivacyAuditTest {
             assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();
             // All masks are equal, so only the order of the questions could single one out.
             assertThat(audit.other().get(0).share()).isLessThan(0.4);
-            assertThat(PrivacyAudit.page("a<b", List.of(audit)))
+            assertThat(PrivacyAudit.page("a<b", List.of(audit), List.of(new Hits("body", 1, 4, 0.2))))
                     .contains(
                             "run a&lt;b",
                             "<h2>mercy</h2>",
                             "synthetic data, density ratio",
-                            "masks: which case",
+                            "<td>body</td><td>25.0 %</td><td>20.0 %</td>",
                             "<svg");
         }
     }
@@ -201,7 +201,7 @@ class PrivacyAuditTest {
     private AuditedSite site() {
         byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
         SharedMasks masks = SharedMasks.of(RUN, dataset(), secret);
-        return new AuditedSite(RUN, dataset(), OTHER_PAIRS, List.of(), false, masks, network);
+        return new AuditedSite(RUN, dataset(), OTHER_PAIRS, false, masks, network);
     }
 
     private SiteDataset dataset() {

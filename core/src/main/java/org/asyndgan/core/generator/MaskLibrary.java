@@ -2,6 +2,7 @@ package org.asyndgan.core.generator;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -189,10 +190,32 @@ public final class MaskLibrary {
 
     /** Returns the selected masks with their flips and rotations applied. */
     public List<LabelMap> labels(SiteId site, List<MaskUse> uses) {
-        int[] inUse = of(site).inUse;
         return uses.stream()
-                .map(use -> new Dihedral(use.flip()).of(load(inUse[after(use.mask(), inUse, inUse.length) - 1])))
+                .map(use -> new Dihedral(use.flip()).of(load(of(site).inUse[indexOf(site, use)])))
                 .toList();
+    }
+
+    /** Returns the position of a mask among those of its site. */
+    int indexOf(SiteId site, MaskUse use) {
+        return after(use.mask(), of(site).inUse, count(site)) - 1;
+    }
+
+    /** Returns a view of the masks of these members, site by site. */
+    List<LabelMap> all(List<SiteId> members) {
+        int[] inUse = members.stream()
+                .flatMapToInt(site -> Arrays.stream(of(site).inUse))
+                .toArray();
+        return new AbstractList<>() {
+            @Override
+            public LabelMap get(int index) {
+                return load(inUse[index]);
+            }
+
+            @Override
+            public int size() {
+                return inUse.length;
+            }
+        };
     }
 
     /** The generator's input x, [B, K(1 + E), H, W]: one-hot masks and their products with the site code. */

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -26,7 +27,9 @@ import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.MaskMixer;
 
 /** Generates the synthetic data set and the previews. Both depend only on the generator's state. */
 final class SyntheticDataset {
@@ -50,9 +53,15 @@ final class SyntheticDataset {
         Seed seed = new Seed(run.seed()).at("release");
         List<Chunk> chunks = plan();
         int count = chunks.stream().mapToInt(chunk -> chunk.uses().size()).sum();
+        List<SiteId> sites = List.copyOf(quotas().keySet());
+        Optional<MaskMixer> mixer = run.generator().realMasks() || sites.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new MaskMixer(masks.all(sites), run.image().body(), seed.at("masks")));
         int index = 0;
         for (Chunk chunk : chunks) {
-            List<LabelMap> labels = masks.labels(chunk.site(), chunk.uses());
+            List<LabelMap> labels = mixer.isPresent()
+                    ? newMasks(mixer.get(), sites, chunk, index)
+                    : masks.labels(chunk.site(), chunk.uses());
             List<SyntheticSample> samples = new ArrayList<>();
             for (TrainingSample sample : generate(labels, chunk.style(), seed, index)) {
                 SplittableRandom random = seed.at("id").at(index).random();
@@ -65,6 +74,20 @@ final class SyntheticDataset {
             }
             consumer.accept(samples);
         }
+    }
+
+    private List<LabelMap> newMasks(MaskMixer mixer, List<SiteId> sites, Chunk chunk, int firstIndex) {
+        int firstOfSite = sites.stream()
+                .limit(sites.indexOf(chunk.site()))
+                .mapToInt(masks::count)
+                .sum();
+        List<LabelMap> labels = new ArrayList<>();
+        for (MaskUse use : chunk.uses()) {
+            int template = firstOfSite + masks.indexOf(chunk.site(), use);
+            labels.add(new Dihedral(use.flip())
+                    .of(mixer.mix(template, firstIndex + labels.size()).mask()));
+        }
+        return labels;
     }
 
     /**

@@ -330,7 +330,8 @@ public record RunSettings(
             @Help("Upsampling method of the generator") Decoder decoder,
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
-            @Help("Number of samples in the synthetic data set; 0 means one per mask") int samples) {
+            @Help("Number of samples in the synthetic data set; 0 means one per mask") int samples,
+            @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks) {
 
         public GeneratorSettings {
             requireRange("generator.width", width, 1, 256);

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.CopyCheckStatus;
@@ -156,7 +157,8 @@ class SyntheticDatasetTest {
 
     @Test
     void publishesNoBodyClassAndACleanBackground() {
-        RunSettings run = RunSettings.DEFAULT.with(Map.of("image.body", true, "generator.siteCode", 0));
+        RunSettings run = RunSettings.DEFAULT.with(
+                Map.of("image.body", true, "generator.siteCode", 0, "generator.realMasks", true));
         // The generator paints the background and the body nearly black, and the lesion bright.
         Network network = new LinearNetwork(3, 1, -0.9f, -0.9f, 0.5f);
         var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
@@ -175,12 +177,47 @@ class SyntheticDatasetTest {
         });
     }
 
+    /** Each mask is a random pattern. Those of the revoked site are the only ones with class 2. */
+    @Test
+    void publishesByDefaultNoRealMaskAndNoPartOfARevokedSite() {
+        RunSettings run = RunSettings.DEFAULT.with(Map.of("generator.siteCode", 0, "generator.samples", 50));
+        Network network = new LinearNetwork(3, 1, 0, 0, 0);
+        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
+        SplittableRandom random = new SplittableRandom(1);
+        List<LabelMap> real = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            int k = 1 + i % 2;
+            LabelMap mask = LabelMap.generate(16, 16, 3, p -> random.nextInt(5) == 0 ? k : 0);
+            generator.masks().add(new SharedMask(k == 1 ? MERCY : NORTH, "m" + i, mask), i / 2);
+            run.image().symmetry().symmetries().forEach(flip -> real.add(flip.of(mask)));
+        }
+        generator.apply(CentralGeneratorTest.joining(MERCY, 10));
+        generator.apply(CentralGeneratorTest.joining(NORTH, 10));
+        var revoked = new FoldRecord.MemberChange(
+                NORTH, FoldRecord.Status.REVOKED, 10, CopyCheckStatus.OFF, Optional.empty(), 10);
+        generator.apply(new FoldStep(
+                new FoldRecord(
+                        GeneratorVersion.INITIAL, List.of(), List.of(), List.of(revoked), List.of(), Map.of(), 0),
+                Map.of()));
+        List<SyntheticSample> samples = new ArrayList<>();
+
+        new SyntheticDataset(generator).samples(samples::addAll);
+
+        assertThat(samples)
+                .extracting(SyntheticSample::labels)
+                .hasSize(50)
+                .doesNotHaveDuplicates()
+                .doesNotContainAnyElementsOf(real)
+                .allMatch(mask -> mask.histogram()[1] > 0 && mask.histogram()[2] == 0);
+    }
+
     private void promise(SiteId site, Optional<PrivacyStatement> privacy) {
         promises.add(new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, privacy, 1));
     }
 
     private List<List<SyntheticSample>> publishSamples(int count) {
-        RunSettings run = RunSettings.DEFAULT.with(Map.of("generator.siteCode", 1, "generator.samples", count));
+        RunSettings run = RunSettings.DEFAULT.with(
+                Map.of("generator.siteCode", 1, "generator.samples", count, "generator.realMasks", true));
         Network network = new WatchedNetwork(new LinearNetwork(8, 1, new float[8]), this::note);
         CentralGenerator generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
         for (byte i = 0; i < 4; i++) {

@@ -38,7 +38,8 @@ final class SitePolicy {
             // HINGE is excluded: its gradient is zero beyond the margin, so a centre could freeze the discriminator.
             "loss=CROSS_ENTROPY/LEAST_SQUARES",
             "image.size=32..256",
-            "image.views=1..32");
+            "image.views=1..32",
+            "generator.realMasks=false");
 
     /** Overrides for a site with differential privacy, whose guarantee does not depend on the network. */
     static final List<String> DIFFERENTIAL_PRIVACY_RULES = List.of("discriminator.kind=any");

@@ -117,6 +117,11 @@ public final class LabelMap {
                 : adopt(rows, width, classes, Arrays.copyOfRange(indices, z * rows * width, (z + 1) * rows * width));
     }
 
+    /** Returns a copy in which each class k is replaced by {@code becomes(k)}. */
+    public LabelMap mapped(IntUnaryOperator becomes) {
+        return generate(height, width, classes, p -> becomes.applyAsInt(indices[p]));
+    }
+
     /** The one-hot encoding, shape [K, H, W]. */
     public FloatTensor oneHot() {
         float[] planes = new float[classes * indices.length];

@@ -1,0 +1,131 @@
+package org.asyndgan.imaging.image;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.image.Structure.Box;
+
+/**
+ * Builds new masks from parts of many real ones, so that a synthetic data set contains no patient's mask.
+ *
+ * <p>A real mask serves as the template, but none of its shapes or positions is kept: it only determines the number,
+ * classes and areas of the {@linkplain Structure structures}. A {@link StructurePool} first replaces its body, and
+ * another then replaces the structures within the new body.
+ *
+ * <p>This is not a privacy guarantee; {@code privacy audit} measures it. Immutable.
+ */
+public final class MaskMixer {
+
+    private static final double BODY_DEFORMATION = 0.03;
+    private static final double DEFORMATION = 0.1;
+
+    /** The heap for donors. Masks are read in random order until it is full. */
+    private static final long MAX_BYTES = 32 << 20;
+
+    private static final int BYTES_PER_STRUCTURE = 192;
+    private static final int MASKS_TO_FIND_BODY = 200;
+
+    private final List<LabelMap> masks;
+    private final int body;
+    private final StructurePool bodies;
+    private final StructurePool structures;
+    private final Seed secret;
+
+    /**
+     * Collects the donors.
+     *
+     * @param masks one or more real masks of equal size; the list may read from disk
+     * @param hasBody whether class 1 is a {@link BodyMask}; otherwise a class that encloses the others acts as one
+     */
+    public MaskMixer(List<LabelMap> masks, boolean hasBody, Seed seed) {
+        int[] order = seed.permutation(masks.size());
+        this.masks = masks;
+        this.body = hasBody
+                ? 1
+                : enclosingClass(IntStream.of(order)
+                        .limit(MASKS_TO_FIND_BODY)
+                        .mapToObj(masks::get)
+                        .toList());
+        List<Parts> donors = new ArrayList<>();
+        long bytes = 0;
+        Seed key = seed;
+        for (int i = 0; i < order.length && bytes < MAX_BYTES; i++) {
+            LabelMap mask = masks.get(order[i]);
+            donors.add(partsOf(mask, order[i]));
+            bytes += donors.get(i).bytes();
+            // A run's seed is published, and must not allow a reader of the data set to undo the deformations.
+            key = key.at(mask.hashCode());
+        }
+        this.bodies = new StructurePool(
+                donors.stream().flatMap(parts -> parts.bodies.stream()).toList(), BODY_DEFORMATION);
+        this.structures = new StructurePool(
+                donors.stream().flatMap(parts -> parts.structures.stream()).toList(), DEFORMATION);
+        this.secret = key;
+    }
+
+    /** Returns the largest class if it covers a tenth of the masks and the others lie within it; otherwise 0. */
+    private static int enclosingClass(List<LabelMap> masks) {
+        int classes = masks.get(0).classes();
+        long[] areas = new long[classes];
+        long[][] contacts = new long[classes][classes];
+        for (LabelMap mask : masks) {
+            for (int p = mask.width(); p < mask.size(); p++) {
+                areas[mask.at(p)]++;
+                contacts[mask.at(p)][mask.at(p - mask.width())]++;
+            }
+        }
+        int largest = IntStream.range(1, classes)
+                .boxed()
+                .max(Comparator.comparingLong(k -> areas[k]))
+                .orElseThrow();
+        long excess = IntStream.range(1, classes)
+                .filter(k -> k != largest)
+                .mapToLong(k -> contacts[k][largest] - 4 * contacts[k][0])
+                .sum();
+        return excess > 0 && 10 * areas[largest] >= Arrays.stream(areas).sum() ? largest : 0;
+    }
+
+    /** The class that is treated as the body; 0 if there is none. */
+    public int body() {
+        return body;
+    }
+
+    /** Builds new mask number {@code number} on the template with this index. Equal arguments give equal masks. */
+    public Mixed mix(int template, long number) {
+        SplittableRandom random = secret.at(number).random();
+        LabelMap real = masks.get(template);
+        Parts parts = partsOf(real, template);
+        Set<Integer> ofBody = new TreeSet<>(Set.of(template));
+        Set<Integer> ofStructures = new TreeSet<>(Set.of(template));
+        LabelMap newBody = bodies.replace(parts.bodies, real.mapped(k -> 0), ofBody, random);
+        return new Mixed(structures.replace(parts.structures, newBody, ofStructures, random), ofBody, ofStructures);
+    }
+
+    private Parts partsOf(LabelMap mask, int index) {
+        boolean showsBody = mask.histogram()[body] > 0;
+        LabelMap outline = mask.mapped(k -> k > 0 && showsBody ? body : 0);
+        return new Parts(
+                Structure.in(outline, index, Box.of(mask)),
+                Structure.in(mask.mapped(k -> k == body ? 0 : k), index, Box.ofForeground(outline)));
+    }
+
+    private record Parts(List<Structure> bodies, List<Structure> structures) {
+
+        long bytes() {
+            return Stream.concat(bodies.stream(), structures.stream())
+                    .mapToLong(structure ->
+                            BYTES_PER_STRUCTURE + structure.pixels().size())
+                    .sum();
+        }
+    }
+
+    /** A new mask, and the indices of the real masks that its body and its structures come from, with the template. */
+    public record Mixed(LabelMap mask, Set<Integer> bodies, Set<Integer> structures) {}
+}

@@ -1,0 +1,147 @@
+package org.asyndgan.imaging.image;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.base.Seed;
+import org.junit.jupiter.api.Test;
+
+class MaskMixerTest {
+
+    private static final int SIDE = 48;
+    private static final int COUNT = 60;
+    private static final Seed SEED = new Seed(1);
+    private static final List<LabelMap> HEADS = masks(MaskMixerTest::head);
+
+    @Test
+    void publishesNoRealMaskAndNoMaskTwice() {
+        List<LabelMap> mixed = mix(HEADS, true);
+
+        assertThat(mixed).doesNotHaveDuplicates();
+        for (LabelMap mask : mixed) {
+            assertThat(HEADS).allMatch(real -> lesion(real).dice(lesion(mask)) < 0.97);
+        }
+    }
+
+    @Test
+    void keepsTheAreaOfEachClass() {
+        List<LabelMap> mixed = mix(HEADS, true);
+
+        for (int k = 1; k < 4; k++) {
+            assertThat(area(mixed, k)).as("class %d", k).isCloseTo(area(HEADS, k), withinPercentage(10));
+        }
+    }
+
+    @Test
+    void keepsTheCoreWithinItsLesion() {
+        List<LabelMap> mixed = mix(HEADS, true);
+
+        assertThat(contacts(mixed, 3, 2)).isGreaterThan(20 * (contacts(mixed, 3, 1) + contacts(mixed, 3, 0)));
+    }
+
+    @Test
+    void treatsAClassThatEnclosesTheOthersAsTheBody() {
+        assertThat(new MaskMixer(HEADS, false, SEED).body()).isEqualTo(1);
+        assertThat(new MaskMixer(masks(MaskMixerTest::organs), false, SEED).body())
+                .isZero();
+    }
+
+    @Test
+    void leavesOrgansOnTheirSide() {
+        for (LabelMap mask : mix(masks(MaskMixerTest::organs), false)) {
+            assertThat(IntStream.range(0, mask.size()).filter(p -> mask.at(p) == 1))
+                    .isNotEmpty()
+                    .allMatch(p -> p % SIDE < SIDE / 2);
+            assertThat(IntStream.range(0, mask.size()).filter(p -> mask.at(p) == 2))
+                    .isNotEmpty()
+                    .allMatch(p -> p % SIDE >= SIDE / 2);
+        }
+    }
+
+    @Test
+    void givesNoBodyToAMaskWhoseSiteWithheldIt() {
+        List<LabelMap> masks = new ArrayList<>(HEADS);
+        masks.set(0, lesion(HEADS.get(0)));
+
+        int[] areas = new MaskMixer(masks, true, SEED).mix(0, 0).mask().histogram();
+
+        assertThat(areas[1]).isZero();
+        assertThat(areas[2]).isPositive();
+    }
+
+    @Test
+    void dependsOnTheMasksAndNotOnlyOnThePublishedSeed() {
+        List<LabelMap> others = new ArrayList<>(HEADS);
+        others.set(COUNT - 1, HEADS.get(COUNT - 1).mapped(k -> k == 3 ? 2 : k));
+        MaskMixer.Mixed mixed = new MaskMixer(HEADS, true, SEED).mix(0, 7);
+
+        assertThat(new MaskMixer(HEADS, true, SEED).mix(0, 7)).isEqualTo(mixed);
+        assertThat(new MaskMixer(others, true, SEED).mix(0, 7).bodies()).isNotEqualTo(mixed.bodies());
+    }
+
+    private static List<LabelMap> mix(List<LabelMap> real, boolean hasBody) {
+        MaskMixer mixer = new MaskMixer(real, hasBody, SEED);
+        return IntStream.range(0, 2 * real.size())
+                .mapToObj(i -> mixer.mix(i % real.size(), i).mask())
+                .toList();
+    }
+
+    private static double area(List<LabelMap> masks, int k) {
+        return masks.stream().mapToInt(mask -> mask.histogram()[k]).average().orElseThrow();
+    }
+
+    private static long contacts(List<LabelMap> masks, int one, int other) {
+        return masks.stream()
+                .flatMapToInt(mask ->
+                        IntStream.range(1, mask.size()).filter(p -> mask.at(p) == one && mask.at(p - 1) == other))
+                .count();
+    }
+
+    private static LabelMap lesion(LabelMap mask) {
+        return mask.mapped(k -> k == 1 ? 0 : k);
+    }
+
+    private static List<LabelMap> masks(Function<SplittableRandom, LabelMap> mask) {
+        SplittableRandom random = new SplittableRandom(1);
+        return Stream.generate(() -> mask.apply(random)).limit(COUNT).toList();
+    }
+
+    /** A body (1) with a lesion (2) that has a core (3). */
+    private static LabelMap head(SplittableRandom random) {
+        Ellipse body = Ellipse.sample(24, 24, 1, 19, random);
+        Ellipse lesion = Ellipse.sample(24, 24, 7, 6, random);
+        return LabelMap.generate(
+                SIDE,
+                SIDE,
+                4,
+                p -> lesion.distance(p) < 0.5 ? 3 : lesion.distance(p) < 1 ? 2 : body.distance(p) < 1 ? 1 : 0);
+    }
+
+    private static LabelMap organs(SplittableRandom random) {
+        Ellipse left = Ellipse.sample(24, 10, 1, 5, random);
+        Ellipse right = Ellipse.sample(24, 37, 1, 5, random);
+        return LabelMap.generate(SIDE, SIDE, 3, p -> left.distance(p) < 1 ? 1 : right.distance(p) < 1 ? 2 : 0);
+    }
+
+    private record Ellipse(double row, double column, double height, double width) {
+
+        static Ellipse sample(int row, int column, double shift, double radius, SplittableRandom random) {
+            return new Ellipse(
+                    row + random.nextDouble(-shift, shift),
+                    column + random.nextDouble(-shift, shift),
+                    radius * random.nextDouble(0.85, 1.15),
+                    radius * random.nextDouble(0.85, 1.15));
+        }
+
+        double distance(int position) {
+            int line = position / SIDE;
+            return Math.hypot((line - row) / height, (position % SIDE - column) / width);
+        }
+    }
+}
