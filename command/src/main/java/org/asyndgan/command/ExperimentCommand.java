@@ -154,6 +154,7 @@ public final class ExperimentCommand implements Runnable {
         screen.note(DataSettings.describe(run));
         screen.show(Inspection.of(files, summary), warnings.areIgnored);
         if (sizeGroups.isPresent()) {
+            files.sites().forEach(Experiment::requireDisjointPatients);
             files = LesionSizeSplit.of(files, sizeGroups.get(), target);
             summary = DatasetSummary.of(files, given.image().plane());
         }

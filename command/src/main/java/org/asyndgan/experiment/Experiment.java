@@ -49,7 +49,8 @@ public final class Experiment {
         return LongStream.range(0, count).mapToObj(i -> run.seed() + i).toList();
     }
 
-    private static void requireDisjointPatients(SiteFolder site) {
+    /** Fails with ADG-620 if a patient of this site has both training and test cases. */
+    public static void requireDisjointPatients(SiteFolder site) {
         Set<String> both = site.patients(Split.TRAIN);
         both.retainAll(site.patients(Split.TEST));
         if (!both.isEmpty()) {

@@ -102,7 +102,9 @@ public record ScoreTable(List<UNetScore> scores) {
                     TextTable.decimal(ours / dice.applyAsDouble(UNetScore.REAL_ALL), 3),
                     TextTable.decimal(
                             StatUtils.mean(sites.stream().mapToDouble(dice).toArray()), 3),
-                    Arrays.stream(gains).filter(gain -> gain > 0).count() + " of " + gains.length));
+                    gains.length == 0
+                            ? "-"
+                            : Arrays.stream(gains).filter(gain -> gain > 0).count() + " of " + gains.length));
         }
         return new TextTable(
                 List.of(

@@ -54,7 +54,7 @@ class ScoreTableTest {
 
         assertThat(scores.claims().rows().get(0)).containsExactly("a<b", "0.600", "0.750", "0.600", "1 of 2");
         assertThat(new ScoreTable(List.of(score("real-a", 0.5))).claims().rows().get(0))
-                .containsExactly("a<b", "-", "-", "0.500", "0 of 0");
+                .containsExactly("a<b", "-", "-", "0.500", "-");
     }
 
     @Test

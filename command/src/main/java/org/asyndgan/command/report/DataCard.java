@@ -32,8 +32,9 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                     + " suspended or revoked, or had less than a tenth of its planned share.";
 
     private static final String NEW_MASKS =
-            "each is built from deformed parts of several patients' annotations, and none"
-                    + " is a copy. This is no guarantee: a part, or a combination of classes that few patients have, may be recognised.";
+            "they are new, built from deformed parts of the sites' masks. The number, classes and rough"
+                    + " sizes of a mask's structures follow one real mask. Whoever has a patient's masks can link some of them to that"
+                    + " patient, especially thin or rare structures, or if there are few patients.";
 
     private static final String REAL_MASKS =
             "they are annotations of real patients; anyone who has such a mask can recognise it here.";

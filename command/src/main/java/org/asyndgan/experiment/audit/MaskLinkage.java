@@ -2,16 +2,21 @@ package org.asyndgan.experiment.audit;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.linear.ArrayRealVector;
 import org.apache.commons.math3.stat.StatUtils;
+import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.image.ConnectedComponents;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.MaskMixer;
@@ -20,9 +25,9 @@ import org.asyndgan.imaging.image.MaskMixer.Mixed;
 /**
  * Linkage attacks on the masks of a synthetic data set, by an attacker who has the real masks of all patients.
  *
- * <p>The attacker names the real mask with the highest Dice, over the run's flips. The guess is correct if that case,
- * or its patient, contributed to the part under attack. Several do, so the chance level is measured: it is the rate at
- * which the same guesses are correct for all attacked masks.
+ * <p>The attacker names the most similar real mask: by Dice over the run's flips, or by the areas of the structures. A
+ * guess is scored against the cases and the patients that contributed to the attacked part, and against the
+ * template's patient alone. The chance level is the rate at which the same guesses are correct for all attacked masks.
  */
 public final class MaskLinkage {
 
@@ -30,6 +35,9 @@ public final class MaskLinkage {
 
     /** An aligned part is sampled on a grid of this side, which covers 6 standard deviations along each axis. */
     private static final int ALIGNED_SIDE = 32;
+
+    private static final int KINDS = 31;
+    private static final int SIZES_PER_KIND = 24;
 
     private final List<LabelMap> real;
     private final List<String> patients;
@@ -53,50 +61,93 @@ public final class MaskLinkage {
         int[] templates = seed.permutation(real.size());
         for (int i = 0; i < TRIALS; i++) {
             int template = templates[i % templates.length];
-            var unchanged = new Mixed(real.get(template), Set.of(template), Set.of(template));
+            var unchanged = new Mixed(real.get(template), template, Set.of(template), Set.of(template));
             published.add(run.generator().realMasks() ? unchanged : mixer.mix(template, i));
         }
     }
 
-    /** Attacks the structures and the body, if any, both in place and after undoing shifts and scalings. */
+    /** Attacks the structures and the body, if any: in place, after undoing shifts and scalings, and by their areas. */
     public List<Hits> attack() {
         UnaryOperator<LabelMap> structures = mask -> mask.mapped(k -> k == body ? 0 : k);
         UnaryOperator<LabelMap> outline = mask -> mask.mapped(k -> Math.min(k, body == 0 ? 0 : 1));
-        List<Hits> hits = new ArrayList<>(link("structures", structures, Mixed::structures));
-        hits.addAll(link("aligned structures", structures.andThen(MaskLinkage::aligned), Mixed::structures));
-        hits.addAll(link("body", outline, Mixed::bodies));
-        hits.addAll(link("aligned body", outline.andThen(MaskLinkage::aligned), Mixed::bodies));
+        List<Hits> hits = new ArrayList<>(byDice("structures", structures, Mixed::structures));
+        hits.addAll(byDice("aligned structures", structures.andThen(MaskLinkage::aligned), Mixed::structures));
+        hits.addAll(byDice("body", outline, Mixed::bodies));
+        hits.addAll(byDice("aligned body", outline.andThen(MaskLinkage::aligned), Mixed::bodies));
+        List<double[]> known = real.stream().map(this::sizes).toList();
+        hits.addAll(link("areas", structures, Mixed::structures, mask -> {
+            double[] sizes = sizes(mask);
+            return index -> -MathArrays.distance1(sizes, known.get(index));
+        }));
         return hits;
     }
 
-    private List<Hits> link(String part, Function<LabelMap, LabelMap> view, Function<Mixed, Set<Integer>> sources) {
+    private List<Hits> byDice(String part, Function<LabelMap, LabelMap> view, Function<Mixed, Set<Integer>> sources) {
         List<long[]> known = real.stream().map(view).map(MaskLinkage::bits).toList();
+        return link(part, view, sources, mask -> {
+            List<long[]> flipped =
+                    flips.stream().map(flip -> bits(flip.of(view.apply(mask)))).toList();
+            return index -> flipped.stream()
+                    .mapToDouble(bits -> dice(bits, known.get(index)))
+                    .max()
+                    .orElseThrow();
+        });
+    }
+
+    /** Attacks each mask whose view is not empty; {@code similarity} scores the real masks by their index. */
+    private List<Hits> link(
+            String part,
+            Function<LabelMap, LabelMap> view,
+            Function<Mixed, Set<Integer>> sources,
+            Function<LabelMap, IntToDoubleFunction> similarity) {
+        List<Mixed> attacked = new ArrayList<>();
         List<Integer> guesses = new ArrayList<>();
-        List<Set<Integer>> truths = new ArrayList<>();
         for (Mixed one : published) {
             LabelMap seen = view.apply(one.mask());
             if (seen.histogram()[0] < seen.size()) {
-                guesses.add(closest(seen, known));
-                truths.add(sources.apply(one));
+                double[] scores = IntStream.range(0, real.size())
+                        .mapToDouble(similarity.apply(one.mask()))
+                        .toArray();
+                attacked.add(one);
+                guesses.add(new ArrayRealVector(scores, false).getMaxIndex());
             }
         }
         return guesses.isEmpty()
                 ? List.of()
                 : List.of(
-                        hits(part + ": which case", guesses, truths, index -> index),
-                        hits(part + ": which patient", guesses, truths, patients::get));
+                        hits(
+                                part + ": a contributing case",
+                                guesses,
+                                attacked.stream().map(sources).toList(),
+                                index -> index),
+                        hits(
+                                part + ": a contributing patient",
+                                guesses,
+                                attacked.stream().map(sources).toList(),
+                                patients::get),
+                        hits(
+                                part + ": the template's patient",
+                                guesses,
+                                attacked.stream()
+                                        .map(one -> Set.of(one.template()))
+                                        .toList(),
+                                patients::get));
     }
 
-    private int closest(LabelMap seen, List<long[]> known) {
-        double[] dice = new double[known.size()];
-        for (Dihedral flip : flips) {
-            long[] flipped = bits(flip.of(seen));
-            Arrays.setAll(dice, i -> Math.max(dice[i], dice(flipped, known.get(i))));
+    /** √area of the largest structures of each set of classes, then of the body. Sets of classes are hashed. */
+    private double[] sizes(LabelMap mask) {
+        var parts = new ConnectedComponents(mask.mapped(k -> k == 0 || k == body ? 0 : 1));
+        BitSet[] classes =
+                Stream.generate(BitSet::new).limit(parts.count() + 1L).toArray(BitSet[]::new);
+        IntStream.range(0, mask.size()).forEach(p -> classes[parts.at(p)].set(mask.at(p)));
+        double[] sizes = new double[KINDS * SIZES_PER_KIND + 1];
+        for (int part = 1; part <= parts.count(); part++) {
+            int first = Math.floorMod(classes[part].hashCode(), KINDS) * SIZES_PER_KIND;
+            sizes[first] = Math.max(sizes[first], Math.sqrt(parts.area(part)));
+            Arrays.sort(sizes, first, first + SIZES_PER_KIND);
         }
-        return IntStream.range(0, dice.length)
-                .boxed()
-                .max(Comparator.comparingDouble(i -> dice[i]))
-                .orElseThrow();
+        sizes[sizes.length - 1] = Math.sqrt(mask.size() - mask.histogram()[0]);
+        return sizes;
     }
 
     /** The one-hot encoding of the foreground classes as a bit set, which is fast to compare. */

@@ -29,9 +29,9 @@ class MaskLinkageTest {
     void linksEveryRealMaskToItsPatient() {
         Map<String, Hits> hits = attack(RUN.with("generator.realMasks", true));
 
-        assertThat(hits.get("body: which patient").share()).isEqualTo(1);
-        assertThat(hits.get("body: which patient").chance()).isCloseTo(1.0 / PATIENTS, within(0.005));
-        assertThat(hits.get("structures: which patient").share()).isGreaterThan(0.5);
+        assertThat(hits.get("body: a contributing patient").share()).isEqualTo(1);
+        assertThat(hits.get("body: a contributing patient").chance()).isCloseTo(1.0 / PATIENTS, within(0.005));
+        assertThat(hits.get("structures: a contributing patient").share()).isGreaterThan(0.5);
     }
 
     /** These outlines differ more than real heads do, so the body is still linked about twice as often as by chance. */
@@ -39,9 +39,9 @@ class MaskLinkageTest {
     void linksNewMasksFarLessOftenThanRealOnes() {
         Map<String, Hits> hits = attack(RUN);
 
-        assertThat(hits).hasSize(8);
-        for (String part : List.of("structures", "aligned structures", "body", "aligned body")) {
-            Hits patient = hits.get(part + ": which patient");
+        assertThat(hits).hasSize(15);
+        for (String part : List.of("structures", "aligned structures", "body", "aligned body", "areas")) {
+            Hits patient = hits.get(part + ": a contributing patient");
             assertThat(patient.chance()).as(part).isLessThan(0.25);
             assertThat(patient.share()).as(part).isLessThan(0.4);
         }

@@ -161,7 +161,7 @@ final class SyntheticDataset {
         return !record.folds().isEmpty() && (step == 1 || step % Math.max(10, run.steps() / 100) == 0);
     }
 
-    /** Generates previews from fixed masks and dropout seeds. Sites that join later do not renumber earlier probes. */
+    /** Generates previews for the centre from fixed real masks and seeds. Sites that join later do not renumber earlier probes. */
     List<Preview> previews() {
         Seed seed = new Seed(run.seed()).at("preview");
         List<SiteId> shown = generator.members().keySet().stream()

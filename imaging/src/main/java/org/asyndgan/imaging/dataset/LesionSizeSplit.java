@@ -51,6 +51,7 @@ public final class LesionSizeSplit {
             sites.add(new SiteFolder(name, cases, first.labelMapping(), first.description(), none));
         }
         sites.removeIf(site -> site.cases().isEmpty());
+        requireSameColours(sites);
         sites.sort(Comparator.comparing(SiteFolder::name));
         return new DatasetFolder(folder.root(), sites, folder.skipped());
     }
@@ -70,6 +71,19 @@ public final class LesionSizeSplit {
                 || !one.description().equals(other.description())) {
             throw new IllegalArgumentException("The patients of " + one.name() + " and " + other.name()
                     + " cannot share a site, because their dataset.json or --label-map differ; make them the same");
+        }
+    }
+
+    /** Each site numbers the colours of its own label files. */
+    private static void requireSameColours(List<SiteFolder> sites) {
+        if (sites.stream()
+                        .map(LabelReader::of)
+                        .map(labels -> List.of(labels.colours(), labels.isByIndex()))
+                        .distinct()
+                        .count()
+                > 1) {
+            throw new IllegalArgumentException("The regrouped sites would number their label colours differently; add a"
+                    + " labelmap.txt that lists all colours, or save the labels as greyscale");
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.Structure.Box;
 
@@ -16,19 +17,22 @@ import org.asyndgan.imaging.image.Structure.Box;
  * Builds new masks from parts of many real ones, so that a synthetic data set contains no patient's mask.
  *
  * <p>A real mask serves as the template, but none of its shapes or positions is kept: it only determines the number,
- * classes and areas of the {@linkplain Structure structures}. A {@link StructurePool} first replaces its body, and
+ * classes and rough sizes of the {@linkplain Structure structures}. A {@link StructurePool} first replaces its body, and
  * another then replaces the structures within the new body.
  *
  * <p>This is not a privacy guarantee; {@code privacy audit} measures it. Immutable.
  */
 public final class MaskMixer {
 
+    private static final double BODY_AREA_RATIO = 1.5;
     private static final double BODY_DEFORMATION = 0.03;
+    private static final double AREA_RATIO = 2.5;
     private static final double DEFORMATION = 0.1;
 
     /** The heap for donors. Masks are read in random order until it is full. */
     private static final long MAX_BYTES = 32 << 20;
 
+    private static final int MAX_DONORS_PER_MASK = 32;
     private static final int BYTES_PER_STRUCTURE = 192;
     private static final int MASKS_TO_FIND_BODY = 200;
 
@@ -64,9 +68,13 @@ public final class MaskMixer {
             key = key.at(mask.hashCode());
         }
         this.bodies = new StructurePool(
-                donors.stream().flatMap(parts -> parts.bodies.stream()).toList(), BODY_DEFORMATION);
+                donors.stream().flatMap(parts -> parts.bodies.stream()).toList(), BODY_AREA_RATIO, BODY_DEFORMATION);
         this.structures = new StructurePool(
-                donors.stream().flatMap(parts -> parts.structures.stream()).toList(), DEFORMATION);
+                donors.stream()
+                        .flatMap(parts -> EvenlySpaced.of(parts.structures, MAX_DONORS_PER_MASK).stream())
+                        .toList(),
+                AREA_RATIO,
+                DEFORMATION);
         this.secret = key;
     }
 
@@ -105,7 +113,8 @@ public final class MaskMixer {
         Set<Integer> ofBody = new TreeSet<>(Set.of(template));
         Set<Integer> ofStructures = new TreeSet<>(Set.of(template));
         LabelMap newBody = bodies.replace(parts.bodies, real.mapped(k -> 0), ofBody, random);
-        return new Mixed(structures.replace(parts.structures, newBody, ofStructures, random), ofBody, ofStructures);
+        return new Mixed(
+                structures.replace(parts.structures, newBody, ofStructures, random), template, ofBody, ofStructures);
     }
 
     private Parts partsOf(LabelMap mask, int index) {
@@ -127,5 +136,5 @@ public final class MaskMixer {
     }
 
     /** A new mask, and the indices of the real masks that its body and its structures come from, with the template. */
-    public record Mixed(LabelMap mask, Set<Integer> bodies, Set<Integer> structures) {}
+    public record Mixed(LabelMap mask, int template, Set<Integer> bodies, Set<Integer> structures) {}
 }

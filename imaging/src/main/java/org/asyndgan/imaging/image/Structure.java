@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.image;
 
+import java.util.BitSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -32,14 +33,14 @@ record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre,
     private static Structure cut(LabelMap mask, int source, int[] positions, Box frame) {
         Box box = Box.around(positions, mask.width());
         byte[] pixels = new byte[box.height * box.width];
-        long classes = 0;
+        BitSet classes = new BitSet();
         double rows = 0;
         double columns = 0;
         for (int p : positions) {
             int row = p / mask.width() - box.top;
             int column = p % mask.width() - box.left;
             pixels[row * box.width + column] = (byte) mask.at(p);
-            classes |= 1L << (mask.at(p) % Long.SIZE);
+            classes.set(mask.at(p));
             rows += row;
             columns += column;
         }
@@ -63,6 +64,11 @@ record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre,
         return 2 * IntStream.of(positions).filter(isOnEdge).count() >= side;
     }
 
+    /** Whether it fills little of its bounding box, like a vessel. Seams and exact interpolation would tear it. */
+    boolean isThin() {
+        return 4 * area < pixels.size();
+    }
+
     /** The class at an offset from the centroid, or 0. The outline is interpolated bilinearly, to keep it smooth. */
     int at(double down, double right) {
         double row = centre.row + down;
@@ -79,7 +85,7 @@ record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre,
             nearest = weight > maxWeight ? value : nearest;
             maxWeight = Math.max(maxWeight, weight);
         }
-        return inside >= 0.5 ? nearest : 0;
+        return inside >= (isThin() ? 0.3 : 0.5) ? nearest : 0;
     }
 
     /** A structure continues beyond the image edges that cut it. */
@@ -109,7 +115,7 @@ record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre,
     }
 
     /** Structures of one kind can replace each other: they have the same set of classes and are cut by the same edges. */
-    record Kind(long classes, boolean top, boolean left, boolean bottom, boolean right) {}
+    record Kind(BitSet classes, boolean top, boolean left, boolean bottom, boolean right) {}
 
     record Point(double row, double column) {}
 

@@ -15,7 +15,7 @@ import org.asyndgan.imaging.image.Structure.Box;
 /**
  * Real structures, from which new ones are built.
  *
- * <p>The donors for a structure come from other masks, are of its kind and have a similar area. A structure that
+ * <p>The donors for a structure come from other masks, are of its kind and have a similar area. A compact structure that
  * dominates its mask is replaced by a patchwork with one sector from each of several donors. Any other is replaced by a
  * single donor, because its mask then mixes many donors anyway. The result is deformed, and placed where one more donor
  * lay. Organs therefore stay in place, while lesions move.
@@ -24,29 +24,37 @@ final class StructurePool {
 
     private static final int SECTORS = 4;
 
-    /** Donors are at most this share of their kind away from the replaced structure, when ranked by area. */
-    private static final double SIMILAR_SHARE = 0.25;
-
     private static final double SCALING = 0.1;
-    private static final int MIN_SIMILAR = 8;
     private static final int PLACEMENTS = 20;
 
-    /** A structure that fills less of its bounding box is thin, like a vessel, and would be torn by the seams. */
-    private static final double MIN_FILL = 0.25;
+    /** Kinds with fewer structures share their donors, so that a rare structure is not simply its own donor. */
+    private static final int MIN_DONORS = 8;
+
+    /** Limits the work on a mask of many thin stripes, as a multiple of its pixels. Further structures are left out. */
+    private static final int MAX_WORK = 50;
 
     private static final Comparator<Structure> BY_AREA = Comparator.comparingInt(Structure::area);
 
     private final Map<Structure.Kind, List<Structure>> donors;
+    private final List<Structure> rare;
+    private final double maxAreaRatio;
     private final double deformation;
 
     /**
      * Creates a pool.
      *
+     * @param maxAreaRatio the factor by which a donor's area may differ
      * @param deformation the standard deviation of the shift and of the elastic displacement, as a fraction of √area;
      *     the maximum rotation in radians is three times as large
      */
-    StructurePool(List<Structure> structures, double deformation) {
+    StructurePool(List<Structure> structures, double maxAreaRatio, double deformation) {
         this.donors = structures.stream().sorted(BY_AREA).collect(Collectors.groupingBy(Structure::kind));
+        donors.values().removeIf(kind -> kind.size() < MIN_DONORS);
+        this.rare = structures.stream()
+                .filter(one -> !donors.containsKey(one.kind()))
+                .sorted(BY_AREA)
+                .toList();
+        this.maxAreaRatio = maxAreaRatio;
         this.deformation = deformation;
     }
 
@@ -61,15 +69,23 @@ final class StructurePool {
         byte[] pixels = canvas.toArray();
         int free = IntStream.range(0, canvas.size()).map(canvas::at).max().orElseThrow();
         int total = structures.stream().mapToInt(Structure::area).sum();
+        long work = 0;
         for (Structure old : structures.stream().sorted(BY_AREA.reversed()).toList()) {
-            boolean isMixed = 3 * old.area() > total
-                    && old.area() >= MIN_FILL * old.pixels().size();
+            boolean isMixed = 3 * old.area() > total && !old.isThin();
             List<Structure> parts = Stream.generate(() -> donor(old, random))
                     .limit(isMixed ? SECTORS : 1)
                     .toList();
             parts.forEach(part -> sources.add(part.source()));
-            LabelMap shape = patchwork(parts, old.area(), random);
-            double jitter = 1 + deformation * Math.sqrt(old.area());
+            // The template's own area would identify it.
+            double area = Math.max(
+                    old.area() / maxAreaRatio,
+                    Math.min(old.area() * maxAreaRatio, parts.get(0).area()));
+            LabelMap shape = patchwork(parts, area, canvas.width(), random);
+            work += shape.size();
+            if (work > MAX_WORK * (long) canvas.size()) {
+                break;
+            }
+            double jitter = 1 + deformation * Math.sqrt(area);
             Placement best = null;
             int placedBy = old.source();
             for (int i = 0; i < PLACEMENTS && (best == null || best.conflicts > 0); i++) {
@@ -90,26 +106,31 @@ final class StructurePool {
         return LabelMap.adopt(canvas.height(), canvas.width(), canvas.classes(), pixels);
     }
 
-    /** A structure whose kind occurs in no other mask is its own donor. */
+    /** Samples a structure of similar area, or a neighbour by area if those are few. The last resort is {@code old}. */
     private Structure donor(Structure old, SplittableRandom random) {
-        List<Structure> kind = donors.getOrDefault(old.kind(), List.of(old));
-        int found = Collections.binarySearch(kind, old, BY_AREA);
-        int rank = found < 0 ? -found - 1 : found;
-        int range = Math.max(MIN_SIMILAR, (int) (SIMILAR_SHARE * kind.size()));
-        return random.ints(MIN_SIMILAR, Math.max(0, rank - range), Math.min(kind.size(), rank + range))
+        List<Structure> kind = donors.getOrDefault(old.kind(), rare.isEmpty() ? List.of(old) : rare);
+        int from = rank(kind, old.area() / maxAreaRatio);
+        int to = rank(kind, old.area() * maxAreaRatio);
+        int widening = to - from < MIN_DONORS ? MIN_DONORS / 2 : 0;
+        return random.ints(MIN_DONORS, Math.max(0, from - widening), Math.min(kind.size(), to + widening))
                 .mapToObj(kind::get)
                 .filter(donor -> donor.source() != old.source())
                 .findFirst()
                 .orElse(old);
     }
 
+    /** The number of structures whose area is smaller. */
+    private static int rank(List<Structure> sorted, double area) {
+        return -1 - Collections.binarySearch(sorted, null, (structure, none) -> structure.area() < area ? -1 : 1);
+    }
+
     /** Returns a square map with the parts' centroids in its middle. Each sector is stretched to meet its neighbours. */
-    private LabelMap patchwork(List<Structure> parts, int area, SplittableRandom random) {
+    private LabelMap patchwork(List<Structure> parts, double area, int maxHalf, SplittableRandom random) {
         int count = parts.size();
         double start = random.nextDouble(2 * Math.PI);
         double sector = 2 * Math.PI / count;
         double[] sizes = parts.stream()
-                .mapToDouble(part -> Math.sqrt((double) part.area() / area))
+                .mapToDouble(part -> Math.sqrt(part.area() / area))
                 .toArray();
         double[] atStart = new double[count];
         double[] atEnd = new double[count];
@@ -123,7 +144,7 @@ final class StructurePool {
             atEnd[before] = sizes[before] / stretch;
             reach = Math.max(reach, parts.get(i).reach() / sizes[i]);
         }
-        int half = (int) Math.ceil(1.2 * reach);
+        int half = (int) Math.min(maxHalf, Math.ceil(1.2 * reach));
         int side = 2 * half + 1;
         double rotation = 3 * random.nextDouble(-deformation, deformation);
         Warp warp = new Warp(side, side, rotation, 1 + random.nextDouble(-SCALING, SCALING), 0, 0);

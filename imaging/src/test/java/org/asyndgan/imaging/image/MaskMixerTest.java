@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -83,6 +84,41 @@ class MaskMixerTest {
 
         assertThat(new MaskMixer(HEADS, true, SEED).mix(0, 7)).isEqualTo(mixed);
         assertThat(new MaskMixer(others, true, SEED).mix(0, 7).bodies()).isNotEqualTo(mixed.bodies());
+    }
+
+    @Test
+    void mixesStructuresWhoseClassesOccurInNoOtherMask() {
+        List<LabelMap> masks = IntStream.range(0, COUNT)
+                .mapToObj(i ->
+                        LabelMap.generate(SIDE, SIDE, 128, p -> HEADS.get(i).at(p) > 1 ? 2 * i + 1 : 0))
+                .toList();
+
+        assertThat(new MaskMixer(masks, false, SEED).mix(0, 0).structures()).hasSizeGreaterThan(2);
+    }
+
+    @Test
+    void takesNoDonorFromAMaskOfSpecks() {
+        List<LabelMap> masks = new ArrayList<>(masks(MaskMixerTest::organs));
+        masks.add(LabelMap.generate(SIDE, SIDE, 3, p -> p % 2 == 0 && p / SIDE % 2 == 0 ? 1 : 0));
+
+        assertThat(area(mix(masks, false).subList(0, COUNT), 1))
+                .isCloseTo(area(masks.subList(0, COUNT), 1), withinPercentage(10));
+    }
+
+    /** Scaled to the area of the square, a diagonal would be thousands of pixels long. */
+    @Test
+    void boundsTheSizeOfAnEnlargedDonor() {
+        int side = 256;
+        List<LabelMap> masks = new ArrayList<>(
+                Collections.nCopies(8, LabelMap.generate(side, side, 2, p -> p / side == p % side ? 1 : 0)));
+        masks.add(LabelMap.generate(
+                side,
+                side,
+                2,
+                p -> Math.min(p / side, p % side) > 0 && Math.max(p / side, p % side) < side - 1 ? 1 : 0));
+
+        assertThat(new MaskMixer(masks, false, SEED).mix(8, 0).mask().histogram()[1])
+                .isPositive();
     }
 
     private static List<LabelMap> mix(List<LabelMap> real, boolean hasBody) {
