@@ -65,7 +65,7 @@ def segmenting_generator_loss(logits, classes, classwise):
     else:
         pixels = F.cross_entropy(logits[:, :4], classes, reduction="none")
     pixels = (pixels * weights[classes]).mean()
-    return pixels + (0 if logits.shape[1] == maps else ((logits[:, maps] - 1) ** 2).mean())
+    return pixels + ((logits[:, maps] - 1) ** 2).mean()
 
 
 def record(name, network, x, loss, betas):
@@ -101,18 +101,15 @@ def main():
     x = uniform(2, 0, 2, 3, 32, 32)
     record("discriminator", networks.Discriminator(3, 4, 3), x,
            lambda z: F.binary_cross_entropy_with_logits(z, torch.ones_like(z)), (0.5, 0.999))
-    for decoder in ("NEAREST", "NEAREST_MASK"):
-        x = uniform(2, 0, 2, 2, 16, 16)
-        target = uniform(2, 1, 2, 1, 16, 16)
-        record("generator-" + decoder.lower(), networks.Generator(2, 1, 4, 1, decoder=decoder), x,
-               lambda y: (y * target).mean(), (0.5, 0.999))
+    x = uniform(2, 0, 2, 2, 16, 16)
+    record("generator-nearest_mask", networks.Generator(2, 1, 4, 1, decoder="NEAREST_MASK"), x,
+           lambda y: (y * target).mean(), (0.5, 0.999))
     for classwise in (False, True):
-        for patches in (False, True):
-            x = uniform(2, 0, 2, 1, 16, 16)
-            target = ((uniform(2, 1, 2, 16, 16) + 1) * 1.5).floor().long()
-            record(("classwise" if classwise else "segmenting") + ("_patch" if patches else ""),
-                   networks.SegmentingDiscriminator(1, 6 if classwise else 4, 4, patches), x,
-                   lambda z: segmenting_generator_loss(z, target, classwise), (0.5, 0.999))
+        x = uniform(2, 0, 2, 1, 16, 16)
+        target = ((uniform(2, 1, 2, 16, 16) + 1) * 1.5).floor().long()
+        record("classwise_patch" if classwise else "segmenting_patch",
+               networks.SegmentingDiscriminator(1, 6 if classwise else 4, 4), x,
+               lambda z: segmenting_generator_loss(z, target, classwise), (0.5, 0.999))
     classes = ((uniform(2, 1, 2, 16, 16) + 1) * 1.5).floor().long()
     x = uniform(2, 0, 2, 1, 16, 16)
     record("unet", networks.UNet(1, 3, 4, 2), x, lambda z: segmentation_loss(z, classes), (0.9, 0.999))

@@ -40,7 +40,7 @@ class SpectralConv(nn.Conv2d):
 
 
 class Generator(nn.Module):
-    """decoder: TRANSPOSED, NEAREST or NEAREST_MASK, as in ResnetSettings.Decoder."""
+    """decoder: TRANSPOSED or NEAREST_MASK, as in ResnetSettings.Decoder."""
 
     def __init__(self, inputs, outputs, ngf, blocks, dropout=False, decoder="TRANSPOSED"):
         super().__init__()
@@ -48,13 +48,9 @@ class Generator(nn.Module):
         for width in (ngf, 2 * ngf):
             model += [nn.Conv2d(width, 2 * width, 3, 2, 1), norm(2 * width), nn.ReLU()]
         model += [Block(4 * ngf, dropout) for _ in range(blocks)]
-        for width in (4 * ngf, 2 * ngf):
-            if decoder == "TRANSPOSED":
+        if decoder == "TRANSPOSED":
+            for width in (4 * ngf, 2 * ngf):
                 model += [nn.ConvTranspose2d(width, width // 2, 3, 2, 1, 1), norm(width // 2), nn.ReLU()]
-            elif decoder == "NEAREST":
-                model += [nn.Upsample(scale_factor=2), nn.ReflectionPad2d(1),
-                          nn.Conv2d(width, width // 2, 3), norm(width // 2), nn.ReLU()]
-        if decoder != "NEAREST_MASK":
             model += [nn.ReflectionPad2d(3), nn.Conv2d(ngf, outputs, 7), nn.Tanh()]
         self.model = nn.Sequential(*model)
         if decoder == "NEAREST_MASK":
@@ -80,12 +76,12 @@ def conv3(inputs, outputs):
 
 
 class SegmentingDiscriminator(nn.Module):
-    def __init__(self, inputs, maps, width, patches):
+    def __init__(self, inputs, maps, width):
         super().__init__()
         wide = 3 * width // 2
         self.down = nn.ModuleList([SpectralConv(a, b, 4, 2, 1) for a, b in (
             (inputs, width), (width, 2 * width), (2 * width, 4 * width))])
-        self.patches = nn.Conv2d(4 * width, 1, 3, padding=1) if patches else None
+        self.patches = nn.Conv2d(4 * width, 1, 3, padding=1)
         self.up = nn.ModuleList([nn.Conv2d(a, b, 3, padding=1) for a, b in (
             (6 * width, wide), (width + wide, width))])
         self.logits = nn.Conv2d(width, 4 * maps, 1)
@@ -99,7 +95,7 @@ class SegmentingDiscriminator(nn.Module):
         y = leaky(self.up[0](torch.cat([second, larger(third, scale_factor=2)], 1)), 0.2)
         y = leaky(self.up[1](torch.cat([first, larger(y, scale_factor=2)], 1)), 0.2)
         y = nn.functional.pixel_shuffle(self.logits(y), 2)
-        return y if self.patches is None else torch.cat([y, larger(self.patches(third), scale_factor=8)], 1)
+        return torch.cat([y, larger(self.patches(third), scale_factor=8)], 1)
 
 
 class Discriminator(nn.Module):

@@ -34,10 +34,16 @@ public class EngineSteps {
         System.out.println(Engine.describe());
         Size size = chosen.setting.of(chosen.network);
         step = switch (chosen.network) {
-            case GENERATOR -> generator(size);
+            case GENERATOR -> {
+                var settings = new ResnetSettings(size.channels(), size.channels(), size.width(), size.depth(), 0.5);
+                yield trainOn(new ResnetGenerator(settings, 1), AdamSettings.GAN, size, size.channels());
+            }
             case DISCRIMINATOR -> discriminator(size, DiscriminatorKind.CLASSWISE_PATCH);
             case PATCH_GAN -> discriminator(size, DiscriminatorKind.PATCH);
-            case UNET -> unet(size);
+            case UNET -> {
+                var settings = new UNetSettings(size.channels(), CLASSES, size.width(), size.depth());
+                yield trainOn(new UNet(settings, 1), AdamSettings.SUPERVISED, size, CLASSES);
+            }
         };
     }
 
@@ -45,17 +51,16 @@ public class EngineSteps {
         step.run();
     }
 
-    private static Runnable generator(Size size) {
-        Network network = new ResnetGenerator(
-                new ResnetSettings(size.channels(), size.channels(), size.width(), size.depth(), 0.5), 1);
-        Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        FloatTensor masks = randomTensor(1, size, size.channels());
-        FloatTensor gradient = randomTensor(2, size, size.channels());
+    /** Returns a training step that backpropagates a fixed gradient with this many channels. */
+    private static Runnable trainOn(Network network, AdamSettings settings, Size size, int outputs) {
+        Adam adam = new Adam(network.parameters(), settings);
+        FloatTensor input = randomTensor(1, size, size.channels());
+        FloatTensor gradient = randomTensor(2, size, outputs);
         long[] seeds = new long[size.batch()];
         return () -> {
             Arrays.setAll(seeds, i -> seeds[i] + 1);
             network.parameters().zeroGradients();
-            network.forward(masks, seeds);
+            network.forward(input, seeds);
             network.accumulateGradients(gradient);
             adam.step(RATE);
         };
@@ -81,19 +86,6 @@ public class EngineSteps {
             adam.step(RATE);
             network.inputGradient(
                     loss.ofGenerator(network.forward(synthetic), masks).gradient());
-        };
-    }
-
-    private static Runnable unet(Size size) {
-        Network network = new UNet(new UNetSettings(size.channels(), CLASSES, size.width(), size.depth()), 1);
-        Adam adam = new Adam(network.parameters(), AdamSettings.SUPERVISED);
-        FloatTensor images = randomTensor(1, size, size.channels());
-        FloatTensor gradient = randomTensor(2, size, CLASSES);
-        return () -> {
-            network.parameters().zeroGradients();
-            network.forward(images);
-            network.accumulateGradients(gradient);
-            adam.step(RATE);
         };
     }
 

@@ -7,7 +7,6 @@ import java.util.OptionalDouble;
 import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.privacy.PrivacyLedger;
 import org.asyndgan.core.privacy.PrivacyPlan;
-import org.asyndgan.experiment.audit.AttackCeiling;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -96,17 +95,6 @@ public final class PrivacyCommand implements Runnable {
                 out.println();
                 print(out, "patient", patients);
             }
-            AttackCeiling ceiling = AttackCeiling.of(epsilon, delta);
-            out.println();
-            out.printf(
-                    Locale.ROOT,
-                    "A Gaussian guarantee of epsilon %s at delta %s limits any membership attack to an AUC of at most"
-                            + " %.3f,%nand to a true positive rate of at most %.1f %% at a false positive rate of 1"
-                            + " %%.%n",
-                    epsilon,
-                    delta,
-                    ceiling.auc(),
-                    100 * ceiling.truePositives(0.01));
         }
 
         private void require(boolean isMet, String message) {

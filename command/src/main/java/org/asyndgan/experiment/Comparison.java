@@ -37,7 +37,7 @@ import org.asyndgan.imaging.metric.KernelDistance;
 import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.imaging.metric.SegmentationScore;
 import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.network.MemoryEstimate;
+import org.asyndgan.nn.backend.MemoryEstimate;
 
 /**
  * Trains and evaluates the U-Nets of one seed, and the GANs that generate their training data.

@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.network.MemoryEstimate;
+import org.asyndgan.nn.backend.MemoryEstimate;
 
 /**
  * The estimated memory use of a local run's networks.

@@ -115,17 +115,13 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
         for (SiteShare share : shares) {
             rows.add(List.of(
                     names.get(rows.size()),
-                    percent(share.planned()),
-                    percent(share.actual()),
-                    percent(share.clipped()),
-                    percent(share.dataset())));
+                    TextTable.percent(share.planned()),
+                    TextTable.percent(share.actual()),
+                    TextTable.percent(share.clipped()),
+                    TextTable.percent(share.dataset())));
         }
         return new TextTable(
                 List.of("site", "planned share", "actual share", "after clipping", "share of the data set"), rows);
-    }
-
-    private static String percent(double share) {
-        return TextTable.decimal(100 * share, 1) + " %";
     }
 
     private String labels() {

@@ -15,7 +15,7 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison;
 import org.asyndgan.experiment.TrainingSet;
 import org.asyndgan.nn.backend.Engine;
-import org.asyndgan.nn.network.MemoryEstimate;
+import org.asyndgan.nn.backend.MemoryEstimate;
 
 /**
  * Trains the baseline U-Nets on real images in background threads. They do not depend on the GAN, so they can use the

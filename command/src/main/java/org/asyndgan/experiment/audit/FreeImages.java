@@ -60,7 +60,7 @@ final class FreeImages {
                         "batchSize",
                         BATCH_SIZE,
                         "discriminator.kind",
-                        "SEGMENTING",
+                        "SEGMENTING_PATCH",
                         "discriminator.augmented",
                         false))
                 .with(Map.of("discriminator.width", 24, "discriminator.learningRate", 0.001));

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
@@ -25,7 +26,6 @@ import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.Fold;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
-import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteShare;
@@ -109,7 +109,7 @@ public final class CentralGenerator {
      *
      * @return the record with the checksum of the resulting weights
      * @throws IllegalStateException if the record folds a batch that is not open
-     * @throws NotFiniteException ADG-303 if a weight became NaN or infinite
+     * @throws CodedException ADG-303 if a weight became NaN or infinite
      */
     public FoldRecord apply(FoldStep step) {
         FoldRecord record = step.record();
@@ -176,7 +176,7 @@ public final class CentralGenerator {
 
     private void requireFinite(FoldRecord record) {
         if (!versions.current().isFinite()) {
-            throw new NotFiniteException(
+            throw new CodedException(
                     ErrorCode.GENERATOR_DIVERGED,
                     "A weight of the generator is not finite after step "
                             + record.made().step()
@@ -254,11 +254,6 @@ public final class CentralGenerator {
     /** Every site that has ever joined, sorted by name. */
     public Map<SiteId, Member> members() {
         return state.members();
-    }
-
-    /** Returns the share π_j of each joined site. The shares sum to 1. */
-    public Map<SiteId, Double> shares() {
-        return state.shares(run.weighting());
     }
 
     /** Returns the planned and actual share of every site that has ever joined, sorted by name. */

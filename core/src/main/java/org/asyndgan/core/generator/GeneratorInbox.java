@@ -25,4 +25,7 @@ public interface GeneratorInbox {
 
     /** Stops delivery from one topic, including prefetched records. Safe to call at any time, even from a callback. */
     void mute(SiteId site, Arrival.Source source);
+
+    /** Returns read access to the records of the past, for recovery. */
+    RunLog log();
 }

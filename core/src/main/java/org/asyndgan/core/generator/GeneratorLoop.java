@@ -55,7 +55,7 @@ public final class GeneratorLoop {
      * Creates a loop that continues without the sites in {@code without}; their records are read only to replay the
      * journal. The monotonic clock {@code nanoTime} does not affect a sync run without a deadline.
      */
-    public <L extends GeneratorInbox & GeneratorOutbox & RunLog> GeneratorLoop(
+    public <L extends GeneratorInbox & GeneratorOutbox> GeneratorLoop(
             CentralGenerator generator,
             Collection<SiteId> sites,
             Collection<SiteId> without,
@@ -70,7 +70,7 @@ public final class GeneratorLoop {
         this.without = Set.copyOf(without);
         this.inbox = link;
         this.outbox = link;
-        this.log = link;
+        this.log = link.log();
         this.snapshots = snapshots;
         this.nanoTime = nanoTime;
         this.observer = observer;

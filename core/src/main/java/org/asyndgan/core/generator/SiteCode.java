@@ -21,11 +21,6 @@ public record SiteCode(Seed seed, int channels) {
         }
     }
 
-    /** Returns the generator's input channel count: K for the mask, plus K for each element of the site code. */
-    public static int inputs(int classes, int channels) {
-        return classes * (1 + channels);
-    }
-
     /** Standard normal numbers that depend only on the seed and the site's name. */
     public float[] of(SiteId site) {
         SplittableRandom random = seed.at("site-code").at(site.slug()).random();
@@ -53,6 +48,6 @@ public record SiteCode(Seed seed, int channels) {
                 joined[at + i] = code[channel] * joined[i];
             }
         }
-        return FloatTensor.adopt(joined, 1, inputs(oneHot.dim(0), channels), oneHot.dim(1), oneHot.dim(2));
+        return FloatTensor.adopt(joined, 1, oneHot.dim(0) * (1 + channels), oneHot.dim(1), oneHot.dim(2));
     }
 }

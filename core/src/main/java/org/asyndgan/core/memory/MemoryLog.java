@@ -145,6 +145,11 @@ public final class MemoryLog {
         }
 
         @Override
+        public RunLog log() {
+            return this;
+        }
+
+        @Override
         public long commit(List<FoldRecord> records, List<SyntheticBatch> batches) {
             writer.execute(() -> {
                 records.forEach(journal::add);

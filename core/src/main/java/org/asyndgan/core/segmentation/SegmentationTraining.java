@@ -7,12 +7,12 @@ import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
-import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
@@ -20,9 +20,9 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.SegmentationScorer;
 import org.asyndgan.nn.architecture.DiceCeLoss;
 import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
-import org.asyndgan.nn.network.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.Parameters;
@@ -121,7 +121,7 @@ public final class SegmentationTraining implements AutoCloseable {
      * Takes one optimiser step.
      *
      * @return the loss of its batch before the step
-     * @throws NotFiniteException ADG-603 if the training has diverged
+     * @throws CodedException ADG-603 if the training has diverged
      */
     public double step() {
         int size = run.segmentation().batchSize();
@@ -184,7 +184,7 @@ public final class SegmentationTraining implements AutoCloseable {
 
     private void requireFinite(boolean isFinite) {
         if (!isFinite) {
-            throw new NotFiniteException(
+            throw new CodedException(
                     ErrorCode.UNET_DIVERGED,
                     "The U-Net diverged at step " + step
                             + ": its loss or a weight is not finite. A restart would repeat"
@@ -218,7 +218,7 @@ public final class SegmentationTraining implements AutoCloseable {
     /**
      * Captures everything that the next step depends on, apart from samples and settings.
      *
-     * @throws NotFiniteException ADG-603 if a weight is not finite
+     * @throws CodedException ADG-603 if a weight is not finite
      */
     public Snapshot<?> snapshot() {
         float[] weights = finiteWeights();

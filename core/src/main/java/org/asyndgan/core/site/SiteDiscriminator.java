@@ -3,11 +3,11 @@ package org.asyndgan.core.site;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.protocol.GeneratorVersion;
-import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteAnswer;
@@ -98,8 +98,7 @@ public final class SiteDiscriminator {
     /**
      * Trains on a batch and returns its gradient, [B, C, H, W]. An invalid batch is refused and leaves D unchanged.
      *
-     * @throws NotFiniteException ADG-401 if the training has diverged
-     * @throws AnswerLimitException ADG-402 if the site has given {@link #maxAnswers} answers
+     * @throws CodedException ADG-401 if the training has diverged, ADG-402 after {@link #maxAnswers} answers
      * @throws IllegalStateException if the privacy budget is spent
      */
     public SiteAnswer answer(SyntheticBatch batch) {
@@ -109,7 +108,11 @@ public final class SiteDiscriminator {
 
     private SiteGradient step(SyntheticBatch batch) {
         if (answers >= maxAnswers(run)) {
-            throw new AnswerLimitException(answers, run.steps());
+            throw new CodedException(
+                    ErrorCode.ANSWER_LIMIT,
+                    "The site has answered " + answers + " batches, the maximum for a run of " + run.steps()
+                            + " steps, so it"
+                            + " leaves the run. Ask the centre why it sends more batches than the run needs.");
         }
         if (steps == 0) {
             warmUp();
@@ -212,7 +215,7 @@ public final class SiteDiscriminator {
 
     private void requireFinite(double losses, FloatTensor gradient) {
         if (!Double.isFinite(losses) || !gradient.isFinite()) {
-            throw new NotFiniteException(
+            throw new CodedException(
                     ErrorCode.DISCRIMINATOR_DIVERGED,
                     "The discriminator's loss or gradient is not finite at its step " + steps
                             + network.parameters().originOfNonFinite() + ". Nothing was sent or saved, and a restart"

@@ -4,10 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.CopyCheckStatus;
-import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.SiteAnswer;
@@ -194,8 +194,10 @@ public final class SiteLoop {
     private SiteAnswer answerOrLeave(SyntheticBatch batch) {
         try {
             return discriminator.answer(batch);
-        } catch (NotFiniteException | AnswerLimitException e) {
-            transitionTo(Participation.failed(e.code()));
+        } catch (CodedException e) {
+            if (e.code() == ErrorCode.DISCRIMINATOR_DIVERGED || e.code() == ErrorCode.ANSWER_LIMIT) {
+                transitionTo(Participation.failed(e.code()));
+            }
             throw e;
         }
     }

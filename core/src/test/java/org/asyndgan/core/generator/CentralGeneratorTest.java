@@ -16,7 +16,6 @@ import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.Fold;
 import org.asyndgan.core.protocol.FoldRecord.MemberChange;
 import org.asyndgan.core.protocol.GeneratorVersion;
-import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
@@ -122,7 +121,7 @@ class CentralGeneratorTest {
     @Test
     void stopsBeforeWeightsThatAreNotFiniteGoAnywhere() {
         assertThatThrownBy(() -> generator.apply(fold(FIRST, 1e300, 1, Float.MAX_VALUE)))
-                .isInstanceOf(NotFiniteException.class)
+                .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll("step 1", "gradient of weight", "--learning-rate", "ADG-303");
     }
 

@@ -335,7 +335,7 @@ class FoldPlannerTest {
             }
 
             assertThat(generator.members().get(MERCY).status()).isEqualTo(Status.SUSPENDED);
-            assertThat(generator.shares()).isEqualTo(Map.of(ST_MARY, 1.0));
+            assertThat(generator.state().shares(generator.run().weighting())).isEqualTo(Map.of(ST_MARY, 1.0));
         }
 
         @Test

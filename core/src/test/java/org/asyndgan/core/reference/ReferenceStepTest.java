@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
@@ -26,7 +27,6 @@ import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.MaskUse;
-import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteGradient;
@@ -115,7 +115,7 @@ class ReferenceStepTest {
                     FloatTensor.zeros(2, 1, SIZE, SIZE));
 
             assertThatThrownBy(() -> site.answer(batch))
-                    .isInstanceOf(NotFiniteException.class)
+                    .isInstanceOf(CodedException.class)
                     .hasMessageContainingAll("step 1", "model.5.bias", "--discriminator-learning-rate", "ADG-401");
         }
     }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
-import org.asyndgan.core.protocol.NotFiniteException;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.simulation.LinearNetwork;
 import org.asyndgan.core.simulation.MemorySnapshots;
@@ -117,7 +117,9 @@ class SegmentationTrainingTest {
         SegmentationTraining training = misled(RUN, List.of());
         training.parameters().assign(new float[] {0, Float.NaN});
 
-        assertThatThrownBy(training::snapshot).isInstanceOf(NotFiniteException.class);
+        assertThatThrownBy(training::snapshot)
+                .isInstanceOf(CodedException.class)
+                .hasMessageContaining("ADG-603");
         assertThatThrownBy(training::step).hasMessageContainingAll("step 1", "--segmentation-learning-rate", "ADG-603");
     }
 

@@ -18,7 +18,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.InspectedSite;
-import org.asyndgan.nn.network.MemoryEstimate;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.worker.setting.Settings;
 import org.asyndgan.worker.setting.SettingsException;
 import org.slf4j.Logger;

@@ -34,7 +34,7 @@ final class SitePolicy {
             "discriminator.learningRate=0.0001..0.002",
             "discriminator.width=1..64",
             // PATCH is excluded: it takes the mask as input, so it can memorise the image that belongs to a mask.
-            "discriminator.kind=SEGMENTING/SEGMENTING_PATCH/CLASSWISE/CLASSWISE_PATCH",
+            "discriminator.kind=SEGMENTING_PATCH/CLASSWISE_PATCH",
             // HINGE is excluded: its gradient is zero beyond the margin, so a centre could freeze the discriminator.
             "loss=CROSS_ENTROPY/LEAST_SQUARES",
             "image.size=32..256",

@@ -19,7 +19,7 @@ import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.segmentation.SampleAugmentation;
 import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.network.MemoryEstimate;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.transport.link.GeneratorLink;
 import org.asyndgan.transport.link.JournalReader;

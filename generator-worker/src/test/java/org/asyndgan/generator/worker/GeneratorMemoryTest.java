@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.nn.network.MemoryEstimate;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.Test;
 

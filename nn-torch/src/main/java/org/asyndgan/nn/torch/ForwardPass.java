@@ -170,8 +170,7 @@ final class ForwardPass {
         return switch (activation) {
             case NONE -> x;
             case RELU -> torch.relu_(x);
-            case LEAKY_RELU -> torch.leaky_relu_(x, new Scalar(Activation.SLOPE));
-            case SLIGHTLY_LEAKY_RELU -> torch.leaky_relu_(x, new Scalar(Activation.SLIGHT_SLOPE));
+            case LEAKY_RELU, SLIGHTLY_LEAKY_RELU -> torch.leaky_relu_(x, new Scalar(activation.slope()));
             case TANH -> torch.tanh_(x);
         };
     }

@@ -2,6 +2,7 @@ package org.asyndgan.nn.torch;
 
 import org.asyndgan.nn.backend.Backend;
 import org.asyndgan.nn.backend.Execution;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.backend.NetworkDefinition;
 import org.asyndgan.nn.kernel.Threads;
 
@@ -41,8 +42,8 @@ final class TorchBackend implements Backend {
     }
 
     @Override
-    public Memory memory(long parameters, long largest, long mapBytes, long operandBytes) {
-        return new Memory(
+    public MemoryEstimate memory(long parameters, long largest, long mapBytes, long operandBytes) {
+        return new MemoryEstimate(
                 Float.BYTES * parameters,
                 Float.BYTES * (COPIES + TRANSFER_COPIES) * parameters + mapBytes + operandBytes);
     }

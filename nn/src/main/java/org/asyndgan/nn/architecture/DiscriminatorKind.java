@@ -1,33 +1,17 @@
 package org.asyndgan.nn.architecture;
 
-import java.util.Optional;
-
 /** The discriminator architectures, each with its loss. */
 public enum DiscriminatorKind {
     /** Conditional PatchGAN on mask and image: {@link PatchDiscriminator}. */
     PATCH,
     /** Classifies each pixel as one of K mask classes or as synthetic: {@link SegmentingDiscriminator}. */
-    SEGMENTING,
-    /** {@link #SEGMENTING} with an additional PatchGAN head. */
     SEGMENTING_PATCH,
     /** Classifies each pixel as one of K real or K synthetic classes: {@link SegmentingDiscriminator}. */
-    CLASSWISE,
-    /** {@link #CLASSWISE} with an additional PatchGAN head. */
     CLASSWISE_PATCH;
 
     /** Whether the mask is the discriminator's target instead of part of its input. */
     public boolean segments() {
         return this != PATCH;
-    }
-
-    boolean hasPatchHead() {
-        return this == SEGMENTING_PATCH || this == CLASSWISE_PATCH;
-    }
-
-    private OasisLoss.Synthetic synthetic() {
-        return this == CLASSWISE || this == CLASSWISE_PATCH
-                ? OasisLoss.Synthetic.CLASS_BY_CLASS
-                : OasisLoss.Synthetic.ONE_CLASS;
     }
 
     /**
@@ -36,7 +20,7 @@ public enum DiscriminatorKind {
      * @param classes mask classes K
      */
     int classMaps(int classes) {
-        return synthetic().maps(classes);
+        return this == CLASSWISE_PATCH ? 2 * classes : classes + 1;
     }
 
     /**
@@ -46,9 +30,7 @@ public enum DiscriminatorKind {
      * @param pixels pixel count per class over the site's masks, for the class weights of {@link OasisLoss}
      */
     public DiscriminatorLoss loss(AdversarialLoss ofPatches, long[] pixels) {
-        return segments()
-                ? new OasisLoss(synthetic(), pixels, Optional.of(ofPatches).filter(loss -> hasPatchHead()))
-                : new PatchLoss(ofPatches);
+        return segments() ? new OasisLoss(this, pixels, ofPatches) : new PatchLoss(ofPatches);
     }
 
     /**

@@ -1,6 +1,6 @@
 package org.asyndgan.nn.architecture;
 
-import org.asyndgan.nn.network.MemoryEstimate;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 
 /** A discriminator architecture with its hyperparameters. */

@@ -1,8 +1,6 @@
 package org.asyndgan.nn.architecture;
 
 import java.util.Arrays;
-import java.util.Optional;
-import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
 
 /**
@@ -10,55 +8,39 @@ import org.asyndgan.base.FloatTensor;
  * discriminator minimises −w(t) log p(t) on real pixels. There are two variants:
  *
  * <ul>
- *   <li>{@link Synthetic#ONE_CLASS} (Schönfeld et al. 2021, equations 1 and 2): p = softmax over K + 1 classes, the
- *       last of which is "synthetic". Discriminator on synthetic pixels: −log p(K). Generator: −w(t) log p(t).
- *   <li>{@link Synthetic#CLASS_BY_CLASS} (Hou et al. 2022, ADC-GAN, applied per pixel): p = softmax over 2 K classes, a
- *       real and a synthetic one for each mask class. Discriminator on synthetic pixels: −w(t) log p(K + t). Generator:
- *       −w(t) log r(t) with r(t) = p(t) / (p(t) + p(K + t)).
+ *   <li>{@link DiscriminatorKind#SEGMENTING_PATCH} (Schönfeld et al. 2021, equations 1 and 2): p = softmax over K + 1
+ *       classes, the last of which is "synthetic". Discriminator on synthetic pixels: −log p(K). Generator:
+ *       −w(t) log p(t).
+ *   <li>{@link DiscriminatorKind#CLASSWISE_PATCH} (Hou et al. 2022, ADC-GAN, applied per pixel): p = softmax over 2 K
+ *       classes, a real and a synthetic one for each mask class. Discriminator on synthetic pixels:
+ *       −w(t) log p(K + t). Generator: −w(t) log r(t) with r(t) = p(t) / (p(t) + p(K + t)).
  * </ul>
  *
  * <p>With one synthetic class, log p(t) grows with the confidence in class t, which rewards the generator for
  * exaggerating each class. r(t) has no such bias: for an optimal discriminator it is ½ when the real and synthetic
  * distributions of class t match.
  *
- * <p>Losses are averaged over all pixels. The patch head's adversarial loss, if any, is added with weight 1.
+ * <p>Losses are averaged over all pixels. The patch head's adversarial loss is added with weight 1.
  */
 public final class OasisLoss implements DiscriminatorLoss {
 
-    /** How synthetic pixels are labelled. */
-    public enum Synthetic {
-        /** One class for all synthetic pixels. */
-        ONE_CLASS,
-        /** One synthetic class per mask class. */
-        CLASS_BY_CLASS;
-
-        /**
-         * The number of output classes.
-         *
-         * @param classes mask classes K
-         */
-        public int maps(int classes) {
-            return this == ONE_CLASS ? classes + 1 : 2 * classes;
-        }
-    }
-
     private static final double MAX_CLASS_WEIGHT = 20;
 
-    private final Synthetic synthetic;
+    private final boolean isClasswise;
     private final double[] weights;
     private final int maps;
-    private final Optional<AdversarialLoss> patches;
+    private final PatchLoss patches;
 
     /**
      * Uses inverse-frequency class weights, normalised to mean 1 over all pixels and then capped at 20.
      *
      * @param pixels pixel count per class over all masks; an absent class has weight 1
-     * @param patches the loss of the patch head, if there is one
+     * @param patches the loss of the patch head
      */
-    public OasisLoss(Synthetic synthetic, long[] pixels, Optional<AdversarialLoss> patches) {
-        this.synthetic = synthetic;
-        this.maps = synthetic.maps(pixels.length);
-        this.patches = patches;
+    OasisLoss(DiscriminatorKind kind, long[] pixels, AdversarialLoss patches) {
+        this.isClasswise = kind == DiscriminatorKind.CLASSWISE_PATCH;
+        this.maps = kind.classMaps(pixels.length);
+        this.patches = new PatchLoss(patches);
         double all = Arrays.stream(pixels).sum();
         long present = Arrays.stream(pixels).filter(count -> count > 0).count();
         // Normalise so that the mean weight is 1: Σ f · (1 / f) / present = 1 over the classes that occur.
@@ -75,19 +57,13 @@ public final class OasisLoss implements DiscriminatorLoss {
     @Override
     public Result ofDiscriminator(FloatTensor logits, FloatTensor masks, boolean real) {
         PixelLoss ofPixels = real ? this::ofReal : this::ofSynthetic;
-        return evaluate(logits, masks, ofPixels, loss -> {
-            FloatTensor map = patchMap(logits);
-            return new Result(loss.value(map, real), loss.gradient(map, real));
-        });
+        return evaluate(logits, masks, ofPixels, patches.ofDiscriminator(patchMap(logits), masks, real));
     }
 
     @Override
     public Result ofGenerator(FloatTensor logits, FloatTensor masks) {
-        PixelLoss ofPixels = synthetic == Synthetic.ONE_CLASS ? this::ofReal : this::realRatioLoss;
-        return evaluate(logits, masks, ofPixels, loss -> {
-            FloatTensor map = patchMap(logits);
-            return new Result(loss.generatorValue(map), loss.generatorGradient(map));
-        });
+        PixelLoss ofPixels = isClasswise ? this::realRatioLoss : this::ofReal;
+        return evaluate(logits, masks, ofPixels, patches.ofGenerator(patchMap(logits), masks));
     }
 
     @Override
@@ -125,9 +101,9 @@ public final class OasisLoss implements DiscriminatorLoss {
     }
 
     private double ofSynthetic(int target, double[] probabilities) {
-        return synthetic == Synthetic.ONE_CLASS
-                ? crossEntropy(weights.length, 1, probabilities)
-                : crossEntropy(weights.length + target, weights[target], probabilities);
+        return isClasswise
+                ? crossEntropy(weights.length + target, weights[target], probabilities)
+                : crossEntropy(weights.length, 1, probabilities);
     }
 
     private static double crossEntropy(int target, double weight, double[] probabilities) {
@@ -153,9 +129,7 @@ public final class OasisLoss implements DiscriminatorLoss {
         return Math.log(Math.max(Double.MIN_NORMAL, probability));
     }
 
-    private Result evaluate(
-            FloatTensor logits, FloatTensor masks, PixelLoss ofPixels, Function<AdversarialLoss, Result> ofPatches) {
-        requireMaps(logits);
+    private Result evaluate(FloatTensor logits, FloatTensor masks, PixelLoss ofPixels, Result ofPatches) {
         int plane = logits.dim(2) * logits.dim(3);
         int pixels = logits.dim(0) * plane;
         float[] gradient = new float[logits.size()];
@@ -168,27 +142,18 @@ public final class OasisLoss implements DiscriminatorLoss {
             for (int k = 0; k < maps; k++) {
                 gradient[first + k * plane] = (float) (probabilities[k] / pixels);
             }
+            gradient[first + maps * plane] = ofPatches.gradient().at(pixel);
         }
-        value /= pixels;
-        if (patches.isPresent()) {
-            Result result = ofPatches.apply(patches.get());
-            value += result.value();
-            for (int pixel = 0; pixel < pixels; pixel++) {
-                gradient[first(logits, pixel) + maps * plane] =
-                        result.gradient().at(pixel);
-            }
-        }
-        return new Result(value, FloatTensor.adopt(gradient, logits.shape()));
+        return new Result(value / pixels + ofPatches.value(), FloatTensor.adopt(gradient, logits.shape()));
     }
 
     private void requireMaps(FloatTensor logits) {
-        int expected = maps + (patches.isPresent() ? 1 : 0);
+        int expected = maps + 1;
         if (logits.rank() != 4 || logits.dim(1) != expected) {
             throw new IllegalArgumentException(
                     "Logits " + logits + " must be [B, " + expected + ", H, W]: one channel for each of "
                             + weights.length + " real classes and one synthetic channel"
-                            + (synthetic == Synthetic.ONE_CLASS ? "" : " per class")
-                            + (patches.isPresent() ? ", and one for the patch head" : ""));
+                            + (isClasswise ? " per class" : "") + ", and one for the patch head");
         }
     }
 

@@ -3,6 +3,7 @@ package org.asyndgan.nn.architecture;
 import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.nn.architecture.ResnetGenerator.Init;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d;
@@ -12,7 +13,6 @@ import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.Pointwise;
 import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.network.LayeredNetwork;
-import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * A site's discriminator (PatchGAN). Maps a mask and image [B, K + C, H, W] to logits [B, 1, H', W'], one for each

@@ -3,6 +3,7 @@ package org.asyndgan.nn.architecture;
 import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.Initializer.Normal;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
@@ -18,14 +19,13 @@ import org.asyndgan.nn.layer.Residual;
 import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.layer.Upsample;
 import org.asyndgan.nn.network.LayeredNetwork;
-import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * The generator, which maps masks [B, K, H, W] to images [B, C, H, W] in [−1, 1]. H and W must be divisible by 4.
  *
  * <p>It consists of a 7 × 7 convolution, two downsampling convolutions, residual blocks, two transposed convolutions, a
  * 7 × 7 convolution and tanh (Johnson et al. 2016 in pix2pix's form, as AsynDGAN uses it). Tensor names are those of
- * the reference's PyTorch module. {@link ResnetSettings.Decoder} lists alternative decoders.
+ * the reference's PyTorch module. {@link ResnetSettings.Decoder} offers another decoder.
  */
 public final class ResnetGenerator extends LayeredNetwork {
 
@@ -47,8 +47,7 @@ public final class ResnetGenerator extends LayeredNetwork {
     public static MemoryEstimate memoryOfVersions(ResnetSettings settings, int versions) {
         ParameterVector vector = new ParameterVector();
         new Builder(settings, vector).build();
-        var memory = Engine.backend().memoryOfVectors((long) Float.BYTES * vector.count() * versions);
-        return new MemoryEstimate(memory.heapBytes(), memory.nativeBytes());
+        return Engine.backend().memoryOfVectors((long) Float.BYTES * vector.count() * versions);
     }
 
     /** Builds layers named by their index in PyTorch's Sequential, which also counts paddings and activations. */
@@ -66,17 +65,6 @@ public final class ResnetGenerator extends LayeredNetwork {
                             transposed("model." + (next + 3), 2 * width, width),
                             normRelu("model." + (next + 4), width),
                             conv("model." + (next + 7), width, settings.outputChannels(), BORDER_KERNEL),
-                            new Pointwise(Activation.TANH));
-                case NEAREST ->
-                    Sequential.of(
-                            encoder(width),
-                            new Upsample(),
-                            conv("model." + (next + 2), 4 * width, 2 * width, KERNEL),
-                            normRelu("model." + (next + 3), 2 * width),
-                            new Upsample(),
-                            conv("model." + (next + 7), 2 * width, width, KERNEL),
-                            normRelu("model." + (next + 8), width),
-                            conv("model." + (next + 11), width, settings.outputChannels(), BORDER_KERNEL),
                             new Pointwise(Activation.TANH));
                 case NEAREST_MASK -> nearestWithMask(width, settings.inputChannels());
             };

@@ -33,9 +33,7 @@ public record ResnetSettings(
     public enum Decoder {
         /** The paper's transposed convolutions and final 7 × 7. Causes checkerboard artefacts (Odena et al. 2016). */
         TRANSPOSED,
-        /** Nearest-neighbour upsampling before each 3 × 3 convolution, followed by a final 7 × 7 convolution. */
-        NEAREST,
-        /** {@link #NEAREST} with the mask concatenated at each resolution; ends in two 3 × 3 convolutions. */
+        /** Nearest-neighbour upsampling, the mask at each resolution, and 3 × 3 convolutions. */
         NEAREST_MASK
     }
 }

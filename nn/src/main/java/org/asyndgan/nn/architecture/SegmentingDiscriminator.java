@@ -1,5 +1,6 @@
 package org.asyndgan.nn.architecture;
 
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.Initializer;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
@@ -14,19 +15,18 @@ import org.asyndgan.nn.layer.Skip;
 import org.asyndgan.nn.layer.SpectralConv2d;
 import org.asyndgan.nn.layer.Upsample;
 import org.asyndgan.nn.network.LayeredNetwork;
-import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * A U-Net discriminator that maps images [B, C, H, W] to per-pixel logits. H and W must be divisible by 8. The mask is
  * its target, not an input.
  *
- * <p>The output is [B, K + 1, H, W] with one synthetic class (a small OASIS, Schönfeld et al. 2021), or [B, 2 K, H, W]
+ * <p>The class logits are [B, K + 1, H, W] with one synthetic class (a small OASIS, Schönfeld et al. 2021), or [B, 2 K, H, W]
  * with a real and a synthetic version of each class (ADC-GAN per pixel, Hou et al. 2022).
  *
  * <p>Encoder: three 4 × 4 convolutions of stride 2 with spectral norm. Decoder: two upsampling levels with skip
  * connections, a 1 × 1 convolution and a pixel shuffle. Leaky ReLU; no feature normalisation.
  *
- * <p>The optional PatchGAN head scores texture and adds one output channel: a 3 × 3 convolution of the bottleneck, each
+ * <p>A PatchGAN head scores texture and adds one output channel: a 3 × 3 convolution of the bottleneck, each
  * logit repeated over its 8 × 8 pixels.
  */
 public final class SegmentingDiscriminator extends LayeredNetwork {
@@ -53,29 +53,17 @@ public final class SegmentingDiscriminator extends LayeredNetwork {
         Layer first = down(vector, "down.0", settings.inputChannels(), width);
         Layer second = down(vector, "down.1", width, wider);
         Layer third = down(vector, "down.2", wider, widest);
-        Layer coarsest = settings.kind().hasPatchHead()
-                ? Sequential.of(
-                        third,
-                        new Skip(conv(vector, "patches", Geometry.same(widest, 1, SMALL_KERNEL))),
-                        new Upsample())
-                : Sequential.of(third, new Upsample());
-        Layer upper = bypassPatchMap(settings, up(vector, "up.0", wider + widest, middle));
+        Layer coarsest = Sequential.of(
+                third, new Skip(conv(vector, "patches", Geometry.same(widest, 1, SMALL_KERNEL))), new Upsample());
+        // The patch logits are the last channel, and bypass the decoder.
+        Layer upper = new ChannelBypass(up(vector, "up.0", wider + widest, middle), 1);
         Layer lower = new Skip(Sequential.of(second, new Skip(coarsest), upper, new Upsample()));
-        Layer logits = bypassPatchMap(
-                settings,
-                Sequential.of(
-                        up(vector, "up.1", width + middle, width),
-                        conv(
-                                vector,
-                                "logits",
-                                Geometry.same(width, SHUFFLED * settings.kind().classMaps(settings.classes()), 1)),
-                        new PixelShuffle()));
-        return Sequential.of(first, lower, logits);
-    }
-
-    /** Routes the patch logits, the last channel, around a layer. */
-    private static Layer bypassPatchMap(OasisSettings settings, Layer layer) {
-        return settings.kind().hasPatchHead() ? new ChannelBypass(layer, 1) : layer;
+        int maps = SHUFFLED * settings.kind().classMaps(settings.classes());
+        Layer logits = Sequential.of(
+                up(vector, "up.1", width + middle, width),
+                conv(vector, "logits", Geometry.same(width, maps, 1)),
+                new PixelShuffle());
+        return Sequential.of(first, lower, new ChannelBypass(logits, 1));
     }
 
     private static Layer down(ParameterVector vector, String name, int inputs, int outputs) {

@@ -1,5 +1,6 @@
 package org.asyndgan.nn.architecture;
 
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.Initializer;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
@@ -12,7 +13,6 @@ import org.asyndgan.nn.layer.Sequential;
 import org.asyndgan.nn.layer.Skip;
 import org.asyndgan.nn.layer.Upsample;
 import org.asyndgan.nn.network.LayeredNetwork;
-import org.asyndgan.nn.network.MemoryEstimate;
 
 /**
  * The segmentation U-Net, [B, C, H, W] images → [B, K, H, W] logits. H and W must be divisible by 2^depth.

@@ -30,20 +30,12 @@ public interface Backend {
      * @param mapBytes size of all feature maps and their gradients
      * @param operandBytes size of all convolution operands
      */
-    Memory memory(long parameters, long largest, long mapBytes, long operandBytes);
+    MemoryEstimate memory(long parameters, long largest, long mapBytes, long operandBytes);
 
     /** Returns where {@link StoredVector}s of this total size are kept; by default outside the heap. */
-    default Memory memoryOfVectors(long bytes) {
-        return new Memory(0, bytes);
+    default MemoryEstimate memoryOfVectors(long bytes) {
+        return new MemoryEstimate(0, bytes);
     }
-
-    /**
-     * A memory estimate.
-     *
-     * @param heapBytes bytes on the Java heap
-     * @param nativeBytes bytes outside the heap, on the host or on a device
-     */
-    record Memory(long heapBytes, long nativeBytes) {}
 
     /** The service interface for backends in other modules. */
     interface Provider {

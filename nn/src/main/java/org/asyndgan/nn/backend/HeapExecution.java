@@ -1,7 +1,6 @@
 package org.asyndgan.nn.backend;
 
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.asyndgan.base.FloatTensor;
@@ -64,15 +63,10 @@ final class HeapExecution implements Execution {
     }
 
     private void closeEldest() {
-        Iterator<BoundShape> eldestFirst = bound.values().iterator();
-        while (eldestFirst.hasNext()) {
-            BoundShape shape = eldestFirst.next();
-            if (shape.isIdle()) {
-                eldestFirst.remove();
-                shape.close();
-                return;
-            }
-        }
+        bound.values().stream().filter(BoundShape::isIdle).findFirst().ifPresent(shape -> {
+            bound.values().remove(shape);
+            shape.close();
+        });
     }
 
     @Override

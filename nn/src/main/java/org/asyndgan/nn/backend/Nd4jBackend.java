@@ -26,13 +26,13 @@ final class Nd4jBackend implements Backend {
     }
 
     @Override
-    public Memory memoryOfVectors(long bytes) {
-        return new Memory(bytes, 0);
+    public MemoryEstimate memoryOfVectors(long bytes) {
+        return new MemoryEstimate(bytes, 0);
     }
 
     @Override
-    public Memory memory(long parameters, long largest, long mapBytes, long operandBytes) {
-        return new Memory(
+    public MemoryEstimate memory(long parameters, long largest, long mapBytes, long operandBytes) {
+        return new MemoryEstimate(
                 Float.BYTES * (COPIES_ON_HEAP * parameters + largest) + mapBytes,
                 Float.BYTES * (2 * parameters + largest) + operandBytes);
     }

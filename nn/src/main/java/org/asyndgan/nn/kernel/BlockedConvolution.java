@@ -168,31 +168,19 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     }
 
     @Override
-    public void backward() {
-        backwardWeight();
-        propagate();
-    }
-
-    @Override
-    public void backwardWeight() {
+    public void backward(boolean wantsInput, boolean wantsWeight) {
         NativeLibrary.ops();
         loadOutputGradient.run();
-        loadInput.run();
-        backwardWeight.run();
-        storeWeightGradient.run();
-    }
-
-    @Override
-    public void backwardInput() {
-        NativeLibrary.ops();
-        loadOutputGradient.run();
-        propagate();
-    }
-
-    private void propagate() {
-        loadWeightBackward.run();
-        backwardInput.run();
-        storeInputGradient.run();
+        if (wantsWeight) {
+            loadInput.run();
+            backwardWeight.run();
+            storeWeightGradient.run();
+        }
+        if (wantsInput) {
+            loadWeightBackward.run();
+            backwardInput.run();
+            storeInputGradient.run();
+        }
     }
 
     @Override

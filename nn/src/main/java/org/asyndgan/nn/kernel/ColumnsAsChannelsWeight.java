@@ -2,7 +2,13 @@ package org.asyndgan.nn.kernel;
 
 import org.nd4j.linalg.api.ndarray.INDArray;
 
-/** The native copy of a weight [k, k, I, O] as [k, 1, I · k, O] or [k, 1, I, k · O], and its gradient. */
+/**
+ * The native copy of a weight [k, k, I, O] as [k, 1, I · k, O] or [k, 1, I, k · O], and its gradient. Both shapes have
+ * the same element order.
+ *
+ * <p>Packing kernel columns into channels helps when there are too few channels to fill a SIMD register. It is 2.7 to
+ * 4.5 times faster for a 7 × 7 convolution between 1 and 32 channels on 64 × 64 images.
+ */
 final class ColumnsAsChannelsWeight {
 
     private final ParameterVector parameters;
@@ -15,18 +21,14 @@ final class ColumnsAsChannelsWeight {
     private final float[] scratch;
     private long version = -1;
 
-    ColumnsAsChannelsWeight(
-            Workspace workspace, ParameterVector parameters, Parameter weight, ColumnsAsChannels layout) {
+    ColumnsAsChannelsWeight(Workspace workspace, ParameterVector parameters, Parameter weight, ConvolutionShape shape) {
         this.parameters = parameters;
         this.weight = weight;
         this.kernel = weight.shape().get(0);
         this.inputs = weight.shape().get(2);
         this.outputs = weight.shape().get(3);
-        long[] shape = layout == ColumnsAsChannels.INPUTS
-                ? new long[] {kernel, 1, (long) inputs * kernel, outputs}
-                : new long[] {kernel, 1, inputs, (long) kernel * outputs};
-        this.value = workspace.array(shape);
-        this.gradient = workspace.array(shape);
+        this.value = workspace.array(kernel, 1, shape.inputs(), shape.outputs());
+        this.gradient = workspace.array(kernel, 1, shape.inputs(), shape.outputs());
         this.scratch = new float[workspace.isMeasuring() ? 0 : weight.size()];
     }
 

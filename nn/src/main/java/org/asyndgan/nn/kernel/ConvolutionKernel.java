@@ -9,16 +9,8 @@ interface ConvolutionKernel {
     /** Computes y from x. */
     void forward();
 
-    /** Computes ∂L/∂x and ∂L/∂w from x and ∂L/∂y. */
-    void backward();
-
-    /** Computes ∂L/∂x from ∂L/∂y; may overwrite ∂L/∂w. */
-    void backwardInput();
-
-    /** Computes ∂L/∂w from x and ∂L/∂y; may overwrite ∂L/∂x. */
-    default void backwardWeight() {
-        backward();
-    }
+    /** Computes ∂L/∂x, ∂L/∂w or both from x and ∂L/∂y. One that is not wanted may be overwritten. */
+    void backward(boolean wantsInput, boolean wantsWeight);
 
     /**
      * The operands of a convolution, in native memory.

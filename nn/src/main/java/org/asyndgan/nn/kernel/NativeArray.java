@@ -14,7 +14,7 @@ import org.nd4j.linalg.indexing.NDArrayIndex;
  *
  * <p>Copies move 20 to 40 GB/s within the cache, so they cost little compared with a convolution.
  */
-final class NativeArray implements AutoCloseable {
+public final class NativeArray implements AutoCloseable {
 
     /** The placeholder used in memory estimates. */
     static final NativeArray NONE = new NativeArray(null, FloatBuffer.allocate(0));
@@ -56,11 +56,15 @@ final class NativeArray implements AutoCloseable {
     }
 
     /** Copies {@code length} elements from {@code source} into this array. */
-    void load(int position, float[] source, int from, int length) {
+    public void load(int position, float[] source, int from, int length) {
         buffer.put(position, source, from, length);
         if (NativeLibrary.isOnGpu()) {
             Nd4j.getAffinityManager().tagLocation(array, AffinityManager.Location.HOST);
         }
+    }
+
+    public void load(FeatureMaps maps) {
+        load(maps.values());
     }
 
     void load(float[] source) {
@@ -68,14 +72,15 @@ final class NativeArray implements AutoCloseable {
     }
 
     /** Copies {@code length} elements from this array into {@code target}. */
-    void store(int position, float[] target, int from, int length) {
+    public void store(int position, float[] target, int from, int length) {
         if (NativeLibrary.isOnGpu()) {
             Nd4j.getAffinityManager().ensureLocation(array, AffinityManager.Location.HOST);
         }
         buffer.get(position, target, from, length);
     }
 
-    void store(float[] target) {
+    public void store(FeatureMaps maps) {
+        float[] target = maps.values();
         ParallelFor.share(target.length, target.length, (from, to) -> store(from, target, from, to - from));
     }
 

@@ -82,29 +82,27 @@ final class Nd4jConvolution implements ConvolutionKernel {
         forward.run();
     }
 
-    @Override
-    public void backward() {
-        backward.run();
-    }
-
     /**
      * The native backward operation always computes both gradients. Computing only ∂L/∂x halves the work: it is one
      * convolution of ∂L/∂y with the kernel rotated by 180° at stride 1, and four interleaved ones at stride 2.
      */
     @Override
-    public void backwardInput() {
-        if (!isPacked && PhaseGradient.fits(shape)) {
+    public void backward(boolean wantsInput, boolean wantsWeight) {
+        boolean isInputOnly = !wantsWeight && !isPacked;
+        if (isInputOnly && PhaseGradient.fits(shape)) {
             if (phases == null) {
                 phases = new PhaseGradient(
                         workspace, shape, parameters, weight, operands.output(), operands.inputGradient());
             }
             phases.run();
-            return;
+        } else if (isInputOnly && shape.stride().equals(new Pair(1, 1))) {
+            convolveWithRotatedKernel();
+        } else {
+            backward.run();
         }
-        if (!shape.stride().equals(new Pair(1, 1)) || isPacked) {
-            backward();
-            return;
-        }
+    }
+
+    private void convolveWithRotatedKernel() {
         if (backwardInput == null) {
             rotated = new RotatedKernel(workspace, parameters, weight);
             var padding = new Pair(

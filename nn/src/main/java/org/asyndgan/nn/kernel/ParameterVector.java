@@ -113,11 +113,6 @@ public final class ParameterVector implements AutoCloseable {
         return gradientStaging.view(0, tensor.dimensions());
     }
 
-    /** A reshaped view of the staging buffer. */
-    INDArray nativeGradient(Parameter tensor, long... shape) {
-        return nativeGradient(tensor).reshape(shape);
-    }
-
     /** Adds the contents of {@link #nativeGradient} to the gradient. */
     void collectGradient(Parameter tensor) {
         ParallelFor.share(tensor.size(), tensor.size(), (from, to) -> {

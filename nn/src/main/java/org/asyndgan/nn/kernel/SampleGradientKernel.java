@@ -37,7 +37,7 @@ public final class SampleGradientKernel {
         this.product = workspace.own(new Operation(
                 "matmul",
                 new INDArray[] {columns.array(), outputGradient.array()},
-                new INDArray[] {parameters.nativeGradient(weight, rows, shape.outputs())},
+                new INDArray[] {parameters.nativeGradient(weight).reshape(rows, shape.outputs())},
                 /* transpose flags for the first operand, the second operand and the result */ 0,
                 1,
                 0));

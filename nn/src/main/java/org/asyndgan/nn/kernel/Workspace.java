@@ -21,7 +21,7 @@ import org.asyndgan.base.ErrorCode;
 public final class Workspace implements AutoCloseable {
 
     private final Deque<AutoCloseable> owned = new ArrayDeque<>();
-    private final Map<String, FeatureMaps> scratch = new HashMap<>();
+    private final Map<List<Integer>, FeatureMaps> scratch = new HashMap<>();
     private final Map<String, NativeArray> staging = new HashMap<>();
     private final List<FeatureMaps> gradients = new ArrayList<>();
 
@@ -94,16 +94,8 @@ public final class Workspace implements AutoCloseable {
 
     /** Scratch feature maps, shared per shape; their contents are valid for one call. */
     public FeatureMaps scratch(int batch, int channels, int height, int width) {
-        if (shared != this) {
-            return shared.scratch(batch, channels, height, width);
-        }
-        String key = batch + "x" + channels + "x" + height + "x" + width;
-        FeatureMaps present = scratch.get(key);
-        if (present == null) {
-            present = maps(batch, channels, height, width);
-            scratch.put(key, present);
-        }
-        return present;
+        return shared.scratch.computeIfAbsent(
+                List.of(batch, channels, height, width), key -> shared.maps(batch, channels, height, width));
     }
 
     /** Allocates a native array that is not shared with other layers. */
@@ -114,16 +106,7 @@ public final class Workspace implements AutoCloseable {
 
     /** A native scratch array, shared per role and shape; its contents are valid for one call. */
     NativeArray staging(String role, long... shape) {
-        if (shared != this) {
-            return shared.staging(role, shape);
-        }
-        String key = role + Arrays.toString(shape);
-        NativeArray present = staging.get(key);
-        if (present == null) {
-            present = array(shape);
-            staging.put(key, present);
-        }
-        return present;
+        return shared.staging.computeIfAbsent(role + Arrays.toString(shape), key -> shared.array(shape));
     }
 
     /** Accounts for the native library's own scratchpad, whose size is the maximum over all calls. */

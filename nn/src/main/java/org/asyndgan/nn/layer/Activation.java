@@ -8,7 +8,7 @@ package org.asyndgan.nn.layer;
  */
 public enum Activation {
     /** y = x. */
-    NONE {
+    NONE(1) {
         @Override
         void forward(float[] x, int at, int length) {
             // The identity leaves the values unchanged.
@@ -21,7 +21,7 @@ public enum Activation {
     },
 
     /** y = max(0, x). */
-    RELU {
+    RELU(0) {
         @Override
         void forward(float[] x, int at, int length) {
             for (int i = at; i < at + length; i++) {
@@ -38,33 +38,13 @@ public enum Activation {
     },
 
     /** y = max(x, 0.2 · x), with the slope used by the reference implementation's discriminator. */
-    LEAKY_RELU {
-        @Override
-        void forward(float[] x, int at, int length) {
-            leak(SLOPE, x, at, length);
-        }
-
-        @Override
-        void backward(float[] y, float[] dy, int at, int length) {
-            leakGradient(SLOPE, y, dy, at, length);
-        }
-    },
+    LEAKY_RELU(0.2f),
 
     /** y = max(x, 0.01 · x), with the slope used by nnU-Net (Isensee et al. 2021). */
-    SLIGHTLY_LEAKY_RELU {
-        @Override
-        void forward(float[] x, int at, int length) {
-            leak(SLIGHT_SLOPE, x, at, length);
-        }
-
-        @Override
-        void backward(float[] y, float[] dy, int at, int length) {
-            leakGradient(SLIGHT_SLOPE, y, dy, at, length);
-        }
-    },
+    SLIGHTLY_LEAKY_RELU(0.01f),
 
     /** y = tanh x, dy/dx = 1 − y². */
-    TANH {
+    TANH(1) {
         @Override
         void forward(float[] x, int at, int length) {
             for (int i = at; i < at + length; i++) {
@@ -80,23 +60,28 @@ public enum Activation {
         }
     };
 
-    public static final float SLOPE = 0.2f;
-    public static final float SLIGHT_SLOPE = 0.01f;
     private static final float HUGE = 1e38f;
 
-    /** Applies the activation in place, replacing x with y. */
-    abstract void forward(float[] x, int at, int length);
+    private final float slope;
 
-    /** Backpropagates in place, replacing ∂L/∂y with ∂L/∂x. */
-    abstract void backward(float[] y, float[] dy, int at, int length);
+    Activation(float slope) {
+        this.slope = slope;
+    }
 
-    private static void leak(float slope, float[] x, int at, int length) {
+    /** The derivative just below x = 0. */
+    public float slope() {
+        return slope;
+    }
+
+    /** Applies the activation in place, replacing x with y. Unless overridden, it is a leaky ReLU. */
+    void forward(float[] x, int at, int length) {
         for (int i = at; i < at + length; i++) {
             x[i] = Math.max(x[i], slope * x[i]);
         }
     }
 
-    private static void leakGradient(float slope, float[] y, float[] dy, int at, int length) {
+    /** Backpropagates in place, replacing ∂L/∂y with ∂L/∂x. */
+    void backward(float[] y, float[] dy, int at, int length) {
         for (int i = at; i < at + length; i++) {
             dy[i] *= slope + (1 - slope) * Math.min(1, Math.max(0, y[i] * HUGE));
         }

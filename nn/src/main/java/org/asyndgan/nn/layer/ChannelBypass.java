@@ -17,30 +17,13 @@ public record ChannelBypass(Layer inner, int bypassed) implements Layer {
     public Stage bind(Workspace workspace, Signal input) {
         FeatureMaps x = input.value();
         var own = Signal.allocate(workspace, x.batch(), x.channels() - bypassed, x.height(), x.width());
-        return new Bound(workspace, input, own, inner.bind(workspace, own), bypassed);
+        Stage stage = inner.bind(workspace, own);
+        FeatureMaps f = stage.output().value();
+        Signal output = Signal.allocate(workspace, f.batch(), f.channels() + bypassed, f.height(), f.width());
+        return new Bound(input, own, stage, output, f.height() / x.height());
     }
 
-    private static final class Bound implements Stage {
-
-        private final Signal input;
-        private final Signal own;
-        private final Stage inner;
-        private final Signal output;
-        private final int factor;
-
-        Bound(Workspace workspace, Signal input, Signal own, Stage inner, int bypassed) {
-            this.input = input;
-            this.own = own;
-            this.inner = inner;
-            FeatureMaps f = inner.output().value();
-            this.factor = f.height() / input.value().height();
-            this.output = Signal.allocate(workspace, f.batch(), f.channels() + bypassed, f.height(), f.width());
-        }
-
-        @Override
-        public Signal output() {
-            return output;
-        }
+    private record Bound(Signal input, Signal own, Stage inner, Signal output, int factor) implements Stage {
 
         @Override
         public void forward(long[] sampleSeeds) {

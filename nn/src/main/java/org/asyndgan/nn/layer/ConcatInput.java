@@ -17,34 +17,20 @@ public record ConcatInput(Layer inner) implements Layer {
 
     @Override
     public Stage bind(Workspace workspace, Signal input) {
-        return new Bound(workspace, input, inner.bind(workspace, input));
+        Stage stage = inner.bind(workspace, input);
+        FeatureMaps x = input.value();
+        FeatureMaps f = stage.output().value();
+        int factor = x.height() / f.height();
+        if (factor < 1 || f.height() * factor != x.height() || f.width() * factor != x.width()) {
+            throw new IllegalArgumentException("Maps of " + x.height() + " × " + x.width()
+                    + " pixels cannot be concatenated with maps of " + f.height() + " × " + f.width()
+                    + ", which must be smaller by an integer factor");
+        }
+        Signal output = Signal.allocate(workspace, x.batch(), f.channels() + x.channels(), f.height(), f.width());
+        return new Bound(input, stage, output, factor);
     }
 
-    private static final class Bound implements Stage {
-
-        private final Signal input;
-        private final Stage inner;
-        private final Signal output;
-        private final int factor;
-
-        Bound(Workspace workspace, Signal input, Stage inner) {
-            this.input = input;
-            this.inner = inner;
-            FeatureMaps x = input.value();
-            FeatureMaps f = inner.output().value();
-            this.factor = x.height() / f.height();
-            if (factor < 1 || f.height() * factor != x.height() || f.width() * factor != x.width()) {
-                throw new IllegalArgumentException("Maps of " + x.height() + " × " + x.width()
-                        + " pixels cannot be concatenated with maps of " + f.height() + " × " + f.width()
-                        + ", which must be smaller by an integer factor");
-            }
-            this.output = Signal.allocate(workspace, x.batch(), f.channels() + x.channels(), f.height(), f.width());
-        }
-
-        @Override
-        public Signal output() {
-            return output;
-        }
+    private record Bound(Signal input, Stage inner, Signal output, int factor) implements Stage {
 
         @Override
         public void forward(long[] sampleSeeds) {

@@ -87,15 +87,15 @@ public final class Conv2d implements Layer {
             requireMirror(input.value());
         }
         if (geometry.kernel() > 1 && geometry.inputs() <= FewChannelInput.MAX_CHANNELS) {
-            return new FewChannelInput(workspace, input, geometry, parameters, weight, bias);
+            return new FewChannelInput(workspace, input, this, bias);
         }
         if (geometry.kernel() > 1 && geometry.stride() == 1 && geometry.outputs() <= FewChannelOutput.MAX_CHANNELS) {
-            return new FewChannelOutput(workspace, input, geometry, parameters, weight, bias);
+            return new FewChannelOutput(workspace, input, this, bias);
         }
         return new Bound(workspace, input);
     }
 
-    private static void requireChannels(int expected, FeatureMaps x) {
+    static void requireChannels(int expected, FeatureMaps x) {
         if (x.channels() != expected) {
             throw new IllegalArgumentException(
                     "A convolution of " + expected + " channels was given " + x + "; axis 1 (C) must agree");
@@ -108,6 +108,14 @@ public final class Conv2d implements Layer {
             throw new IllegalArgumentException("A map of " + x.height() + " × " + x.width()
                     + " pixels is too small for reflection padding of " + padding + " pixels; use larger images");
         }
+    }
+
+    Convolution convolution(Workspace workspace, ConvolutionShape shape, Optional<Parameter> nativeBias) {
+        return new Convolution(workspace, shape, parameters, weight, nativeBias, true);
+    }
+
+    SampleGradient sampleGradient(Workspace workspace, Signal input, Signal output) {
+        return new SampleGradient(workspace, geometry, parameters, weight, input.value(), output.gradient());
     }
 
     private final class Bound implements Stage {
@@ -128,10 +136,10 @@ public final class Conv2d implements Layer {
                     : Optional.empty();
             ConvolutionShape shape = border.map(mirrored -> geometry.over(mirrored.padded(), 0))
                     .orElseGet(() -> geometry.over(x, geometry.padding()));
-            this.convolution = new Convolution(workspace, shape, parameters, weight, bias.parameter(), true);
+            this.convolution = convolution(workspace, shape, bias.parameter());
             this.output = Signal.allocate(
                     workspace, x.batch(), geometry.outputs(), shape.outputHeight(), shape.outputWidth());
-            this.sampleGradient = new SampleGradient(workspace, geometry, parameters, weight, x, output.gradient());
+            this.sampleGradient = sampleGradient(workspace, input, output);
         }
 
         @Override
@@ -142,19 +150,20 @@ public final class Conv2d implements Layer {
         @Override
         public void forward(long[] sampleSeeds) {
             border.ifPresentOrElse(
-                    mirrored -> mirrored.load(input.value(), convolution), () -> convolution.loadInput(input.value()));
+                    mirrored -> mirrored.load(input.value(), convolution),
+                    () -> convolution.input().load(input.value()));
             convolution.forward();
-            convolution.storeOutput(output.value());
+            convolution.output().store(output.value());
         }
 
         @Override
         public void backward(Wanted wanted) {
-            convolution.loadOutput(output.gradient());
+            convolution.output().load(output.gradient());
             convolution.backward(wanted.input(), wanted.parameters());
             if (wanted.input()) {
                 border.ifPresentOrElse(
                         mirrored -> mirrored.store(convolution, input.gradient()),
-                        () -> convolution.storeInputGradient(input.gradient()));
+                        () -> convolution.inputGradient().store(input.gradient()));
             }
             if (wanted.parameters()) {
                 convolution.addWeightGradient();

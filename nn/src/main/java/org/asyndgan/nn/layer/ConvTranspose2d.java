@@ -64,10 +64,7 @@ public final class ConvTranspose2d implements Layer {
         Bound(Workspace workspace, Signal input) {
             this.input = input;
             FeatureMaps x = input.value();
-            if (x.channels() != inputs) {
-                throw new IllegalArgumentException("A transposed convolution of " + inputs + " channels was given " + x
-                        + "; axis 1 (C) must agree");
-            }
+            Conv2d.requireChannels(inputs, x);
             var shape = new ConvolutionShape(
                     x.batch(),
                     /* inputs= */ outputs,
@@ -95,9 +92,9 @@ public final class ConvTranspose2d implements Layer {
 
         @Override
         public void forward(long[] sampleSeeds) {
-            adjoint.loadOutput(input.value());
+            adjoint.output().load(input.value());
             adjoint.backward(true, false);
-            adjoint.storeInputGradient(output.value());
+            adjoint.inputGradient().store(output.value());
             if (bias.parameter().isPresent()) {
                 addBias(output.value());
             }
@@ -118,16 +115,16 @@ public final class ConvTranspose2d implements Layer {
 
         @Override
         public void backward(Wanted wanted) {
-            adjoint.loadInput(output.gradient());
+            adjoint.input().load(output.gradient());
             if (wanted.parameters()) {
-                adjoint.loadOutput(input.value());
+                adjoint.output().load(input.value());
                 adjoint.backward(false, true);
                 adjoint.addWeightGradient();
                 bias.addGradient(output.gradient());
             }
             if (wanted.input()) {
                 adjoint.forward();
-                adjoint.storeOutput(input.gradient());
+                adjoint.output().store(input.gradient());
             }
         }
 

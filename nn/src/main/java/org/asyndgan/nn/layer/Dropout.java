@@ -26,7 +26,7 @@ public record Dropout(double rate, int number) implements Layer {
     }
 
     /**
-     * Writes the scaled dropout mask of a batch, for other backends.
+     * Writes the scaled dropout mask of a batch.
      *
      * @param sampleSeeds one per sample
      * @param factors [B, C, H, W]
@@ -95,33 +95,25 @@ public record Dropout(double rate, int number) implements Layer {
             active = sampleSeeds.length > 0;
             if (active) {
                 FeatureMaps y = output.value();
-                ParallelFor.share(y.planes(), 8L * y.size(), (from, to) -> {
-                    for (int p = from; p < to; p++) {
-                        sampleMask(
-                                sampleSeeds[p / y.channels()],
-                                p % y.channels() * y.plane(),
-                                y.plane(),
-                                mask.values(),
-                                p * y.plane());
-                        multiply(y.values(), p * y.plane(), y.plane());
-                    }
-                });
+                sampleMask(sampleSeeds, y.channels(), y.plane(), mask.values());
+                applyMask(y.values());
             }
         }
 
         @Override
         public void backward(Wanted wanted) {
             if (active) {
-                float[] gradient = output.gradient().values();
-                ParallelFor.share(gradient.length, gradient.length, (from, to) -> multiply(gradient, from, to - from));
+                applyMask(output.gradient().values());
             }
         }
 
-        private void multiply(float[] values, int at, int length) {
+        private void applyMask(float[] values) {
             float[] factors = mask.values();
-            for (int i = at; i < at + length; i++) {
-                values[i] *= factors[i];
-            }
+            ParallelFor.share(values.length, values.length, (from, to) -> {
+                for (int i = from; i < to; i++) {
+                    values[i] *= factors[i];
+                }
+            });
         }
     }
 }

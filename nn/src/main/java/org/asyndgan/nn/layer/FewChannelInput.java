@@ -1,14 +1,11 @@
 package org.asyndgan.nn.layer;
 
 import java.util.Arrays;
-import org.asyndgan.nn.kernel.ColumnsAsChannels;
 import org.asyndgan.nn.kernel.Convolution;
 import org.asyndgan.nn.kernel.ConvolutionShape;
 import org.asyndgan.nn.kernel.ConvolutionShape.Pair;
 import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.ParallelFor;
-import org.asyndgan.nn.kernel.Parameter;
-import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
@@ -29,15 +26,9 @@ final class FewChannelInput implements Stage {
     private final Convolution convolution;
     private final SampleGradient sampleGradient;
 
-    FewChannelInput(
-            Workspace workspace,
-            Signal input,
-            Conv2d.Geometry geometry,
-            ParameterVector parameters,
-            Parameter weight,
-            Bias bias) {
+    FewChannelInput(Workspace workspace, Signal input, Conv2d layer, Bias bias) {
         this.input = input;
-        this.geometry = geometry;
+        this.geometry = layer.geometry();
         this.bias = bias;
         FeatureMaps x = input.value();
         int k = geometry.kernel();
@@ -55,12 +46,10 @@ final class FewChannelInput implements Stage {
                 new Pair(k, 1),
                 new Pair(geometry.stride(), 1),
                 new Pair(0, 0));
-        this.convolution =
-                Convolution.packed(workspace, shape, parameters, weight, ColumnsAsChannels.INPUTS, bias.parameter());
+        this.convolution = layer.convolution(workspace, shape, bias.parameter());
         this.output =
                 Signal.allocate(workspace, x.batch(), geometry.outputs(), shape.outputHeight(), shape.outputWidth());
-        this.sampleGradient =
-                new SampleGradient(workspace, geometry, parameters, weight, input.value(), output.gradient());
+        this.sampleGradient = layer.sampleGradient(workspace, input, output);
     }
 
     @Override
@@ -73,13 +62,13 @@ final class FewChannelInput implements Stage {
         int size = geometry.kernel() * columns.plane();
         ParallelFor.share(input.value().planes(), columns.size(), (from, to) -> {
             for (int p = from; p < to; p++) {
-                border.pad(input.value(), p);
+                border.pad(input.value(), p, p);
                 spread(p);
-                convolution.loadInput(p * size, columns.values(), p * size, size);
+                convolution.input().load(p * size, columns.values(), p * size, size);
             }
         });
         convolution.forward();
-        convolution.storeOutput(output.value());
+        convolution.output().store(output.value());
     }
 
     private void spread(int p) {
@@ -105,13 +94,13 @@ final class FewChannelInput implements Stage {
 
     @Override
     public void backward(Wanted wanted) {
-        convolution.loadOutput(output.gradient());
+        convolution.output().load(output.gradient());
         convolution.backward(wanted.input(), wanted.parameters());
         if (wanted.input()) {
             int size = geometry.kernel() * columns.plane();
             ParallelFor.share(input.value().planes(), columns.size(), (from, to) -> {
                 for (int p = from; p < to; p++) {
-                    convolution.storeInputGradient(p * size, columns.values(), p * size, size);
+                    convolution.inputGradient().store(p * size, columns.values(), p * size, size);
                     gather(p);
                     border.unpadGradient(input.gradient(), p);
                 }

@@ -2,14 +2,11 @@ package org.asyndgan.nn.layer;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.asyndgan.nn.kernel.ColumnsAsChannels;
 import org.asyndgan.nn.kernel.Convolution;
 import org.asyndgan.nn.kernel.ConvolutionShape;
 import org.asyndgan.nn.kernel.ConvolutionShape.Pair;
 import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.ParallelFor;
-import org.asyndgan.nn.kernel.Parameter;
-import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
@@ -30,13 +27,8 @@ final class FewChannelOutput implements Stage {
     private final Convolution convolution;
     private final SampleGradient sampleGradient;
 
-    FewChannelOutput(
-            Workspace workspace,
-            Signal input,
-            Conv2d.Geometry geometry,
-            ParameterVector parameters,
-            Parameter weight,
-            Bias bias) {
+    FewChannelOutput(Workspace workspace, Signal input, Conv2d layer, Bias bias) {
+        Conv2d.Geometry geometry = layer.geometry();
         this.input = input;
         this.kernel = geometry.kernel();
         this.bias = bias;
@@ -55,12 +47,10 @@ final class FewChannelOutput implements Stage {
                 new Pair(1, 1),
                 new Pair(0, 0));
         this.columns = workspace.scratch(x.batch(), shape.outputs(), shape.outputHeight(), shape.outputWidth());
-        this.convolution =
-                Convolution.packed(workspace, shape, parameters, weight, ColumnsAsChannels.OUTPUTS, Optional.empty());
+        this.convolution = layer.convolution(workspace, shape, Optional.empty());
         this.output =
                 Signal.allocate(workspace, x.batch(), geometry.outputs(), whole.outputHeight(), whole.outputWidth());
-        this.sampleGradient =
-                new SampleGradient(workspace, geometry, parameters, weight, input.value(), output.gradient());
+        this.sampleGradient = layer.sampleGradient(workspace, input, output);
     }
 
     @Override
@@ -78,7 +68,7 @@ final class FewChannelOutput implements Stage {
                 Arrays.fill(y.values(), p * y.plane(), (p + 1) * y.plane(), bias.of(p % y.channels()));
                 for (int v = 0; v < kernel; v++) {
                     int at = columns(p, v);
-                    convolution.storeOutput(at, columns.values(), at, columns.plane());
+                    convolution.output().store(at, columns.values(), at, columns.plane());
                     addShifted(p, v, at);
                 }
             }
@@ -113,7 +103,7 @@ final class FewChannelOutput implements Stage {
                 for (int v = 0; v < kernel; v++) {
                     int at = columns(p, v);
                     shift(dy, p, v, at);
-                    convolution.loadOutput(at, columns.values(), at, columns.plane());
+                    convolution.output().load(at, columns.values(), at, columns.plane());
                 }
             }
         });

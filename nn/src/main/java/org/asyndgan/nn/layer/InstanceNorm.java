@@ -103,7 +103,10 @@ public final class InstanceNorm implements Layer {
             double mu = Sums.sum(x, at, plane) / n;
             // Centre on the mean rounded to float; the variance is then corrected for the rounding error.
             float centre = (float) mu;
-            double squares = Sums.centredSquares(x, centre, at, plane);
+            for (int i = at; i < at + plane; i++) {
+                y[i] = x[i] - centre;
+            }
+            double squares = Sums.centredDot(x, centre, y, at, plane);
             double variance = Math.max(0, squares / n - (mu - centre) * (mu - centre));
             mean[map] = mu;
             inverseDeviation[map] = 1 / Math.sqrt(variance + EPSILON);

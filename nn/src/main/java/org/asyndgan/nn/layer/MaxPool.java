@@ -13,30 +13,17 @@ public record MaxPool() implements Layer {
 
     @Override
     public Stage bind(Workspace workspace, Signal input) {
-        return new Bound(workspace, input);
+        FeatureMaps x = input.value();
+        if (x.height() % 2 != 0 || x.width() % 2 != 0) {
+            throw new IllegalArgumentException("A map of " + x.height() + " × " + x.width()
+                    + " pixels cannot be halved; height and width must be divisible by 2 at every level");
+        }
+        Signal output = Signal.allocate(workspace, x.batch(), x.channels(), x.height() / 2, x.width() / 2);
+        return new Bound(input, output, new int[output.value().values().length]);
     }
 
-    private static final class Bound implements Stage {
-
-        private final Signal input;
-        private final Signal output;
-        private final int[] chosen;
-
-        Bound(Workspace workspace, Signal input) {
-            this.input = input;
-            FeatureMaps x = input.value();
-            if (x.height() % 2 != 0 || x.width() % 2 != 0) {
-                throw new IllegalArgumentException("A map of " + x.height() + " × " + x.width()
-                        + " pixels cannot be halved; height and width must be divisible by 2 at every level");
-            }
-            this.output = Signal.allocate(workspace, x.batch(), x.channels(), x.height() / 2, x.width() / 2);
-            this.chosen = new int[output.value().values().length];
-        }
-
-        @Override
-        public Signal output() {
-            return output;
-        }
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Bound(Signal input, Signal output, int[] chosen) implements Stage {
 
         @Override
         public void forward(long[] sampleSeeds) {

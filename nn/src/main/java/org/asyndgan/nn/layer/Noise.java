@@ -35,38 +35,26 @@ public record Noise(int maps, int number) implements Layer {
 
     @Override
     public Stage bind(Workspace workspace, Signal input) {
-        return new Bound(workspace, input);
+        FeatureMaps x = input.value();
+        return new Bound(
+                this, input, Signal.allocate(workspace, x.batch(), x.channels() + maps, x.height(), x.width()));
     }
 
-    private final class Bound implements Stage {
-
-        private final Signal input;
-        private final Signal output;
-
-        Bound(Workspace workspace, Signal input) {
-            this.input = input;
-            FeatureMaps x = input.value();
-            this.output = Signal.allocate(workspace, x.batch(), x.channels() + maps, x.height(), x.width());
-        }
-
-        @Override
-        public Signal output() {
-            return output;
-        }
+    private record Bound(Noise layer, Signal input, Signal output) implements Stage {
 
         @Override
         public void forward(long[] sampleSeeds) {
             FeatureMaps x = input.value();
             FeatureMaps y = output.value();
             int given = x.channels() * x.plane();
-            int noiseSize = maps * x.plane();
+            int noiseSize = layer.maps * x.plane();
             for (int row = 0; row < x.batch(); row++) {
                 int at = row * (given + noiseSize);
                 System.arraycopy(x.values(), row * given, y.values(), at, given);
                 if (sampleSeeds.length == 0) {
                     Arrays.fill(y.values(), at + given, at + given + noiseSize, 0);
                 } else {
-                    sample(sampleSeeds[row], noiseSize, y.values(), at + given);
+                    layer.sample(sampleSeeds[row], noiseSize, y.values(), at + given);
                 }
             }
         }

@@ -31,8 +31,8 @@ record Padder(Padding kind, int padding, FeatureMaps padded) {
         int plane = padded.plane();
         ParallelFor.share(x.planes(), padded.size(), (from, to) -> {
             for (int p = from; p < to; p++) {
-                pad(x, p);
-                convolution.loadInput(p * plane, padded.values(), p * plane, plane);
+                pad(x, p, p);
+                convolution.input().load(p * plane, padded.values(), p * plane, plane);
             }
         });
     }
@@ -42,15 +42,10 @@ record Padder(Padding kind, int padding, FeatureMaps padded) {
         int plane = padded.plane();
         ParallelFor.share(dx.planes(), padded.size(), (from, to) -> {
             for (int p = from; p < to; p++) {
-                convolution.storeInputGradient(p * plane, padded.values(), p * plane, plane);
+                convolution.inputGradient().store(p * plane, padded.values(), p * plane, plane);
                 unpadGradient(dx, p);
             }
         });
-    }
-
-    /** Pads map p of x and writes it to map p of the scratch buffer. */
-    void pad(FeatureMaps x, int p) {
-        pad(x, p, p);
     }
 
     /** Pads map p of x and writes it to map q of the scratch buffer. */

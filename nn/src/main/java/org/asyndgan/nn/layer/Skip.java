@@ -13,32 +13,19 @@ public record Skip(Layer inner) implements Layer {
 
     @Override
     public Stage bind(Workspace workspace, Signal input) {
-        return new Bound(workspace, input, inner.bind(workspace, input));
+        Stage stage = inner.bind(workspace, input);
+        FeatureMaps x = input.value();
+        FeatureMaps f = stage.output().value();
+        if (f.plane() != x.plane()) {
+            throw new IllegalArgumentException("A map of " + x.height() + " × " + x.width()
+                    + " pixels is returned by the inner layer as " + f.height() + " × " + f.width()
+                    + "; height and width must be divisible by 2 at every level");
+        }
+        Signal output = Signal.allocate(workspace, x.batch(), x.channels() + f.channels(), x.height(), x.width());
+        return new Bound(input, stage, output);
     }
 
-    private static final class Bound implements Stage {
-
-        private final Signal input;
-        private final Stage inner;
-        private final Signal output;
-
-        Bound(Workspace workspace, Signal input, Stage inner) {
-            this.input = input;
-            this.inner = inner;
-            FeatureMaps x = input.value();
-            FeatureMaps f = inner.output().value();
-            if (f.plane() != x.plane()) {
-                throw new IllegalArgumentException("A map of " + x.height() + " × " + x.width()
-                        + " pixels is returned by the inner layer as " + f.height() + " × " + f.width()
-                        + "; height and width must be divisible by 2 at every level");
-            }
-            this.output = Signal.allocate(workspace, x.batch(), x.channels() + f.channels(), x.height(), x.width());
-        }
-
-        @Override
-        public Signal output() {
-            return output;
-        }
+    private record Bound(Signal input, Stage inner, Signal output) implements Stage {
 
         @Override
         public void forward(long[] sampleSeeds) {

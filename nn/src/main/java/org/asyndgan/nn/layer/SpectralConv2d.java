@@ -53,23 +53,11 @@ public final class SpectralConv2d implements Layer {
     @Override
     public Stage bind(Workspace workspace, Signal input) {
         Stage inner = convolution.bind(workspace, input);
-        return new Bound(inner, Signal.like(workspace, inner.output().value()));
+        return new Bound(
+                norm, bias, inner, Signal.like(workspace, inner.output().value()));
     }
 
-    private final class Bound implements Stage {
-
-        private final Stage inner;
-        private final Signal output;
-
-        Bound(Stage inner, Signal output) {
-            this.inner = inner;
-            this.output = output;
-        }
-
-        @Override
-        public Signal output() {
-            return output;
-        }
+    private record Bound(SpectralNorm norm, Bias bias, Stage inner, Signal output) implements Stage {
 
         @Override
         public void forward(long[] sampleSeeds) {

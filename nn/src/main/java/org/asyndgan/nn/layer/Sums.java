@@ -73,36 +73,4 @@ final class Sums {
         }
         return (double) (a + b) + (c + d);
     }
-
-    /** Returns Σ (xᵢ − centre)² over {@code length} elements. */
-    static double centredSquares(float[] x, float centre, int from, int length) {
-        double total = 0;
-        for (int start = from; start < from + length; start += BLOCK) {
-            total += blockCentredSquares(x, centre, start, Math.min(start + BLOCK, from + length));
-        }
-        return total;
-    }
-
-    private static double blockCentredSquares(float[] x, float centre, int from, int to) {
-        float a = 0;
-        float b = 0;
-        float c = 0;
-        float d = 0;
-        int i = from;
-        for (; i <= to - 4; i += 4) {
-            float p = x[i] - centre;
-            float q = x[i + 1] - centre;
-            float r = x[i + 2] - centre;
-            float s = x[i + 3] - centre;
-            a += p * p;
-            b += q * q;
-            c += r * r;
-            d += s * s;
-        }
-        for (; i < to; i++) {
-            float p = x[i] - centre;
-            a += p * p;
-        }
-        return (double) (a + b) + (c + d);
-    }
 }

@@ -8,6 +8,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.Execution;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.backend.NetworkDefinition;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.kernel.ParameterVector;
@@ -156,8 +157,8 @@ public class LayeredNetwork implements Network {
             ParameterVector vector, Layer layer, int batch, int channels, int height, int width) {
         try (var workspace = Workspace.measuring()) {
             layer.bind(workspace, Signal.allocate(workspace, batch, channels, height, width));
-            return SavedPassBudget.need(
-                    vector.count(), vector.largest(), workspace.heapBytes(), workspace.nativeBytes());
+            return Engine.backend()
+                    .memory(vector.count(), vector.largest(), workspace.heapBytes(), workspace.nativeBytes());
         }
     }
 

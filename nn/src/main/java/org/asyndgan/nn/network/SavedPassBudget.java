@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.asyndgan.nn.backend.Backend;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.backend.NetworkDefinition;
 import org.asyndgan.nn.kernel.Workspace;
 import org.asyndgan.nn.layer.Signal;
@@ -47,7 +48,8 @@ final class SavedPassBudget {
         try (var shared = Workspace.measuring();
                 var own = shared.child()) {
             network.layer().bind(own, Signal.allocate(own, input[0], input[1], input[2], input[3]));
-            MemoryEstimate all = need(
+            Backend backend = Engine.backend();
+            MemoryEstimate all = backend.memory(
                     network.parameters().count(),
                     network.parameters().largest(),
                     shared.heapBytes() + own.heapBytes(),
@@ -55,13 +57,8 @@ final class SavedPassBudget {
             ofNetwork = new MemoryEstimate(
                     Math.max(ofNetwork.heapBytes(), all.heapBytes()),
                     Math.max(ofNetwork.nativeBytes(), all.nativeBytes()));
-            return need(0, 0, own.heapBytes(), own.nativeBytes());
+            return backend.memory(0, 0, own.heapBytes(), own.nativeBytes());
         }
-    }
-
-    static MemoryEstimate need(long parameters, long largest, long mapBytes, long operandBytes) {
-        Backend.Memory memory = Engine.backend().memory(parameters, largest, mapBytes, operandBytes);
-        return new MemoryEstimate(memory.heapBytes(), memory.nativeBytes());
     }
 
     void release(MemoryEstimate pass) {

@@ -3,6 +3,5 @@
  *
  * <p>{@code Network} has the forward and backward passes and its {@code Parameters}. {@code Adam} and
  * {@code LearningRate} update them. {@code StateDictionary} and {@code SafeTensors} exchange weights with PyTorch.
- * {@code MemoryEstimate} estimates memory before a run starts.
  */
 package org.asyndgan.nn.network;

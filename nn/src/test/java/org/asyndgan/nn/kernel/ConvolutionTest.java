@@ -71,12 +71,12 @@ class ConvolutionTest {
             fill(x, 2);
             fill(dy, 3);
 
-            convolution.loadInput(x);
+            convolution.input().load(x);
             convolution.forward();
-            convolution.storeOutput(y);
-            convolution.loadOutput(dy);
+            convolution.output().store(y);
+            convolution.output().load(dy);
             convolution.backward(true, true);
-            convolution.storeInputGradient(dx);
+            convolution.inputGradient().store(dx);
             convolution.addWeightGradient();
 
             double tolerance = kernel == 3 && stride == 1 ? WINOGRAD_TOLERANCE : TOLERANCE;
@@ -86,7 +86,7 @@ class ConvolutionTest {
             assertThat(distance(vector.gradients(), loops.dw)).as("∂L/∂w").isLessThan(tolerance);
 
             convolution.backward(true, false);
-            convolution.storeInputGradient(dx);
+            convolution.inputGradient().store(dx);
             assertThat(distance(dx.values(), loops.dx)).as("∂L/∂x alone").isLessThan(tolerance);
 
             vector.zeroGradients();
@@ -114,10 +114,10 @@ class ConvolutionTest {
 
             wide.forward();
             wide.backward(true, true);
-            narrow.loadInput(maps);
+            narrow.input().load(maps);
             narrow.forward();
             narrow.backward(true, true);
-            narrow.storeInputGradient(maps);
+            narrow.inputGradient().store(maps);
 
             assertThat(maps.values()).containsOnly(24 * 24);
         }

@@ -44,17 +44,14 @@ class GoldenTest {
      */
     private static final double DEAD = 1e-5;
 
-    @ParameterizedTest
-    @EnumSource(
-            value = ResnetSettings.Decoder.class,
-            names = {"NEAREST", "NEAREST_MASK"})
-    void theGeneratorWithOtherDecoders(ResnetSettings.Decoder decoder) throws Exception {
+    @Test
+    void theGeneratorWithTheMaskInItsDecoder() throws Exception {
         FloatTensor target = uniform(2, 1, 2, 1, 16, 16);
         var loss = new Loss(y -> dot(y, target) / y.size(), y -> target.times(1.0 / target.size()));
-        var settings = new ResnetSettings(2, 1, 4, 1, 0, decoder);
+        var settings = new ResnetSettings(2, 1, 4, 1, 0, ResnetSettings.Decoder.NEAREST_MASK);
 
         try (var network = new ResnetGenerator(settings, 1)) {
-            compare("generator-" + lower(decoder), network, uniform(2, 0, 2, 2, 16, 16), loss, AdamSettings.GAN);
+            compare("generator-nearest_mask", network, uniform(2, 0, 2, 2, 16, 16), loss, AdamSettings.GAN);
         }
     }
 

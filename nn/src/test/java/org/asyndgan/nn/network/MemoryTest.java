@@ -7,6 +7,8 @@ import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchSettings;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.kernel.NativeLibrary;
 import org.junit.jupiter.api.Test;
 
 class MemoryTest {
@@ -29,7 +31,9 @@ class MemoryTest {
         MemoryEstimate need = PatchDiscriminator.memory(settings, 1, 8, 8);
 
         assertThat(need.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
-        assertThat(need.nativeBytes()).isEqualTo(4 * (2 * 88 + 32 + 2 * 312 + 38 + 160));
+        // With AVX-512, oneDNN has its own x, ∂L/∂x and y, padded to 16 channels: 40 + 18 + 10 and 16 + 9 + 4 pixels.
+        int blocked = NativeLibrary.build().equals("onednn-avx512") ? 16 * (2 * 68 + 29) : 0;
+        assertThat(need.nativeBytes()).isEqualTo(4 * (2 * 88 + 32 + 2 * 312 + 38 + 160 + blocked));
     }
 
     @Test
@@ -56,45 +60,5 @@ class MemoryTest {
         assertThatThrownBy(() -> PatchDiscriminator.memory(new PatchSettings(1, 8192, 1), 1, 8, 8))
                 .hasMessage("A network needs an array of 2147622912 elements, over the limit of 2147483647; use"
                         + " smaller batches, images or networks. (ADG-612)");
-    }
-
-    @Test
-    void saysWhatIsMissing() {
-        var need = new MemoryEstimate(800 * MEBIBYTE, 300 * MEBIBYTE);
-
-        assertThat(need.shortage(1000 * MEBIBYTE, 2000 * MEBIBYTE)).isEmpty();
-        assertThat(need.shortage(512 * MEBIBYTE, 2000 * MEBIBYTE))
-                .contains("Networks and images need 800 MiB of heap, but this JVM may use 512 MiB; raise the limit"
-                        + " with JDK_JAVA_OPTIONS=-Xmx1g, or use smaller batches or images");
-        assertThat(need.shortage(1000 * MEBIBYTE, 1024 * MEBIBYTE))
-                .contains("Networks and images need 800 MiB of heap and 300 MiB of native memory, but this machine or"
-                        + " container has 1024 MiB in total; use smaller batches or images");
-    }
-
-    @Test
-    void countsImagesOnTheHeap() {
-        var need = new MemoryEstimate(100 * MEBIBYTE, 300 * MEBIBYTE).plusImages(2900 * MEBIBYTE);
-
-        // 3000 MiB and a quarter to spare are 3.7 GiB.
-        assertThat(need.shortage(1000 * MEBIBYTE, 9000 * MEBIBYTE))
-                .contains("Networks and images need 3000 MiB of heap, but this JVM may use 1000 MiB; raise the limit"
-                        + " with JDK_JAVA_OPTIONS=-Xmx4g, or use smaller batches or images");
-    }
-
-    @Test
-    void leavesRoomForAQuarterOfTheHeapsRestAndAnEighthOfTheMachines() {
-        var need = new MemoryEstimate(200 * MEBIBYTE, 100 * MEBIBYTE);
-
-        assertThat(need.leavesRoomFor(new MemoryEstimate(200 * MEBIBYTE, 0), 1000 * MEBIBYTE, 9000 * MEBIBYTE))
-                .isTrue();
-        assertThat(need.leavesRoomFor(new MemoryEstimate(201 * MEBIBYTE, 0), 1000 * MEBIBYTE, 9000 * MEBIBYTE))
-                .isFalse();
-        // (1900 - 300) / 8 = 200.
-        assertThat(need.leavesRoomFor(
-                        new MemoryEstimate(100 * MEBIBYTE, 100 * MEBIBYTE), 1000 * MEBIBYTE, 1900 * MEBIBYTE))
-                .isTrue();
-        assertThat(need.leavesRoomFor(
-                        new MemoryEstimate(100 * MEBIBYTE, 101 * MEBIBYTE), 1000 * MEBIBYTE, 1900 * MEBIBYTE))
-                .isFalse();
     }
 }

@@ -23,13 +23,13 @@ class ParameterCountTest {
 
     /** Counted by hand layer by layer: 1 image channel, 3 classes, width 16 with 4 blocks, and width 24. */
     @Test
-    void theLightNetworksHave349553And152788() {
+    void theLightNetworksHave349553And153653() {
         var light = new ResnetSettings(3, 1, 16, 4, 0, ResnetSettings.Decoder.NEAREST_MASK);
         try (var generator = new ResnetGenerator(light, 1);
-                var discriminator =
-                        new SegmentingDiscriminator(new OasisSettings(1, 3, 24, DiscriminatorKind.SEGMENTING), 1)) {
+                var discriminator = new SegmentingDiscriminator(
+                        new OasisSettings(1, 3, 24, DiscriminatorKind.SEGMENTING_PATCH), 1)) {
             assertThat(generator.parameters().count()).isEqualTo(349_553);
-            assertThat(discriminator.parameters().count()).isEqualTo(152_788);
+            assertThat(discriminator.parameters().count()).isEqualTo(152_788 + 865); // patch head: 96 · 9 + 1
         }
     }
 

@@ -34,9 +34,10 @@ class PerSampleGradientsTest {
                 network("patch", PerSampleGradientsTest::patch),
                 network(
                         "segmenting",
-                        () -> new SegmentingDiscriminator(new OasisSettings(2, 8, 2, DiscriminatorKind.SEGMENTING), 1)),
+                        () -> new SegmentingDiscriminator(
+                                new OasisSettings(2, 8, 2, DiscriminatorKind.SEGMENTING_PATCH), 1)),
                 network(
-                        "segmenting class by class, and patches",
+                        "segmenting class by class",
                         () -> new SegmentingDiscriminator(
                                 new OasisSettings(2, 8, 2, DiscriminatorKind.CLASSWISE_PATCH), 1)),
                 network("generator, transposed", () -> generator(ResnetSettings.Decoder.TRANSPOSED)),

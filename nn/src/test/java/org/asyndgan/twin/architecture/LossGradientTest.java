@@ -3,7 +3,6 @@ package org.asyndgan.twin.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.twin.base.DoubleTensor;
 import org.asyndgan.twin.kernel.CounterRandom;
@@ -44,13 +43,10 @@ class LossGradientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ONE_CLASS,true", "ONE_CLASS,false", "CLASS_BY_CLASS,true", "CLASS_BY_CLASS,false"})
-    void ofADiscriminatorThatSegments(OasisLoss.Synthetic synthetic, boolean judgesPatches) {
-        var loss = new OasisLoss(
-                synthetic,
-                new long[] {6, 3, 1},
-                judgesPatches ? Optional.of(AdversarialLoss.LEAST_SQUARES) : Optional.empty());
-        DoubleTensor logits = logits(2, synthetic.maps(3) + (judgesPatches ? 1 : 0), 2, 2);
+    @EnumSource(value = DiscriminatorKind.class, mode = EnumSource.Mode.EXCLUDE, names = "PATCH")
+    void ofADiscriminatorThatSegments(DiscriminatorKind kind) {
+        var loss = new OasisLoss(kind, new long[] {6, 3, 1}, AdversarialLoss.LEAST_SQUARES);
+        DoubleTensor logits = logits(2, kind.classMaps(3) + 1, 2, 2);
         double[] oneHot = new double[2 * 3 * 4];
         int[] classes = {0, 1, 2, 2, 1, 0, 1, 1};
         for (int pixel = 0; pixel < classes.length; pixel++) {
@@ -69,7 +65,8 @@ class LossGradientTest {
 
     @Test
     void rareClassesWeighMoreButAtMostTwenty() {
-        var loss = new OasisLoss(OasisLoss.Synthetic.ONE_CLASS, new long[] {960, 39, 1, 0}, Optional.empty());
+        var loss = new OasisLoss(
+                DiscriminatorKind.SEGMENTING_PATCH, new long[] {960, 39, 1, 0}, AdversarialLoss.LEAST_SQUARES);
 
         // 1000 / (3 · count): 0.347, 8.547, 333 capped at 20; the last class does not occur.
         assertThat(loss.weights()).containsExactly(new double[] {1000 / 2880.0, 1000 / 117.0, 20, 1}, within(1e-12));
@@ -89,30 +86,32 @@ class LossGradientTest {
 
     @Test
     void realnessIsTheProbabilityOfNotBeingSynthetic() {
-        var ofOneClass = new OasisLoss(OasisLoss.Synthetic.ONE_CLASS, new long[] {1, 1}, Optional.empty());
-        var ofEach = new OasisLoss(OasisLoss.Synthetic.CLASS_BY_CLASS, new long[] {1, 1}, Optional.empty());
+        var ofOneClass =
+                new OasisLoss(DiscriminatorKind.SEGMENTING_PATCH, new long[] {1, 1}, AdversarialLoss.LEAST_SQUARES);
+        var ofEach = new OasisLoss(DiscriminatorKind.CLASSWISE_PATCH, new long[] {1, 1}, AdversarialLoss.LEAST_SQUARES);
 
-        // Odds 1 : 1 : 2, and 1 : 1 : 2 : 4.
-        assertThat(ofOneClass.realness(DoubleTensor.of(new double[] {0, 0, Math.log(2)}, 1, 3, 1, 1)))
+        // Odds 1 : 1 : 2, and 1 : 1 : 2 : 4. The last logit is the patch head's, which does not count.
+        assertThat(ofOneClass.realness(DoubleTensor.of(new double[] {0, 0, Math.log(2), 9}, 1, 4, 1, 1)))
                 .isCloseTo(0.5, within(1e-12));
-        assertThat(ofEach.realness(DoubleTensor.of(new double[] {0, 0, Math.log(2), Math.log(4)}, 1, 4, 1, 1)))
+        assertThat(ofEach.realness(DoubleTensor.of(new double[] {0, 0, Math.log(2), Math.log(4), 9}, 1, 5, 1, 1)))
                 .isCloseTo(0.25, within(1e-12));
     }
 
     /** If a class looks the same in real and synthetic images, the optimal discriminator has equal logits for both. */
     @Test
     void classByClassAsksForNoMoreThanRealImagesHave() {
-        var loss = new OasisLoss(OasisLoss.Synthetic.CLASS_BY_CLASS, new long[] {1, 3}, Optional.empty());
+        var loss = new OasisLoss(DiscriminatorKind.CLASSWISE_PATCH, new long[] {1, 3}, AdversarialLoss.LEAST_SQUARES);
         DoubleTensor second = DoubleTensor.of(new double[] {0, 1}, 1, 2, 1, 1);
 
         // Real and synthetic have odds 1 : 1 however sure the class is; the second's weight is 4 / (2 · 3).
+        // The patch logit is at its target of 1, so it adds nothing.
         for (double sureness : new double[] {-3, 0, 5}) {
-            DoubleTensor logits = DoubleTensor.of(new double[] {0.3, sureness, -0.7, sureness}, 1, 4, 1, 1);
+            DoubleTensor logits = DoubleTensor.of(new double[] {0.3, sureness, -0.7, sureness, 1}, 1, 5, 1, 1);
             DiscriminatorLoss.Result result = loss.ofGenerator(logits, second);
 
             assertThat(result.value()).isCloseTo(2 / 3.0 * Math.log(2), within(1e-12));
             assertThat(result.gradient().toArray())
-                    .containsExactly(new double[] {0, -1 / 3.0, 0, 1 / 3.0}, within(1e-12));
+                    .containsExactly(new double[] {0, -1 / 3.0, 0, 1 / 3.0, 0}, within(1e-12));
         }
     }
 

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -23,9 +22,6 @@ import org.asyndgan.core.generator.RunLog;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.core.protocol.SharedMask;
-import org.asyndgan.core.protocol.SiteAnswer;
-import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
@@ -43,7 +39,7 @@ import org.asyndgan.transport.log.TopicWatch;
 import org.asyndgan.transport.log.Transactions;
 
 /** The generator's connection to a run's topics. Opening it fences any other generator of the run. */
-public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, RunLog, AutoCloseable {
+public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, AutoCloseable {
 
     private final Topics topics;
     private final Topic<SiteId> revoked;
@@ -83,7 +79,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
             writer = resources.add(new LogWriter(broker, name + "-plain", topics.maxBytes()));
             scanner = resources.add(LogReader.scanning(broker, name + "-gather"));
             inbox = resources.add(LogReader.tailing(broker, name + "-inbox"));
-            journal = resources.add(new JournalReader(link, run));
+            journal = resources.add(new JournalReader(link, run, this::requireNamed));
         } catch (RuntimeException e) {
             resources.close();
             throw e;
@@ -238,34 +234,10 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Run
                 .orElse(0);
     }
 
-    /** Replays the journal; fails with ADG-127 if it references a site that this link was not given. */
+    /** Returns the run's log, whose replay fails with ADG-127 at a site that this link was not given. */
     @Override
-    public long replay(long position, Consumer<FoldRecord> records) {
-        return journal.replay(position, record -> {
-            record.members().forEach(change -> requireNamed(change.site()));
-            record.folds().forEach(fold -> requireNamed(fold.batch().site()));
-            records.accept(record);
-        });
-    }
-
-    @Override
-    public void remaining(Consumer<FoldRecord> records) {
-        journal.remaining(records);
-    }
-
-    @Override
-    public SiteGradient read(SiteId site, long offset) {
-        return journal.read(site, offset);
-    }
-
-    @Override
-    public void masks(SiteId site, long end, ObjLongConsumer<SharedMask> consumer) {
-        journal.masks(site, end, consumer);
-    }
-
-    @Override
-    public void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> consumer) {
-        journal.answers(site, end, consumer);
+    public RunLog log() {
+        return journal;
     }
 
     @Override

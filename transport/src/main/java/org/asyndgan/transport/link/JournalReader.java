@@ -31,6 +31,7 @@ import org.asyndgan.transport.log.Transactions;
 public final class JournalReader implements RunLog, AutoCloseable {
 
     private final Topics topics;
+    private final Consumer<SiteId> siteCheck;
     private final Resources resources = new Resources();
     private final SchemaRegistry registry;
 
@@ -41,6 +42,12 @@ public final class JournalReader implements RunLog, AutoCloseable {
     private final Map<SiteId, Long> gradientEnds = new HashMap<>();
 
     public JournalReader(LinkSettings link, RunSettings run) {
+        this(link, run, site -> {});
+    }
+
+    /** Calls {@code siteCheck} with each site of a journal record before delivering the record. */
+    JournalReader(LinkSettings link, RunSettings run, Consumer<SiteId> siteCheck) {
+        this.siteCheck = siteCheck;
         this.topics = link.topics(run);
         try {
             registry = resources.add(new SchemaRegistry(link.registry()));
@@ -73,7 +80,10 @@ public final class JournalReader implements RunLog, AutoCloseable {
         AtomicLong next = new AtomicLong(position);
         journal.scan(topic, position, end, record -> {
             if (!Transactions.isFiller(record)) {
-                records.accept(decode(topic, record));
+                FoldRecord step = decode(topic, record);
+                step.members().forEach(change -> siteCheck.accept(change.site()));
+                step.folds().forEach(fold -> siteCheck.accept(fold.batch().site()));
+                records.accept(step);
             }
             next.set(record.offset() + 1);
         });

@@ -53,7 +53,7 @@ class ConversationIT {
                         new Arrival.Presented(MERCY, manifest(MERCY, "a"), 0),
                         new Arrival.Shared(MERCY, mask(MERCY, "m1", 0), 0),
                         new Arrival.Shared(MERCY, mask(MERCY, "m2", 1), 1));
-        assertThat(generator.replay(0, record -> {})).isZero();
+        assertThat(generator.log().replay(0, record -> {})).isZero();
         generator.startAt(Map.of());
         assertThat(generator.commit(fold(0), List.of(batch(MERCY, 0), batch(ST_MARY, 0), batch(MERCY, 1))))
                 .isOne();

@@ -42,15 +42,15 @@ class DeletedRecordsIT {
         long second = generator.commit(fold(1), List.of());
 
         run.deleteBefore(run.topics.journal(), 1);
-        assertThatThrownBy(() -> run.replayed(generator, 0))
+        assertThatThrownBy(() -> run.replayed(generator.log(), 0))
                 .isInstanceOf(LogLostException.class)
                 .hasMessageContainingAll(run.topics.journal().name(), "offsets 1 to 4", "offset 0", "ADG-124");
-        assertThat(taken(generator::remaining)).containsExactly(fold(1));
+        assertThat(taken(generator.log()::remaining)).containsExactly(fold(1));
 
         run.deleteAllRecords(run.topics.journal());
-        assertThat(run.replayed(generator, second)).isEmpty();
-        assertThatThrownBy(() -> run.replayed(generator, first)).isInstanceOf(LogLostException.class);
-        assertThatThrownBy(() -> run.replayed(generator, 77))
+        assertThat(run.replayed(generator.log(), second)).isEmpty();
+        assertThatThrownBy(() -> run.replayed(generator.log(), first)).isInstanceOf(LogLostException.class);
+        assertThatThrownBy(() -> run.replayed(generator.log(), 77))
                 .isInstanceOf(CodedException.class)
                 .hasMessageEndingWith("(ADG-307)");
     }
@@ -66,11 +66,11 @@ class DeletedRecordsIT {
 
         assertThat(arrivals(2, generator))
                 .containsExactly(new Arrival.Deleted(MERCY, 3), new Arrival.Answered(MERCY, gradient(MERCY, 3), 3));
-        assertThatThrownBy(() -> generator.read(MERCY, 2))
+        assertThatThrownBy(() -> generator.log().read(MERCY, 2))
                 .isInstanceOf(LogLostException.class)
                 .hasMessageContainingAll(run.topics.gradients(MERCY).name(), "offset 2", "ADG-124");
-        assertThatThrownBy(() -> generator.read(MERCY, 4)).isInstanceOf(LogLostException.class);
-        assertThat(generator.read(MERCY, 3)).isEqualTo(gradient(MERCY, 3));
+        assertThatThrownBy(() -> generator.log().read(MERCY, 4)).isInstanceOf(LogLostException.class);
+        assertThat(generator.log().read(MERCY, 3)).isEqualTo(gradient(MERCY, 3));
 
         generator.startAt(Map.of(MERCY, 9L));
         assertThatThrownBy(() -> arrivals(1, generator)).hasMessageContaining("ends before offset 9");

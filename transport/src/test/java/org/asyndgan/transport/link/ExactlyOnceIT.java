@@ -52,9 +52,9 @@ class ExactlyOnceIT {
                 .get();
 
         GeneratorLink after = run.generator();
-        assertThat(run.replayed(after, 0)).containsExactly(fold(0));
+        assertThat(run.replayed(after.log(), 0)).containsExactly(fold(0));
         after.commit(fold(1), List.of(batch(MERCY, 1)));
-        assertThat(run.replayed(after, position)).containsExactly(fold(1));
+        assertThat(run.replayed(after.log(), position)).containsExactly(fold(1));
 
         SiteLink site = run.site(MERCY);
         site.startAt(0);
@@ -91,7 +91,7 @@ class ExactlyOnceIT {
         assertThatThrownBy(() -> generator.commit(fold(0), batches)).hasMessageEndingWith("(ADG-122)");
         assertThatThrownBy(() -> site.answer(answer, 1)).hasMessageEndingWith("(ADG-122)");
 
-        assertThat(run.replayed(generator, 0)).isEmpty();
+        assertThat(run.replayed(generator.log(), 0)).isEmpty();
         assertThat(site.answered()).isZero();
     }
 
@@ -111,7 +111,7 @@ class ExactlyOnceIT {
         assertThatThrownBy(() -> first.commit(fold(1), List.of()))
                 .hasMessage("An earlier write of " + id + " failed; close this link and open another one");
         second.commit(fold(1), List.of());
-        assertThat(run.replayed(second, 0)).containsExactly(fold(0), fold(1));
+        assertThat(run.replayed(second.log(), 0)).containsExactly(fold(0), fold(1));
     }
 
     @Test
@@ -142,7 +142,7 @@ class ExactlyOnceIT {
                 "Site mercy has taken part in run tiny, but --sites lists only [st-mary]. Add it there, and also"
                         + " to --without if the run should continue without it. (ADG-127)";
 
-        assertThatThrownBy(() -> run.replayed(other, 0)).hasMessage(message);
+        assertThatThrownBy(() -> run.replayed(other.log(), 0)).hasMessage(message);
         assertThatThrownBy(() -> other.startAt(Map.of(MERCY, 1L))).hasMessage(message);
     }
 }

@@ -79,7 +79,7 @@ class InvalidRecordsIT {
         List<SyntheticSample> published = new ArrayList<>();
         run.open(RunTail.samples(run.link, SETTINGS)).readToEnd(published::add);
         assertThat(published).containsExactly(sample(0, 1));
-        assertThatThrownBy(() -> generator.read(MERCY, 0)).hasMessageEndingWith("(ADG-123)");
+        assertThatThrownBy(() -> generator.log().read(MERCY, 0)).hasMessageEndingWith("(ADG-123)");
     }
 
     @Test
@@ -89,9 +89,9 @@ class InvalidRecordsIT {
         run.settle();
         run.write(run.topics.journal(), "1", garbage());
 
-        assertThatThrownBy(() -> run.replayed(generator, 0))
+        assertThatThrownBy(() -> run.replayed(generator.log(), 0))
                 .hasMessageContainingAll("offset 2 of " + run.topics.journal(), NO_AVRO, "ADG-123");
-        assertThatThrownBy(() -> generator.remaining(record -> {})).hasMessageEndingWith("(ADG-123)");
+        assertThatThrownBy(() -> generator.log().remaining(record -> {})).hasMessageEndingWith("(ADG-123)");
     }
 
     @Test

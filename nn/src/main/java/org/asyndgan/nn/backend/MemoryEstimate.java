@@ -1,11 +1,10 @@
-package org.asyndgan.nn.network;
+package org.asyndgan.nn.backend;
 
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.nn.backend.Engine;
 
 /**
  * The estimated memory to train a network with Adam on one input shape.
@@ -32,7 +31,7 @@ public record MemoryEstimate(long heapBytes, long nativeBytes) {
         return new MemoryEstimate(heapBytes + other.heapBytes, nativeBytes + other.nativeBytes);
     }
 
-    MemoryEstimate minus(MemoryEstimate part) {
+    public MemoryEstimate minus(MemoryEstimate part) {
         return new MemoryEstimate(heapBytes - part.heapBytes, nativeBytes - part.nativeBytes);
     }
 
@@ -67,7 +66,7 @@ public record MemoryEstimate(long heapBytes, long nativeBytes) {
     }
 
     /** Whether an optional allocation fits the allowed fraction of the spare memory. */
-    boolean leavesRoomFor(MemoryEstimate more) {
+    public boolean leavesRoomFor(MemoryEstimate more) {
         return Engine.backend().isOnHost()
                 && leavesRoomFor(more, Runtime.getRuntime().maxMemory(), physicalBytes());
     }
