@@ -24,7 +24,8 @@ import org.asyndgan.base.FloatTensor;
  */
 public final class OasisLoss implements DiscriminatorLoss {
 
-    private static final double MAX_CLASS_WEIGHT = 20;
+    /** Better on tuning patients than 2 and 20 (docs/experiments.md). */
+    private static final double MAX_CLASS_WEIGHT = 5;
 
     private final boolean isClasswise;
     private final double[] weights;
@@ -32,7 +33,7 @@ public final class OasisLoss implements DiscriminatorLoss {
     private final PatchLoss patches;
 
     /**
-     * Uses inverse-frequency class weights, normalised to mean 1 over all pixels and then capped at 20.
+     * Uses inverse-frequency class weights, normalised to mean 1 over all pixels and then capped at 5.
      *
      * @param pixels pixel count per class over all masks; an absent class has weight 1
      * @param patches the loss of the patch head

@@ -68,8 +68,8 @@ class LossGradientTest {
         var loss = new OasisLoss(
                 DiscriminatorKind.SEGMENTING_PATCH, new long[] {960, 39, 1, 0}, AdversarialLoss.LEAST_SQUARES);
 
-        // 1000 / (3 · count): 0.347, 8.547, 333 capped at 20; the last class does not occur.
-        assertThat(loss.weights()).containsExactly(new double[] {1000 / 2880.0, 1000 / 117.0, 20, 1}, within(1e-12));
+        // 1000 / (3 · count): 0.347, and 8.547 and 333 capped at 5; the last class does not occur.
+        assertThat(loss.weights()).containsExactly(new double[] {1000 / 2880.0, 5, 5, 1}, within(1e-12));
     }
 
     @ParameterizedTest
