@@ -156,7 +156,7 @@ class SyntheticFolderTest {
                         "| this data set | 96 | 0.842 | 6.3 |",
                         "| all sites' real images | 96 | 0.880 | 6.3 |",
                         "| one site's real images | 96 | 0.811 | 6.3 |",
-                        "annotations of real patients",
+                        "Masks: they are new",
                         "trained without differential privacy",
                         "run nuclei, seed 7")
                 .doesNotContain("mercy", "null", "Not evaluated");
@@ -196,7 +196,7 @@ class SyntheticFolderTest {
                 Optional.of(weakest),
                 Optional.empty()));
 
-        assertThat(card).contains("of real patients", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
+        assertThat(card).contains("can link some of them", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
     }
 
     @Test
