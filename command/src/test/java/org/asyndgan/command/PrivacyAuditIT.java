@@ -33,10 +33,8 @@ class PrivacyAuditIT {
 
         JsonNode numbers = numbers(path);
         for (String site : List.of("mercy", "north")) {
-            // Masks leave as they are unless a site says otherwise, so each is known again.
-            assertThat(number(numbers, site, "masks: which case")).isEqualTo(1);
             for (String attack : List.of(
-                    "synthetic data", "discriminator", "curious generator, loss", "image matched with its mask")) {
+                    "masks", "synthetic data", "discriminator", "curious generator, loss", "image matched with its mask")) {
                 assertThat(number(numbers, site, attack)).as(attack).isBetween(0.0, 1.0);
             }
             assertThat(numbers.path(site).path("reconstructions"))
@@ -44,7 +42,8 @@ class PrivacyAuditIT {
                     .allSatisfy(attack -> assertThat(attack.required("members")).isNotEmpty());
         }
         assertThat(path.resolve("audit.html")).content().contains("alt=\"reconstruction\"");
-        assertThat(inside(path)).isEqualTo(with(before, "audit.html", "audit.json"));
+        assertThat(inside(path)).isEqualTo(with(before, "audit.html", "audit.json", "linkage.json"));
+        assertThat(path.resolve("linkage.json")).content().contains("structures: a contributing patient");
 
         Files.delete(path.resolve("audit.json"));
         markHeldOut(path.resolve("data"), 1);

@@ -36,7 +36,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
             Kind.BLUR, new Change(1, 0.2),
             Kind.LOW_RESOLUTION, new Change(2, 0.15)));
 
-    /** Shift and gamma only. Outperformed {@link #STANDARD} on real images at 14,400 samples (docs/experiments.md). */
+    /** Shift and gamma only. Outperformed {@link #STANDARD} on real images at 14,400 samples. */
     public static final SampleAugmentation LIGHT =
             new SampleAugmentation(Map.of(Kind.SHIFT, new Change(0.08, 0.5), Kind.GAMMA, new Change(0.25, 1)));
 

@@ -20,7 +20,7 @@ import org.asyndgan.imaging.image.LabelMap;
  */
 public record DiscriminatorAugmentation(Dihedral turn, int down, int right, float gain) {
 
-    /** Augmentation hurt at 16 to 20 epochs and helped from 53 epochs on (docs/experiments.md). */
+    /** Augmentation hurt at 16 to 20 epochs and helped from 53 epochs on. */
     private static final double MIN_EPOCHS = 40;
 
     private static final int SHIFT_OF_SIDE = 8;
