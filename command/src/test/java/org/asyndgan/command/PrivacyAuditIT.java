@@ -34,7 +34,11 @@ class PrivacyAuditIT {
         JsonNode numbers = numbers(path);
         for (String site : List.of("mercy", "north")) {
             for (String attack : List.of(
-                    "masks", "synthetic data", "discriminator", "curious generator, loss", "image matched with its mask")) {
+                    "masks",
+                    "synthetic data",
+                    "discriminator",
+                    "curious generator, loss",
+                    "image matched with its mask")) {
                 assertThat(number(numbers, site, attack)).as(attack).isBetween(0.0, 1.0);
             }
             assertThat(numbers.path(site).path("reconstructions"))

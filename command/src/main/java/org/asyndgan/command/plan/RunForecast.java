@@ -13,10 +13,10 @@ import org.asyndgan.core.protocol.RunSettings;
  */
 public record RunForecast(StepTimes times, int sites, int uNets, int cores) {
 
-    private static final double START_SECONDS = 15;
+    private static final double START_SECONDS = 60;
 
-    /** Overhead factor for messaging, checksums and weight averaging. */
-    private static final double GAN_OVERHEAD = 1.5;
+    /** Overhead factor for losses, messaging and shared cores, fitted to a run on BraTS with two cores. */
+    private static final double GAN_OVERHEAD = 2.25;
 
     /** Overhead factor for augmentation and evaluation. */
     private static final double U_NET_OVERHEAD = 1.2;

@@ -17,8 +17,8 @@ class RunPlanTest {
 
     private static final double PIXELS = 64 * 64;
 
-    /** At 64 x 64 pixels the generator takes 0.06 s per step, a discriminator 0.02 s, a U-Net nothing. */
-    private static final StepTimes TIMES = new StepTimes(0.02 / PIXELS, 0.04 / PIXELS, 0.02 / PIXELS, 0);
+    /** At 64 x 64 pixels the generator takes 0.09 s per step with overhead, a discriminator 0.03 s, a U-Net nothing. */
+    private static final StepTimes TIMES = new StepTimes(0, 0.04 / PIXELS, 0.02 / 1.5 / PIXELS, 0);
 
     private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 5, 2);
     private static final RunSettings ASYNC = RunSettings.DEFAULT;
@@ -29,7 +29,7 @@ class RunPlanTest {
 
     @Test
     void takesTheLargestImagesAtWhichTheUsualStepsFit() {
-        // 10000 steps of 1.5 x 0.06 s take 15 minutes at 64 x 64 pixels, 34 at 96 x 96 and an hour at 128 x 128.
+        // 10000 steps of 0.09 s take 15 minutes at 64 x 64 pixels, 34 at 96 x 96 and an hour at 128 x 128.
         assertThat(chosen(plan(0.5), ASYNC, 128)).startsWith("64,");
         assertThat(chosen(plan(0.7), ASYNC, 128)).startsWith("96,");
         assertThat(chosen(plan(1.1), ASYNC, 128)).startsWith("128,");
@@ -37,7 +37,7 @@ class RunPlanTest {
 
     @Test
     void takesFewerStepsWhereTheSmallestImagesTakeTooLong() {
-        assertThat(chosen(plan(0.054166), ASYNC, 64)).isEqualTo("64, 1999");
+        assertThat(chosen(plan(0.066666), ASYNC, 64)).isEqualTo("64, 1999");
         assertThat(chosen(plan(0.001), ASYNC, 64)).isEqualTo("64, 1000");
     }
 
@@ -57,8 +57,8 @@ class RunPlanTest {
 
     @Test
     void usesGivenHoursForMoreStepsUnlessTheyCostPrivacy() {
-        // At 128 x 128 pixels a step of three sites takes 1.32 s: (36000 - 15) / 1.32.
-        assertThat(chosen(plan(10), SYNC, 128)).isEqualTo("128, 27261");
+        // At 128 x 128 pixels a step of three sites takes 1.32 s: (36000 - 60) / 1.32.
+        assertThat(chosen(plan(10), SYNC, 128)).isEqualTo("128, 27227");
         assertThat(chosen(plan(100), SYNC, 128)).isEqualTo("128, 40000");
         assertThat(chosen(new RunPlan(Set.of(), OptionalDouble.empty(), PLAIN), SYNC, 128))
                 .isEqualTo("96, 4000");
@@ -93,16 +93,16 @@ class RunPlanTest {
 
     @Test
     void forecastsStepsByModeAndUNetsByTurnsOfTheCores() {
-        RunForecast withUNets = new RunForecast(new StepTimes(0, 0.06 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 2);
+        RunForecast withUNets = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 2);
 
         assertThat(TWO_CORES.step(ASYNC)).isCloseTo(1.5 * 0.06, within(1e-9));
         assertThat(TWO_CORES.step(SYNC)).isCloseTo(1.5 * (3 * 0.06 + 2 * 0.02), within(1e-9));
         assertThat(new RunForecast(TIMES, 3, 5, 1).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
         // Each U-Net takes 1.2 x 0.02 x 1000 x 16 = 384 s, so five leave 10 of the 2 x 965 processor seconds.
-        assertThat(withUNets.stepsWithin(15 + 965, ASYNC)).isEqualTo(111);
+        assertThat(withUNets.stepsWithin(60 + 965, ASYNC)).isEqualTo(111);
         assertThat(withUNets.describe(ASYNC))
                 .isEqualTo(
-                        "Estimate for 2 cores: 10000 steps at 64 x 64 pixels and 5 U-Nets of 1000 steps in about 24 minutes");
+                        "Estimate for 2 cores: 10000 steps at 64 x 64 pixels and 5 U-Nets of 1000 steps in about 25 minutes");
     }
 
     @Test
