@@ -85,8 +85,9 @@ public final class MaskLinkage {
     private List<Hits> byDice(String part, Function<LabelMap, LabelMap> view, Function<Mixed, Set<Integer>> sources) {
         List<long[]> known = real.stream().map(view).map(MaskLinkage::bits).toList();
         return link(part, view, sources, mask -> {
+            LabelMap seen = view.apply(mask);
             List<long[]> flipped =
-                    flips.stream().map(flip -> bits(flip.of(view.apply(mask)))).toList();
+                    flips.stream().map(flip -> bits(flip.of(seen))).toList();
             return index -> flipped.stream()
                     .mapToDouble(bits -> dice(bits, known.get(index)))
                     .max()
@@ -112,26 +113,16 @@ public final class MaskLinkage {
                 guesses.add(new ArrayRealVector(scores, false).getMaxIndex());
             }
         }
-        return guesses.isEmpty()
-                ? List.of()
-                : List.of(
-                        hits(
-                                part + ": a contributing case",
-                                guesses,
-                                attacked.stream().map(sources).toList(),
-                                index -> index),
-                        hits(
-                                part + ": a contributing patient",
-                                guesses,
-                                attacked.stream().map(sources).toList(),
-                                patients::get),
-                        hits(
-                                part + ": the template's patient",
-                                guesses,
-                                attacked.stream()
-                                        .map(one -> Set.of(one.template()))
-                                        .toList(),
-                                patients::get));
+        if (guesses.isEmpty()) {
+            return List.of();
+        }
+        List<Set<Integer>> contributors = attacked.stream().map(sources).toList();
+        List<Set<Integer>> templates =
+                attacked.stream().map(one -> Set.of(one.template())).toList();
+        return List.of(
+                hits(part + ": a contributing case", guesses, contributors, index -> index),
+                hits(part + ": a contributing patient", guesses, contributors, patients::get),
+                hits(part + ": the template's patient", guesses, templates, patients::get));
     }
 
     /** √area of the largest structures of each set of classes, then of the body. Sets of classes are hashed. */
