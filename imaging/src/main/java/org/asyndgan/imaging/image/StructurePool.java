@@ -121,7 +121,7 @@ final class StructurePool {
 
     /** The number of structures whose area is smaller. */
     private static int rank(List<Structure> sorted, double area) {
-        return -1 - Collections.binarySearch(sorted, null, (structure, none) -> structure.area() < area ? -1 : 1);
+        return -1 - Collections.binarySearch(sorted, null, (one, unused) -> one.area() < area ? -1 : 1);
     }
 
     /** Returns a square map with the parts' centroids in its middle. Each sector is stretched to meet its neighbours. */

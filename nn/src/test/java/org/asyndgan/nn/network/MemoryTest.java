@@ -33,7 +33,7 @@ class MemoryTest {
         assertThat(need.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
         // With AVX-512, oneDNN has its own x, ∂L/∂x and y, padded to 16 channels: 40 + 18 + 10 and 16 + 9 + 4 pixels.
         int blocked = NativeLibrary.build().equals("onednn-avx512") ? 16 * (2 * 68 + 29) : 0;
-        assertThat(need.nativeBytes()).isEqualTo(4 * (2 * 88 + 32 + 2 * 312 + 38 + 160 + blocked));
+        assertThat(need.nativeBytes()).isEqualTo(4L * (2 * 88 + 32 + 2 * 312 + 38 + 160 + blocked));
     }
 
     @Test
