@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
@@ -16,8 +19,8 @@ import org.asyndgan.imaging.image.Structure.Box;
 /**
  * Builds new masks from parts of many real ones, so that a synthetic data set contains no patient's mask.
  *
- * <p>A real mask serves as the template, but none of its shapes or positions is kept: it only determines the number,
- * classes and rough sizes of the {@linkplain Structure structures}. A {@link StructurePool} first replaces its body, and
+ * <p>A real mask serves as the template, but none of its shapes or positions is kept: it only determines the main
+ * classes, rough sizes and number of the {@linkplain Structure structures}. A {@link StructurePool} first replaces its body, and
  * another then replaces the structures within the new body.
  *
  * <p>This is not a privacy guarantee; {@code privacy audit} measures it. Immutable.
@@ -26,8 +29,11 @@ public final class MaskMixer {
 
     private static final double BODY_AREA_RATIO = 1.5;
     private static final double BODY_DEFORMATION = 0.03;
-    private static final double AREA_RATIO = 2.5;
+    private static final double AREA_RATIO = 4;
     private static final double DEFORMATION = 0.1;
+
+    /** From this many structures of one class on, as with cells, their number is varied too. */
+    private static final int MANY = 8;
 
     /** The heap for donors. Masks are read in random order until it is full. */
     private static final long MAX_BYTES = 32 << 20;
@@ -114,7 +120,27 @@ public final class MaskMixer {
         Set<Integer> ofStructures = new TreeSet<>(Set.of(template));
         LabelMap newBody = bodies.replace(parts.bodies, real.mapped(k -> 0), ofBody, random);
         return new Mixed(
-                structures.replace(parts.structures, newBody, ofStructures, random), template, ofBody, ofStructures);
+                structures.replace(resampled(parts.structures, random), newBody, ofStructures, random),
+                template,
+                ofBody,
+                ofStructures);
+    }
+
+    /** Samples each numerous class with replacement, 0.7 to 1.6 times as often: some of a crowd is lost to overlaps. */
+    private static List<Structure> resampled(List<Structure> structures, SplittableRandom random) {
+        Map<Integer, List<Structure>> byClass = structures.stream()
+                .collect(Collectors.groupingBy(one -> one.kind().mainClass(), TreeMap::new, Collectors.toList()));
+        List<Structure> sampled = new ArrayList<>();
+        for (List<Structure> group : byClass.values()) {
+            long count = Math.round(group.size() * random.nextDouble(0.7, 1.6));
+            sampled.addAll(
+                    group.size() < MANY
+                            ? group
+                            : random.ints(count, 0, group.size())
+                                    .mapToObj(group::get)
+                                    .toList());
+        }
+        return sampled;
     }
 
     private Parts partsOf(LabelMap mask, int index) {

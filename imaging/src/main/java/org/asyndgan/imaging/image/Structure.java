@@ -1,6 +1,6 @@
 package org.asyndgan.imaging.image;
 
-import java.util.BitSet;
+import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -33,20 +33,23 @@ record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre,
     private static Structure cut(LabelMap mask, int source, int[] positions, Box frame) {
         Box box = Box.around(positions, mask.width());
         byte[] pixels = new byte[box.height * box.width];
-        BitSet classes = new BitSet();
+        int[] areas = new int[mask.classes()];
         double rows = 0;
         double columns = 0;
         for (int p : positions) {
             int row = p / mask.width() - box.top;
             int column = p % mask.width() - box.left;
             pixels[row * box.width + column] = (byte) mask.at(p);
-            classes.set(mask.at(p));
+            areas[mask.at(p)]++;
             rows += row;
             columns += column;
         }
         int width = mask.width();
         Kind kind = new Kind(
-                classes,
+                IntStream.range(0, areas.length)
+                        .boxed()
+                        .max(Comparator.comparingInt(k -> areas[k]))
+                        .orElseThrow(),
                 isCut(positions, p -> p < width, box.width),
                 isCut(positions, p -> p % width == 0, box.height),
                 isCut(positions, p -> p >= mask.size() - width, box.width),
@@ -114,8 +117,8 @@ record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre,
         return radius;
     }
 
-    /** Structures of one kind can replace each other: they have the same set of classes and are cut by the same edges. */
-    record Kind(BitSet classes, boolean top, boolean left, boolean bottom, boolean right) {}
+    /** Structures of one kind can replace each other: they have the same largest class and are cut by the same edges. */
+    record Kind(int mainClass, boolean top, boolean left, boolean bottom, boolean right) {}
 
     record Point(double row, double column) {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -94,6 +95,28 @@ class MaskMixerTest {
                 .toList();
 
         assertThat(new MaskMixer(masks, false, SEED).mix(0, 0).structures()).hasSizeGreaterThan(2);
+    }
+
+    @Test
+    void variesTheNumberOfCells() {
+        LabelMap cells = LabelMap.generate(SIDE, SIDE, 2, p -> p % 12 / 3 == 1 && p / SIDE % 12 / 3 == 1 ? 1 : 0);
+
+        IntSummaryStatistics counts = mix(Collections.nCopies(COUNT, cells), false).stream()
+                .mapToInt(mask -> new ConnectedComponents(mask).count())
+                .summaryStatistics();
+
+        assertThat(counts.getMin()).isLessThan(16);
+        assertThat(counts.getMax()).isGreaterThan(16);
+    }
+
+    @Test
+    void doesNotKeepARareCombinationOfClasses() {
+        List<LabelMap> masks = new ArrayList<>(HEADS);
+        for (int i = 0; i < 10; i++) {
+            masks.set(i, HEADS.get(i).mapped(k -> Math.min(k, 2)));
+        }
+
+        assertThat(area(mix(masks, true).subList(0, 10), 3)).isPositive();
     }
 
     @Test
