@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.Structure.Box;
@@ -35,8 +34,8 @@ public final class MaskMixer {
     /** From this many structures of one class on, as with cells, their number is varied too. */
     private static final int MANY = 8;
 
-    /** The heap for donors. Masks are read in random order until it is full. */
-    private static final long MAX_BYTES = 32 << 20;
+    /** The heap for the donors of bodies, and again for those of structures. Masks are read in random order. */
+    private static final long MAX_BYTES = 16 << 20;
 
     private static final int MAX_DONORS_PER_MASK = 32;
     private static final int BYTES_PER_STRUCTURE = 192;
@@ -63,25 +62,32 @@ public final class MaskMixer {
                         .limit(MASKS_TO_FIND_BODY)
                         .mapToObj(masks::get)
                         .toList());
-        List<Parts> donors = new ArrayList<>();
-        long bytes = 0;
+        List<Structure> bodyDonors = new ArrayList<>();
+        List<Structure> donors = new ArrayList<>();
+        long[] bytes = new long[masks.get(0).classes()];
         Seed key = seed;
-        for (int i = 0; i < order.length && bytes < MAX_BYTES; i++) {
-            LabelMap mask = masks.get(order[i]);
-            donors.add(partsOf(mask, order[i]));
-            bytes += donors.get(i).bytes();
+        for (int index : order) {
+            LabelMap mask = masks.get(index);
+            Parts parts = partsOf(mask, index);
+            collect(parts.bodies, bodyDonors, bytes, MAX_BYTES);
+            collect(parts.structures, donors, bytes, MAX_BYTES / (bytes.length - 1));
             // A run's seed is published, and must not allow a reader of the data set to undo the deformations.
             key = key.at(mask.hashCode());
         }
-        this.bodies = new StructurePool(
-                donors.stream().flatMap(parts -> parts.bodies.stream()).toList(), BODY_AREA_RATIO, BODY_DEFORMATION);
-        this.structures = new StructurePool(
-                donors.stream()
-                        .flatMap(parts -> EvenlySpaced.of(parts.structures, MAX_DONORS_PER_MASK).stream())
-                        .toList(),
-                AREA_RATIO,
-                DEFORMATION);
+        this.bodies = new StructurePool(bodyDonors, BODY_AREA_RATIO, BODY_DEFORMATION);
+        this.structures = new StructurePool(donors, AREA_RATIO, DEFORMATION);
         this.secret = key;
+    }
+
+    /** Each class has its own budget in {@code bytes}, so that large or frequent structures do not crowd out the others. */
+    private static void collect(List<Structure> ofMask, List<Structure> donors, long[] bytes, long budget) {
+        for (Structure one : EvenlySpaced.of(ofMask, MAX_DONORS_PER_MASK)) {
+            if (bytes[one.kind().mainClass()] < budget) {
+                bytes[one.kind().mainClass()] +=
+                        BYTES_PER_STRUCTURE + one.pixels().size();
+                donors.add(one);
+            }
+        }
     }
 
     /** Returns the largest class if it covers a tenth of the masks and the others lie within it; otherwise 0. */
@@ -151,15 +157,7 @@ public final class MaskMixer {
                 Structure.in(mask.mapped(k -> k == body ? 0 : k), index, Box.ofForeground(outline)));
     }
 
-    private record Parts(List<Structure> bodies, List<Structure> structures) {
-
-        long bytes() {
-            return Stream.concat(bodies.stream(), structures.stream())
-                    .mapToLong(structure ->
-                            BYTES_PER_STRUCTURE + structure.pixels().size())
-                    .sum();
-        }
-    }
+    private record Parts(List<Structure> bodies, List<Structure> structures) {}
 
     /** A new mask, and the indices of the real masks that its body and its structures come from, with the template. */
     public record Mixed(LabelMap mask, int template, Set<Integer> bodies, Set<Integer> structures) {}

@@ -36,6 +36,7 @@ final class StructurePool {
     private static final Comparator<Structure> BY_AREA = Comparator.comparingInt(Structure::area);
 
     private final Map<Structure.Kind, List<Structure>> donors;
+    private final List<Structure> all;
     private final List<Structure> rare;
     private final double maxAreaRatio;
     private final double deformation;
@@ -48,18 +49,16 @@ final class StructurePool {
      *     the maximum rotation in radians is three times as large
      */
     StructurePool(List<Structure> structures, double maxAreaRatio, double deformation) {
-        this.donors = structures.stream().sorted(BY_AREA).collect(Collectors.groupingBy(Structure::kind));
+        this.all = structures.stream().sorted(BY_AREA).toList();
+        this.donors = all.stream().collect(Collectors.groupingBy(Structure::kind));
         donors.values().removeIf(kind -> kind.size() < MIN_DONORS);
-        this.rare = structures.stream()
-                .filter(one -> !donors.containsKey(one.kind()))
-                .sorted(BY_AREA)
-                .toList();
+        this.rare = all.stream().filter(one -> !donors.containsKey(one.kind())).toList();
         this.maxAreaRatio = maxAreaRatio;
         this.deformation = deformation;
     }
 
     /**
-     * Returns the canvas with a replacement for each structure, largest first.
+     * Returns the canvas with a replacement for each structure, largest first. Without donors from other masks, it adds none.
      *
      * @param canvas empty, or a body: then the replacements are placed relative to it and cut to fit
      * @param sources receives the index of each mask whose shapes or positions are used
@@ -71,6 +70,9 @@ final class StructurePool {
         int total = structures.stream().mapToInt(Structure::area).sum();
         long work = 0;
         for (Structure old : structures.stream().sorted(BY_AREA.reversed()).toList()) {
+            if (all.stream().allMatch(donor -> donor.source() == old.source())) {
+                break;
+            }
             boolean isMixed = 3 * old.area() > total && !old.isThin();
             List<Structure> parts = Stream.generate(() -> donor(old, random))
                     .limit(isMixed ? SECTORS : 1)
@@ -106,17 +108,19 @@ final class StructurePool {
         return LabelMap.adopt(canvas.height(), canvas.width(), canvas.classes(), pixels);
     }
 
-    /** Samples a structure of similar area, or a neighbour by area if those are few. The last resort is {@code old}. */
+    /** Samples a structure of similar area, or a neighbour by area if those are few. It is never from {@code old}'s mask. */
     private Structure donor(Structure old, SplittableRandom random) {
-        List<Structure> kind = donors.getOrDefault(old.kind(), rare.isEmpty() ? List.of(old) : rare);
+        List<Structure> kind = donors.getOrDefault(old.kind(), rare.isEmpty() ? all : rare);
         int from = rank(kind, old.area() / maxAreaRatio);
         int to = rank(kind, old.area() * maxAreaRatio);
         int widening = to - from < MIN_DONORS ? MIN_DONORS / 2 : 0;
-        return random.ints(MIN_DONORS, Math.max(0, from - widening), Math.min(kind.size(), to + widening))
-                .mapToObj(kind::get)
+        Stream<Structure> similar = random.ints(
+                        MIN_DONORS, Math.max(0, from - widening), Math.min(kind.size(), to + widening))
+                .mapToObj(kind::get);
+        return Stream.concat(similar, Stream.concat(kind.stream(), all.stream()))
                 .filter(donor -> donor.source() != old.source())
                 .findFirst()
-                .orElse(old);
+                .orElseThrow();
     }
 
     /** The number of structures whose area is smaller. */

@@ -120,6 +120,34 @@ class MaskMixerTest {
     }
 
     @Test
+    void neverFallsBackOnTheTemplatesOwnStructures() {
+        LabelMap only = lesion(HEADS.get(0));
+
+        assertThat(new MaskMixer(List.of(only), false, SEED).mix(0, 0).mask().histogram()[0])
+                .isEqualTo(only.size());
+    }
+
+    /** The bounding boxes of the stripes in one mask take more than the heap for all donors. */
+    @Test
+    void keepsDonorsOfEachClassWhenAnotherFillsTheHeap() {
+        int side = 512;
+        List<LabelMap> masks = new ArrayList<>();
+        for (LabelMap head : HEADS.subList(0, 10)) {
+            masks.add(LabelMap.generate(
+                    side,
+                    side,
+                    4,
+                    p -> p < SIDE * side && p % side < SIDE && head.at(p / side * SIDE + p % side) > 1 ? 2 : 0));
+        }
+        masks.addAll(
+                Collections.nCopies(30, LabelMap.generate(side, side, 4, p -> (p / side + p % side) % 4 == 0 ? 3 : 0)));
+
+        MaskMixer.Mixed mixed = new MaskMixer(masks, false, SEED).mix(0, 0);
+
+        assertThat(mixed.structures()).hasSizeGreaterThan(2).allMatch(source -> source < 10);
+    }
+
+    @Test
     void takesNoDonorFromAMaskOfSpecks() {
         List<LabelMap> masks = new ArrayList<>(masks(MaskMixerTest::organs));
         masks.add(LabelMap.generate(SIDE, SIDE, 3, p -> p % 2 == 0 && p / SIDE % 2 == 0 ? 1 : 0));
