@@ -66,9 +66,11 @@ public record ScoreTable(List<UNetScore> scores) {
 
     /** Returns the Dice of each class and region. */
     public TextTable byClass() {
-        return table(scores.get(0).score().classes().keySet().stream()
-                .map(ScoreColumn::diceOf)
-                .toList());
+        return table(diceByClass().toList());
+    }
+
+    private Stream<ScoreColumn> diceByClass() {
+        return scores.get(0).score().classes().keySet().stream().map(ScoreColumn::diceOf);
     }
 
     /** Returns all metrics for the classes as one region, such as the whole tumour, if that was scored. */
@@ -141,10 +143,12 @@ public record ScoreTable(List<UNetScore> scores) {
         return table().html() + Html.note(legend) + (first.classes().size() > 1 ? byClass : "");
     }
 
-    /** Returns the table as CSV, with a mean column and a standard deviation column for each metric. */
+    /** Returns the table as CSV, with a mean column and a standard deviation column for each metric and each class's Dice. */
     public String csv() {
-        Stream<String> titles = MEASURES.stream().flatMap(column -> Stream.of(column.title(), column.title() + " sd"));
-        Function<List<UNetScore>, Stream<String>> cells = seeds -> MEASURES.stream()
+        List<ScoreColumn> columns =
+                Stream.concat(MEASURES.stream(), diceByClass()).toList();
+        Stream<String> titles = columns.stream().flatMap(column -> Stream.of(column.title(), column.title() + " sd"));
+        Function<List<UNetScore>, Stream<String>> cells = seeds -> columns.stream()
                 .flatMap(column -> Stream.of(column.mean(seeds), column.deviation(seeds)))
                 .map(value -> TextTable.decimal(value, 4));
         return table(titles, cells).csv();

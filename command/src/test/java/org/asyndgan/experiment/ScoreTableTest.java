@@ -25,7 +25,7 @@ class ScoreTableTest {
         assertThat(table.table().rows().get(3)).startsWith("asyndgan", "2", "40", "0.700 ± 0.141", "0.400 ± 0.000");
         assertThat(table.table().rows().get(0))
                 .containsExactly("real-all", "1", "40", "0.900", "0.400", "0.100", "0.200", "3.0", "0.500", "0.600");
-        assertThat(table.csv()).contains("samples,Dice,Dice sd,", "\nasyndgan,2,40,0.7000,0.1414,");
+        assertThat(table.csv()).contains("samples,Dice,Dice sd,", "AJI sd,Dice of ", "\nasyndgan,2,40,0.7000,0.1414,");
     }
 
     @Test

@@ -63,8 +63,9 @@ public record SegmentationData(
         return new SegmentationData(training, validation, examples, Integer.toHexString(hashes.hashCode()));
     }
 
+    /** The same crops as a simulated site's discriminator sees, so that neither has more of the real images. */
     private static List<TrainingSample> windows(RunSettings run, SiteDataset site) {
-        Seed seed = new Seed(run.seed()).at("windows");
+        Seed seed = new Seed(run.seed()).at(site.site()).at("windows");
         int views = run.image().views();
         return IntStream.range(0, site.trainSize() * views)
                 .mapToObj(i -> site.sample(i / views, seed.at(i).value()).inEightBits())
