@@ -79,10 +79,10 @@ public final class AuditCommand implements Runnable {
         List<LabelMap> masks = new ArrayList<>();
         List<String> patients = new ArrayList<>();
         for (SiteFolder site : data.sites()) {
-            SiteDataset images = data.load(site, folder.run());
+            SiteDataset loaded = data.load(site, folder.run());
+            SiteDataset images = folder.local().hasDifferentialPrivacy() ? loaded.withoutBody() : loaded;
             byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
-            SharedMasks shared = SharedMasks.of(
-                    folder.run(), folder.local().hasDifferentialPrivacy() ? images.withoutBody() : images, secret);
+            SharedMasks shared = SharedMasks.of(folder.run(), images, secret);
             List<String> owners = images.patients().isEmpty() ? images.names() : images.patients();
             List<List<String>> ids = shared.idsOfCases();
             for (int i = 0; i < ids.size(); i++) {

@@ -51,9 +51,10 @@ final class SyntheticDataset {
     void samples(Consumer<List<SyntheticSample>> consumer) {
         SampleOrigin origin = origin();
         Seed seed = new Seed(run.seed()).at("release");
-        List<Chunk> chunks = plan();
+        Map<SiteId, Integer> quotas = quotas();
+        List<Chunk> chunks = plan(quotas);
         int count = chunks.stream().mapToInt(chunk -> chunk.uses().size()).sum();
-        List<SiteId> sites = List.copyOf(quotas().keySet());
+        List<SiteId> sites = List.copyOf(quotas.keySet());
         Optional<MaskMixer> mixer = run.generator().realMasks() || sites.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new MaskMixer(masks.all(sites), run.image().body(), seed.at("masks")));
@@ -94,8 +95,7 @@ final class SyntheticDataset {
      * Divides the masks and the styles of the samples among the learnt sites in proportion to π_j. Each mask is used
      * once per round: first in its own site's style, then in those of the other sites until they have their share.
      */
-    private List<Chunk> plan() {
-        Map<SiteId, Integer> quotas = quotas();
+    private List<Chunk> plan(Map<SiteId, Integer> quotas) {
         List<SiteId> sites = List.copyOf(quotas.keySet());
         int[] spare = sites.stream()
                 .mapToInt(site -> quotas.get(site) - masks.count(site))

@@ -188,12 +188,13 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         }
         for (DatasetSummary.Site site : summary.sites()) {
             List<String> own = site.images().trainedChannels();
-            if (own.size() < all.size()) {
-                boolean isAlone = !all.equals(Modality.RGB)
-                        && summary.sites().stream()
-                                .filter(other -> !other.name().equals(site.name()))
-                                .flatMap(other -> Modality.names(other.images().channels()).stream())
-                                .noneMatch(name -> own.stream().anyMatch(name::equalsIgnoreCase));
+            if (own.size() < all.size() && all.equals(Modality.RGB)) {
+                warnings.add(new Warning("Site " + site.name() + " has grey images, which are used as RGB.", false));
+            } else if (own.size() < all.size()) {
+                boolean isAlone = summary.sites().stream()
+                        .filter(other -> !other.name().equals(site.name()))
+                        .flatMap(other -> Modality.names(other.images().channels()).stream())
+                        .noneMatch(name -> own.stream().anyMatch(name::equalsIgnoreCase));
                 warnings.add(new Warning(
                         "Site " + site.name() + " has only the channels " + own + " of " + all
                                 + (isAlone

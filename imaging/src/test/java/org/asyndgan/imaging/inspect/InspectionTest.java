@@ -36,7 +36,7 @@ class InspectionTest {
                 .isEqualTo(
                         "  cytology: 39 train, 9 test; 128 x 128 px; 8 bits, 30 to 254; labels [0, 255], 5.3 % of the"
                                 + " pixels above 0");
-        assertThat(inspection.all()).last().isEqualTo("Site fluorescence-b has only the channels [grey] of [R, G, B].");
+        assertThat(inspection.all()).last().isEqualTo("Site fluorescence-b has grey images, which are used as RGB.");
     }
 
     @Test
