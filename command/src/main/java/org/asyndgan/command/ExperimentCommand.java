@@ -44,9 +44,7 @@ import picocli.CommandLine.Option;
 public final class ExperimentCommand implements Runnable {
 
     private static final String AUGMENTED = "discriminator.augmented";
-    /** The U-Nets take half the time of the default ones, because the paper's table has 23 of them per seed. */
-    private static final RunSettings DEFAULTS = RunSettings.DEFAULT.with(
-            Map.of("mode", FoldMode.SYNC, "steps", 4000, "segmentation.steps", 2000, "segmentation.batchSize", 4));
+    private static final RunSettings DEFAULTS = RunSettings.DEFAULT.with(Map.of("mode", FoldMode.SYNC, "steps", 4000));
 
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with one subfolder per site.")
     private Path data;

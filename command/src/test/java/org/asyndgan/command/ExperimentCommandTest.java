@@ -24,7 +24,7 @@ class ExperimentCommandTest {
         assertThat(TinyTraining.refused(experiment()))
                 .contains(
                         "different settings: discriminator.augmented was false and is now true, segmentation.steps was 1"
-                                + " and is now 2000, steps was 2 and is now 4000.");
+                                + " and is now 1000, steps was 2 and is now 4000.");
     }
 
     private String[] experiment(String... more) {
