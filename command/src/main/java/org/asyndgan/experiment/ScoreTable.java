@@ -197,7 +197,9 @@ public record ScoreTable(List<UNetScore> scores) {
 
         String cell(List<UNetScore> seeds) {
             String mean = TextTable.decimal(mean(seeds), places);
-            return seeds.size() == 1 || Double.isNaN(mean(seeds)) ? mean : mean + " ± " + TextTable.decimal(deviation(seeds), places);
+            return seeds.size() == 1 || Double.isNaN(mean(seeds))
+                    ? mean
+                    : mean + " ± " + TextTable.decimal(deviation(seeds), places);
         }
 
         double mean(List<UNetScore> seeds) {
