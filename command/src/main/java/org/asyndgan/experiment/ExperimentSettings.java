@@ -90,16 +90,17 @@ public record ExperimentSettings(
         return target.stream().map(run.image().labels()::indexOf).collect(Collectors.toSet());
     }
 
-    /** Returns the settings as text, keyed by name. Includes the engine and the data size, but not the seed. */
+    /** Returns the settings as text, keyed by name. Includes the engine and a hash of the data, but not the seed. */
     public Map<String, String> describe() {
         Map<String, String> all = new TreeMap<>();
         run.values().forEach((path, value) -> all.put(path, value.toString()));
         all.keySet().removeAll(Set.of("name", "seed"));
-        for (SiteFolder site : data.sites()) {
-            int training = sites.contains(site.name()) ? site.cases(Split.TRAIN).size() : 0;
+        for (DatasetSummary.Site site : summary.sites()) {
+            int training = sites.contains(site.name()) ? site.cases(Split.TRAIN) : 0;
             all.put(
                     "site " + site.name(),
-                    training + " training, " + site.cases(Split.TEST).size() + " test cases");
+                    training + " training, " + site.cases(Split.TEST) + " test cases, hash "
+                            + Integer.toHexString(site.contentHash()));
         }
         all.put("target", target.toString());
         all.put("least-object", Integer.toString(minObjectSize));

@@ -2,7 +2,9 @@ package org.asyndgan.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +15,7 @@ class ExperimentCommandTest {
     Path folder;
 
     @Test
-    void hasTheDefaultsThatItsPublishedNumbersWereMeasuredWith() throws Exception {
+    void hasThePublishedDefaultsAndRejectsResultsOfOtherSettingsOrFiles() throws Exception {
         TinyTraining.in(folder);
 
         TinyTraining.succeed(experiment("--segmentation-steps=1", "--steps=2"));
@@ -25,6 +27,12 @@ class ExperimentCommandTest {
                 .contains(
                         "different settings: discriminator.augmented was false and is now true, segmentation.steps was 1"
                                 + " and is now 1000, steps was 2 and is now 4000.");
+
+        Path labels = folder.resolve("data/north/labels");
+        Files.copy(labels.resolve("0.png"), labels.resolve("1.png"), StandardCopyOption.REPLACE_EXISTING);
+        assertThat(TinyTraining.refused(experiment("--segmentation-steps=1", "--steps=2")))
+                .contains("site north was", "ADG-623")
+                .doesNotContain("site mercy was");
     }
 
     private String[] experiment(String... more) {

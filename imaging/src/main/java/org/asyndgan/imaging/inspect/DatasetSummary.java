@@ -184,6 +184,7 @@ public record DatasetSummary(
      * @param colours the colour {@code #rrggbb} of each label value; empty unless the masks have unnamed RGB colours
      * @param foreground the mean fraction of foreground pixels, in [0, 1]
      * @param uprightness evidence of a fixed orientation
+     * @param contentHash a hash of each case's first channel, label and split
      * @param notes how the files are decoded, and which are skipped
      */
     public record Site(
@@ -198,6 +199,7 @@ public record DatasetSummary(
             Map<Integer, String> colours,
             double foreground,
             OrientationEvidence uprightness,
+            int contentHash,
             List<String> notes,
             List<Warning> warnings) {
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.Split;
@@ -33,26 +34,25 @@ final class DuplicateImages {
         }
     }
 
-    void add(String site, CaseFiles file, RawImage image, RawImage label) {
+    /** Records a case, and returns a hash of its image, label and split. */
+    int add(String site, CaseFiles file, RawImage image, RawImage label) {
         BigInteger digest = digest(image);
-        masks.add(file.split(), digest, label);
-        if (image.isUniform()) {
-            return;
-        }
+        BigInteger labelDigest = digest(label);
+        masks.add(file.split(), digest, label, labelDigest);
         Place place = new Place(site, file.name(), file.split());
-        Place duplicate = seen.putIfAbsent(digest, place);
-        if (duplicate == null) {
-            return;
+        Place duplicate = image.isUniform() ? null : seen.putIfAbsent(digest, place);
+        if (duplicate != null) {
+            boolean isAcross = (duplicate.split() == Split.TEST) != (place.split() == Split.TEST);
+            across += isAcross ? 1 : 0;
+            within += isAcross ? 0 : 1;
+            if (notes.size() < MAX_NOTES) {
+                notes.add("Duplicate images: " + duplicate + " and " + place);
+            }
         }
-        boolean isAcross = (duplicate.split() == Split.TEST) != (place.split() == Split.TEST);
-        across += isAcross ? 1 : 0;
-        within += isAcross ? 0 : 1;
-        if (notes.size() < MAX_NOTES) {
-            notes.add("Duplicate images: " + duplicate + " and " + place);
-        }
+        return Objects.hash(digest, labelDigest, file.split().name());
     }
 
-    static BigInteger digest(RawImage image) {
+    private static BigInteger digest(RawImage image) {
         MessageDigest digest = Sha256.newDigest();
         digest.update(image.toString().getBytes(StandardCharsets.UTF_8));
         image.digestInto(digest);

@@ -33,11 +33,11 @@ final class DuplicateMasks {
     }
 
     /** Records a mask with the digest of its image. */
-    void add(Split split, BigInteger image, RawImage label) {
+    void add(Split split, BigInteger image, RawImage label, BigInteger labelDigest) {
         if (label.size() - label.histogram()[0] < MIN_LABELLED) {
             return;
         }
-        Group group = groups.computeIfAbsent(DuplicateImages.digest(label), none -> new Group());
+        Group group = groups.computeIfAbsent(labelDigest, none -> new Group());
         if (group.images.add(image)) {
             group.tested += split == Split.TEST ? 1 : 0;
             group.trained += split == Split.TEST ? 0 : 1;

@@ -49,6 +49,7 @@ final class SiteSurvey {
     private int turned;
     private int floats;
     private int whiteZero;
+    private int contentHash;
 
     SiteSurvey(SiteFolder folder, LabelReader reading, DuplicateImages duplicates) {
         this.duplicates = duplicates;
@@ -83,7 +84,7 @@ final class SiteSurvey {
         foreground += share(loaded.label());
         requireFewValues(loaded.file());
         images.add(loaded);
-        duplicates.add(folder.name(), loaded.file(), image, loaded.label());
+        contentHash += duplicates.add(folder.name(), loaded.file(), image, loaded.label());
         scan.volume().ifPresent(volume -> remarks.addAll(volume.remarks()));
     }
 
@@ -118,6 +119,7 @@ final class SiteSurvey {
                 colours,
                 foreground / cases,
                 uprightness.found(),
+                contentHash,
                 notes(),
                 warnings());
     }
