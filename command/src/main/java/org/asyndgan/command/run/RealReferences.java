@@ -17,7 +17,6 @@ import org.asyndgan.experiment.Picture;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.imaging.image.LabelMap;
 
 /** The real samples, by site, that a report compares the synthetic ones with. */
 record RealReferences(Map<String, List<TrainingSample>> bySite) {
@@ -44,11 +43,11 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return bySite.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Renders a page section with synthetic samples, each above the real image with the most similar mask. */
+    /** Renders a page section with synthetic samples, each above the most similar real image. */
     String picturesBeside(List<TrainingSample> synthetic, boolean isRgb) {
         List<TrainingSample> shown = examplesOf(synthetic);
         List<Partner> real =
-                shown.stream().map(sample -> nearest(sample.labels())).toList();
+                shown.stream().map(sample -> nearest(sample.image())).toList();
         Map<String, List<String>> rows = new LinkedHashMap<>();
         rows.put(
                 "mask",
@@ -62,7 +61,9 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
                 "real",
                 real.stream().map(one -> Picture.of(one.image(), isRgb, "real")).toList());
         rows.put("site", real.stream().map(one -> Html.escaped(one.site())).toList());
-        return Html.heading("Synthetic images, and the real ones with the most similar masks") + Html.pictures(rows);
+        return Html.heading("Synthetic images, and the most similar real ones")
+                + Html.pictures(rows)
+                + Html.note("This page shows real images and masks. Do not publish it with the data set.");
     }
 
     /** Picks at least one example per site, relying on the synthetic samples being ordered by site. */
@@ -74,7 +75,7 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
             int count = Math.min(ofSite.size(), Math.max(1, PICTURES / bySite.size()));
             for (int i = 0; i < count; i++) {
                 int from = (int) (scale * (before + (i + 0.5) / count * ofSite.size()));
-                // Most slices of a volume have an empty mask, which resembles every other empty mask.
+                // Most slices of a volume have an empty mask.
                 examples.add(synthetic.subList(from, (int) Math.max(from, scale * (before + ofSite.size()))).stream()
                         .filter(one ->
                                 one.labels().histogram()[0] < one.labels().size())
@@ -86,16 +87,16 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return examples;
     }
 
-    /** Returns the real sample whose mask, in any orientation, overlaps the given mask the most. */
-    Partner nearest(LabelMap mask) {
+    /** Returns the real image that, in any orientation, has the least Euclidean distance to the given one. */
+    Partner nearest(FloatTensor image) {
         Partner best = null;
         for (String site : bySite.keySet()) {
             for (TrainingSample sample : bySite.get(site)) {
                 for (int number = 0; number < SYMMETRIES; number++) {
-                    Dihedral symmetry = new Dihedral(number);
-                    double overlap = mask.dice(symmetry.of(sample.labels()));
-                    if (best == null || overlap > best.overlap) {
-                        best = new Partner(site, symmetry.of(sample.image()), overlap);
+                    FloatTensor turned = new Dihedral(number).of(sample.image());
+                    double distance = image.plus(-1, turned).norm();
+                    if (best == null || distance < best.distance) {
+                        best = new Partner(site, turned, distance);
                     }
                 }
             }
@@ -103,5 +104,5 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         return best;
     }
 
-    record Partner(String site, FloatTensor image, double overlap) {}
+    record Partner(String site, FloatTensor image, double distance) {}
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
@@ -41,7 +42,7 @@ class RealReferencesTest {
     /** Images that are no squares are shown in windows, which follow from the sites' seed and the site. */
     @ParameterizedTest
     @EnumSource(Fit.class)
-    void findsTheVeryImageBehindEachMaskOfASite(Fit fit) throws IOException {
+    void findsEachImageOfASiteAfterItWasMirroredAndDimmed(Fit fit) throws IOException {
         writePairs("mercy", 3);
         writePairs("north", 3);
         LocalData data = data();
@@ -52,11 +53,10 @@ class RealReferencesTest {
             byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
             SharedMasks masks = SharedMasks.of(run, data.load(site, run), secret);
             for (SharedMask mask : masks.all()) {
-                RealReferences.Partner partner = partners.nearest(mask.labels());
-                assertThat(partner.overlap()).isEqualTo(1);
+                FloatTensor mirrored = masks.sample(new MaskUse(mask.id(), 1)).image();
+                RealReferences.Partner partner = partners.nearest(mirrored.times(0.9));
                 assertThat(partner.site()).isEqualTo(site.name());
-                assertThat(partner.image())
-                        .isEqualTo(masks.sample(new MaskUse(mask.id(), 0)).image());
+                assertThat(partner.image()).isEqualTo(mirrored);
             }
         }
     }
@@ -68,7 +68,7 @@ class RealReferencesTest {
         RealReferences partners = RealReferences.of(data(), RUN);
 
         assertThat(partners.examplesOf(partners.samples()))
-                .extracting(pair -> partners.nearest(pair.labels()).site())
+                .extracting(pair -> partners.nearest(pair.image()).site())
                 .containsExactly("mercy", "north", "north", "north", "north");
     }
 
