@@ -20,12 +20,18 @@ class SchemasTest {
 
     private static final Path CURRENT = Path.of("src/main/avro");
 
-    /** A copy of {@link #CURRENT} for each release, by its version; none before the first. */
+    /** A copy of {@link #CURRENT} for each release, by its version. */
     private static final Path RELEASED = Path.of("src/released/avro");
 
     /** What messages are made of; they are read first. */
     private static final List<String> PARTS = List.of(
-            "LabelsField", "PrivacyField", "RejectionField", "TensorField", "VersionField", "WeightsOriginField");
+            "CopyCheckField",
+            "LabelsField",
+            "PrivacyField",
+            "RejectionField",
+            "TensorField",
+            "VersionField",
+            "WeightsOriginField");
 
     static Stream<String> messages() throws IOException {
         return files(CURRENT)
@@ -42,7 +48,8 @@ class SchemasTest {
     @Test
     void everyReleaseReadsWhatIsWrittenNowAndTheOtherWayRound() throws IOException {
         Map<String, Schema> now = schemas(CURRENT);
-        for (Path release : Files.exists(RELEASED) ? files(RELEASED).toList() : List.<Path>of()) {
+        assertThat(RELEASED).isNotEmptyDirectory();
+        for (Path release : files(RELEASED).toList()) {
             schemas(release).forEach((name, then) -> {
                 assertThat(problems(now.get(name), then))
                         .as("%s reads %s", name, release)
