@@ -23,14 +23,14 @@ tests:
       - {series: 'asyndgan_generator_gradient_norm_count{site="mercy"}', values: '0+10x40'}
       - {series: 'asyndgan_generator_gradient_norm_sum{site="st-mary"}', values: '0+30x40'}
       - {series: 'asyndgan_generator_gradient_norm_count{site="st-mary"}', values: '0+10x40'}
-      - {series: 'asyndgan_generator_gradient_norm_sum{site="loud"}', values: '0+200x40'}
-      - {series: 'asyndgan_generator_gradient_norm_count{site="loud"}', values: '0+10x40'}
+      - {series: 'asyndgan_generator_gradient_norm_sum{site="large"}', values: '0+200x40'}
+      - {series: 'asyndgan_generator_gradient_norm_count{site="large"}', values: '0+10x40'}
     alert_rule_test:
       - eval_time: 30m
-        alertname: SiteLoud
+        alertname: SiteGradientsLarge
         exp_alerts:
-          - exp_labels: {severity: ticket, site: loud}
-            exp_annotations: {summary: "Gradients of site loud have much larger norms than those of the other sites.", action: "docs/deploy.md, A site is loud"}
+          - exp_labels: {severity: ticket, site: large}
+            exp_annotations: {summary: "Gradients of site large have much larger norms than those of the other sites.", action: "docs/deploy.md, A site's gradients are clipped"}
   - interval: 1m
     input_series:
       - {series: 'asyndgan_generator_step', values: '0+0x40'}

@@ -50,7 +50,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.worker }} is not responding; ignore this if the worker has finished."
-          action: "docs/deploy.md, A worker is gone"
+          action: "docs/deploy.md, A worker is down"
       - alert: GradientsDropped
         expr: >
           sum by (site, reason) (rate(asyndgan_generator_drops_total[10m]))
@@ -62,7 +62,7 @@ groups:
         annotations:
           summary: "More than 20% of the gradients of site {{ $labels.site }} are dropped; reason: {{ $labels.reason }}."
           action: "docs/deploy.md, Gradients are dropped"
-      - alert: SiteLoud
+      - alert: SiteGradientsLarge
         expr: >
           sum by (site) (rate(asyndgan_generator_gradient_norm_sum[10m])) / sum by (site) (rate(asyndgan_generator_gradient_norm_count[10m]))
           > 5 * scalar(quantile(0.5,
@@ -72,7 +72,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Gradients of site {{ $labels.site }} have much larger norms than those of the other sites."
-          action: "docs/deploy.md, A site is loud"
+          action: "docs/deploy.md, A site's gradients are clipped"
       - alert: DeadLetters
         expr: increase(asyndgan_generator_refused_total[10m]) > 0 or increase(asyndgan_site_refused_total[10m]) > 0
         labels: {severity: ticket}

@@ -26,7 +26,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     /** The number of steps that the defaults were tuned for. A sync step folds one gradient per site. */
     private static final long SYNC_STEPS = 4000;
 
-    /** The longest schedule that was measured, as a multiple of the default (docs/experiments.md). */
+    /** The longest schedule, as a multiple of the default. Longer ones have not been tried. */
     private static final long MAX_STEP_FACTOR = 10;
 
     /** Fewer steps give no useful images, so this minimum takes priority over the time budget. */

@@ -20,11 +20,11 @@ public final class TrainerReport {
     public static void write(TrainerResult result) {
         RealReferences real = new RealReferences(result.real());
         RunFolder folder = new RunFolder(result.state());
-        Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.release(), real.samples());
+        Optional<ImageArtifacts> flaws = ImageArtifacts.of(result.synthetic(), real.samples());
         RunReport report = RunReport.of(
                 result.run(), Map.of("data", result.testFolders()), result.start(), result.scores(), flaws);
         report.writeTo(
-                folder, real.picturesBeside(result.release(), result.run().isRgb()));
+                folder, real.picturesBeside(result.synthetic(), result.run().isRgb()));
         LOG.info("{}", report.verdict());
         LOG.info("Report: {}", folder.report());
     }

@@ -12,9 +12,9 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 
 /**
- * Deals the batches of an async run so that site j receives the share π_j of them, whatever its speed.
+ * Assigns the batches of an async run so that site j receives the share π_j of them, whatever its speed.
  *
- * <p>Batches are dealt in the order of a smooth weighted round robin. With S the staleness limit, dealing pauses while
+ * <p>Batches are assigned in the order of a smooth weighted round robin. With S the staleness limit, scheduling pauses while
  *
  * <ul>
  *   <li>the next site already has its part π_j of S / 3 open batches (at least one), or
@@ -37,18 +37,18 @@ final class FairScheduler {
     }
 
     /** Returns up to {@code max} new batches for the joined sites. The caller must open all of them. */
-    List<BatchId> deal(RunState state, long max) {
+    List<BatchId> assign(RunState state, long max) {
         Map<SiteId, Double> shares = state.shares(run.weighting());
         int staleness = run.allowedStaleness(state.members().size());
         long room = shares.isEmpty() ? 0 : Math.min(max, room(state, shares, staleness));
         credits.keySet().retainAll(shares.keySet());
-        Map<SiteId, Integer> dealt = new HashMap<>();
+        Map<SiteId, Integer> added = new HashMap<>();
         List<BatchId> batches = new ArrayList<>();
         while (batches.size() < room) {
-            Map<SiteId, Double> rates = rates(state, shares, dealt);
+            Map<SiteId, Double> rates = rates(state, shares, added);
             SiteId site = Collections.max(
                     rates.keySet(), Comparator.comparingDouble(s -> credits.getOrDefault(s, 0.0) + rates.get(s)));
-            int before = dealt.getOrDefault(site, 0);
+            int before = added.getOrDefault(site, 0);
             long maxOpen = Math.max(1, Math.round(shares.get(site) * staleness / RunSettings.STALENESS_PER_OPEN_BATCH));
             if (state.openOf(site).size() + before >= maxOpen) {
                 break;
@@ -57,7 +57,7 @@ final class FairScheduler {
                 credits.merge(other, rate, Double::sum);
                 credits.merge(site, -rate, Double::sum);
             });
-            dealt.put(site, before + 1);
+            added.put(site, before + 1);
             batches.add(new BatchId(site, state.nextSequence(site) + before));
         }
         return batches;
@@ -73,12 +73,12 @@ final class FairScheduler {
     }
 
     /** Each site's turns per round: its share, or more if it is over one batch behind. */
-    private static Map<SiteId, Double> rates(RunState state, Map<SiteId, Double> shares, Map<SiteId, Integer> dealt) {
+    private static Map<SiteId, Double> rates(RunState state, Map<SiteId, Double> shares, Map<SiteId, Integer> added) {
         Map<SiteId, Double> rates = new TreeMap<>();
         Map<SiteId, Long> counts = new HashMap<>();
         for (SiteId site : shares.keySet()) {
             Member member = state.members().get(site);
-            counts.put(site, member.contribution().gradients() + member.open().size() + dealt.getOrDefault(site, 0));
+            counts.put(site, member.contribution().gradients() + member.open().size() + added.getOrDefault(site, 0));
         }
         long total = counts.values().stream().mapToLong(Long::longValue).sum();
         shares.forEach(

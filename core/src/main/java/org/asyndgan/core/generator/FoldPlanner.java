@@ -47,7 +47,7 @@ import org.asyndgan.core.protocol.SiteRefusal;
  *   <li>A <b>step</b> folds all pending gradients. Async mode steps as soon as there is one. Sync mode waits for the
  *       quorum (by default all joined sites) or the optional deadline. The first step always waits for the quorum.
  *   <li>Each joined site has the <b>share</b> π_j of the summed weight, whatever its speed. In async mode, the
- *       {@link FairScheduler} deals it π_j of the batches, and each gradient has weight 1. In sync mode it has one open
+ *       {@link FairScheduler} assigns it π_j of the batches, and each gradient has weight 1. In sync mode it has one open
  *       batch, whose gradient has weight π_j for each step since the batch was generated. Clipping and dropped gradients lower it.
  *   <li>A site is <b>absent</b> until its next answer if an async run has waited for it too long
  *       ({@link AnswerTimeouts}), or if a sync run has left its batch behind by more than the staleness limit.
@@ -375,7 +375,7 @@ final class FoldPlanner {
         long elements = Arrays.stream(batchShape()).asLongStream().reduce(1, Math::multiplyExact);
         long max = Math.max(1, MAX_ELEMENTS / elements);
         if (run.mode() == FoldMode.ASYNC && state.version().step() > 0) {
-            return scheduler.deal(state, max);
+            return scheduler.assign(state, max);
         }
         return state.members().keySet().stream()
                 .filter(site ->

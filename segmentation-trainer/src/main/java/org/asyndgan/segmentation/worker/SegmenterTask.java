@@ -95,7 +95,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         TrainingIdentity identity = TrainingIdentity.of(run, SegmentationTrainer.NAME)
                 .with("initial weights", initialWeights.orElse("random"))
                 .with("label map", properties.labelMap())
-                .with("validation pairs", real.validation().size());
+                .with("validation samples", real.validation().size());
         // The folder name depends on the real cases, so changing them restarts training.
         Path folder = source == SampleSource.SYNTHETIC ? state : state.resolve(source.prefix + real.trainingHash());
         snapshots = new SnapshotSchedule(
@@ -131,7 +131,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         return arrived.size();
     }
 
-    /** Warns if masks of the test cases are in the synthetic data set, which means that the GAN was trained on them. */
+    /** Warns if the data set has masks of the test cases. This detects leakage only in a run that publishes real masks. */
     private void checkForLeakage() {
         Set<LabelMap> tested = real.examples().values().stream()
                 .flatMap(List::stream)

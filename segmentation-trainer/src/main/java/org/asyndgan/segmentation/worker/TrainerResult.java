@@ -14,7 +14,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
  * @param state folder that contains the trained networks
  * @param start time at which the trainer started
  * @param scores one per U-Net, starting with the one trained on synthetic data only
- * @param release the synthetic data set
+ * @param synthetic the synthetic data set
  * @param real the training and test samples in the test folders, by site
  */
 public record TrainerResult(
@@ -23,5 +23,5 @@ public record TrainerResult(
         Instant start,
         List<String> testFolders,
         List<UNetScore> scores,
-        List<TrainingSample> release,
+        List<TrainingSample> synthetic,
         Map<String, List<TrainingSample>> real) {}
