@@ -32,7 +32,7 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                     + " suspended or revoked, or had less than a tenth of its planned share.";
 
     private static final String NEW_MASKS =
-            "they are new, built from deformed parts of the sites' masks. The number, classes and rough"
+            "they are new, built from deformed parts of the sites' masks. The number, largest classes and rough"
                     + " sizes of a mask's structures follow one real mask. Whoever has a patient's masks can link some of them to that"
                     + " patient, especially thin or rare structures, or if there are few patients.";
 

@@ -34,10 +34,10 @@ public final class MaskMixer {
     /** From this many structures of one class on, as with cells, their number is varied too. */
     private static final int MANY = 8;
 
-    /** The heap for the donors of bodies, and again for those of structures. Masks are read in random order. */
+    /** The donors of bodies, and those of structures, take at most twice this heap. Masks are read in random order. */
     private static final long MAX_BYTES = 16 << 20;
 
-    private static final int MAX_DONORS_PER_MASK = 32;
+    private static final int MAX_DONORS_PER_MASK_AND_CLASS = 32;
     private static final int BYTES_PER_STRUCTURE = 192;
     private static final int MASKS_TO_FIND_BODY = 200;
 
@@ -56,21 +56,22 @@ public final class MaskMixer {
     public MaskMixer(List<LabelMap> masks, boolean hasBody, Seed seed) {
         int[] order = seed.permutation(masks.size());
         this.masks = masks;
-        this.body = hasBody
-                ? 1
-                : enclosingClass(IntStream.of(order)
+        this.body = bodyClass(
+                IntStream.of(order)
                         .limit(MASKS_TO_FIND_BODY)
                         .mapToObj(masks::get)
-                        .toList());
+                        .toList(),
+                hasBody);
         List<Structure> bodyDonors = new ArrayList<>();
         List<Structure> donors = new ArrayList<>();
-        long[] bytes = new long[masks.get(0).classes()];
+        long[] bodyBytes = new long[masks.get(0).classes()];
+        long[] bytes = bodyBytes.clone();
         Seed key = seed;
         for (int index : order) {
             LabelMap mask = masks.get(index);
             Parts parts = partsOf(mask, index);
-            collect(parts.bodies, bodyDonors, bytes, MAX_BYTES);
-            collect(parts.structures, donors, bytes, MAX_BYTES / (bytes.length - 1));
+            collect(parts.bodies, bodyDonors, bodyBytes);
+            collect(parts.structures, donors, bytes);
             // A run's seed is published, and must not allow a reader of the data set to undo the deformations.
             key = key.at(mask.hashCode());
         }
@@ -79,19 +80,24 @@ public final class MaskMixer {
         this.secret = key;
     }
 
-    /** Each class has its own budget in {@code bytes}, so that large or frequent structures do not crowd out the others. */
-    private static void collect(List<Structure> ofMask, List<Structure> donors, long[] bytes, long budget) {
-        for (Structure one : EvenlySpaced.of(ofMask, MAX_DONORS_PER_MASK)) {
-            if (bytes[one.kind().mainClass()] < budget) {
-                bytes[one.kind().mainClass()] +=
-                        BYTES_PER_STRUCTURE + one.pixels().size();
-                donors.add(one);
+    /** Each class may always use its own part of the heap, so that large or frequent structures do not crowd it out. */
+    private static void collect(List<Structure> ofMask, List<Structure> donors, long[] bytes) {
+        byClass(ofMask).forEach((k, group) -> {
+            for (Structure one : EvenlySpaced.of(group, MAX_DONORS_PER_MASK_AND_CLASS)) {
+                if (bytes[k] < MAX_BYTES / (bytes.length - 1)
+                        || Arrays.stream(bytes).sum() < MAX_BYTES) {
+                    bytes[k] += BYTES_PER_STRUCTURE + one.pixels().size();
+                    donors.add(one);
+                }
             }
-        }
+        });
     }
 
-    /** Returns the largest class if it covers a tenth of the masks and the others lie within it; otherwise 0. */
-    private static int enclosingClass(List<LabelMap> masks) {
+    /**
+     * Returns class 1 for body masks, unless labels fill most of them and would not fit into another body. Without body
+     * masks, returns the largest class if it covers a tenth of the masks and the others lie within it. Otherwise 0.
+     */
+    private static int bodyClass(List<LabelMap> masks, boolean hasBody) {
         int classes = masks.get(0).classes();
         long[] areas = new long[classes];
         long[][] contacts = new long[classes][classes];
@@ -100,6 +106,9 @@ public final class MaskMixer {
                 areas[mask.at(p)]++;
                 contacts[mask.at(p)][mask.at(p - mask.width())]++;
             }
+        }
+        if (hasBody) {
+            return areas[1] >= Arrays.stream(areas).skip(2).sum() ? 1 : 0;
         }
         int largest = IntStream.range(1, classes)
                 .boxed()
@@ -134,10 +143,8 @@ public final class MaskMixer {
 
     /** Samples each numerous class with replacement, 0.7 to 1.6 times as often: some of a crowd is lost to overlaps. */
     private static List<Structure> resampled(List<Structure> structures, SplittableRandom random) {
-        Map<Integer, List<Structure>> byClass = structures.stream()
-                .collect(Collectors.groupingBy(one -> one.kind().mainClass(), TreeMap::new, Collectors.toList()));
         List<Structure> sampled = new ArrayList<>();
-        for (List<Structure> group : byClass.values()) {
+        for (List<Structure> group : byClass(structures).values()) {
             long count = Math.round(group.size() * random.nextDouble(0.7, 1.6));
             sampled.addAll(
                     group.size() < MANY
@@ -147,6 +154,11 @@ public final class MaskMixer {
                                     .toList());
         }
         return sampled;
+    }
+
+    private static Map<Integer, List<Structure>> byClass(List<Structure> structures) {
+        return structures.stream()
+                .collect(Collectors.groupingBy(one -> one.kind().mainClass(), TreeMap::new, Collectors.toList()));
     }
 
     private Parts partsOf(LabelMap mask, int index) {

@@ -147,6 +147,56 @@ class MaskMixerTest {
         assertThat(mixed.structures()).hasSizeGreaterThan(2).allMatch(source -> source < 10);
     }
 
+    /** As in a parcellation, all structures have the same largest class, and exceed its part of the heap. */
+    @Test
+    void takesDonorsFromManyMasksWhenThereAreManyClasses() {
+        int side = 256;
+        LabelMap square = LabelMap.generate(
+                side, side, 128, p -> Math.min(p / side, p % side) > 9 && Math.max(p / side, p % side) < 200 ? 1 : 0);
+        MaskMixer mixer = new MaskMixer(Collections.nCopies(COUNT, square), false, SEED);
+
+        assertThat(IntStream.range(0, 8)
+                        .boxed()
+                        .flatMap(i -> mixer.mix(0, i).structures().stream())
+                        .distinct())
+                .hasSizeGreaterThan(15);
+    }
+
+    @Test
+    void doesNotCutLabelsThatFillTheBodyToAnotherBody() {
+        List<LabelMap> layered = masks(random -> {
+            Ellipse head = Ellipse.sample(24, 24, 1, 17, random);
+            return LabelMap.generate(
+                    SIDE,
+                    SIDE,
+                    4,
+                    p -> head.distance(p) < 0.7 ? 3 : head.distance(p) < 0.92 ? 2 : head.distance(p) < 1 ? 1 : 0);
+        });
+
+        List<LabelMap> mixed = mix(layered, true);
+
+        for (int k = 1; k < 4; k++) {
+            assertThat(area(mixed, k)).as("class %d", k).isCloseTo(area(layered, k), withinPercentage(15));
+        }
+    }
+
+    @Test
+    void keepsARareClassOfCellsAmongManyOthers() {
+        List<LabelMap> masks = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            int rare = 17 + i;
+            // A second rare kind, which a rare class must not be confused with while it has enough cells of its own.
+            int other = i < 6 ? 0 : -1;
+            masks.add(LabelMap.generate(96, 96, 4, p -> {
+                boolean isCell = (p % 96 + 7) % 8 < 4 && (p / 96 + 7) % 8 < 4;
+                int cell = p / 96 / 8 * 12 + p % 96 / 8;
+                return !isCell ? 0 : cell == rare ? 2 : cell == other ? 3 : 1;
+            }));
+        }
+
+        assertThat(mix(masks, false)).allMatch(mask -> mask.histogram()[2] > 0);
+    }
+
     @Test
     void takesNoDonorFromAMaskOfSpecks() {
         List<LabelMap> masks = new ArrayList<>(masks(MaskMixerTest::organs));
