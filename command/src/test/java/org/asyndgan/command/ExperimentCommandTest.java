@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +28,9 @@ class ExperimentCommandTest {
                                 + " and is now 1000, steps was 2 and is now 4000.");
 
         Path labels = folder.resolve("data/north/labels");
-        Files.copy(labels.resolve("0.png"), labels.resolve("1.png"), StandardCopyOption.REPLACE_EXISTING);
+        Path swapped = Files.move(labels.resolve("0.png"), folder.resolve("swapped.png"));
+        Files.move(labels.resolve("1.png"), labels.resolve("0.png"));
+        Files.move(swapped, labels.resolve("1.png"));
         assertThat(TinyTraining.refused(experiment("--segmentation-steps=1", "--steps=2")))
                 .contains("site north was", "ADG-623")
                 .doesNotContain("site mercy was");

@@ -84,7 +84,7 @@ final class SiteSurvey {
         foreground += share(loaded.label());
         requireFewValues(loaded.file());
         images.add(loaded);
-        contentHash += duplicates.add(folder.name(), loaded.file(), image, loaded.label());
+        contentHash = 31 * contentHash + duplicates.add(folder.name(), loaded.file(), image, loaded.label());
         scan.volume().ifPresent(volume -> remarks.addAll(volume.remarks()));
     }
 
