@@ -72,6 +72,12 @@ record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre,
         return 4 * area < pixels.size();
     }
 
+    boolean hasSameClasses(Structure other) {
+        int[] areas = pixels.histogram();
+        int[] others = other.pixels.histogram();
+        return IntStream.range(1, areas.length).allMatch(k -> (areas[k] > 0) == (others[k] > 0));
+    }
+
     /** The class at an offset from the centroid, or 0. The outline is interpolated bilinearly, to keep it smooth. */
     int at(double down, double right) {
         double row = centre.row + down;

@@ -25,7 +25,7 @@ final class StructurePool {
     private static final int SECTORS = 4;
 
     private static final double SCALING = 0.1;
-    private static final int PLACEMENTS = 20;
+    private static final int ATTEMPTS = 20;
 
     /** Kinds with fewer structures share their donors, so that a rare structure is not simply its own donor. */
     private static final int MIN_DONORS = 8;
@@ -74,9 +74,7 @@ final class StructurePool {
                 break;
             }
             boolean isMixed = 3 * old.area() > total && !old.isThin();
-            List<Structure> parts = Stream.generate(() -> donor(old, random))
-                    .limit(isMixed ? SECTORS : 1)
-                    .toList();
+            List<Structure> parts = donors(old, isMixed ? SECTORS : 1, random);
             parts.forEach(part -> sources.add(part.source()));
             // The template's own area would identify it.
             double area = Math.max(
@@ -90,7 +88,7 @@ final class StructurePool {
             double jitter = 1 + deformation * Math.sqrt(area);
             Placement best = null;
             int placedBy = old.source();
-            for (int i = 0; i < PLACEMENTS && (best == null || best.conflicts > 0); i++) {
+            for (int i = 0; i < ATTEMPTS && (best == null || best.conflicts > 0); i++) {
                 Structure located = donor(old, random);
                 Structure.Point at = located.position();
                 int row = (int) Math.round(frame.top() + at.row() * frame.height() + jitter * random.nextGaussian());
@@ -106,6 +104,17 @@ final class StructurePool {
             best.classes.forEach((position, value) -> pixels[position] = value);
         }
         return LabelMap.adopt(canvas.height(), canvas.width(), canvas.classes(), pixels);
+    }
+
+    /** Samples donors, if possible with equal classes: otherwise nearly every organ would get a piece of a lesion. */
+    private List<Structure> donors(Structure old, int count, SplittableRandom random) {
+        Structure first = donor(old, random);
+        Stream<Structure> others = Stream.generate(() -> Stream.generate(() -> donor(old, random))
+                .limit(ATTEMPTS)
+                .filter(first::hasSameClasses)
+                .findFirst()
+                .orElseGet(() -> donor(old, random)));
+        return Stream.concat(Stream.of(first), others.limit(count - 1)).toList();
     }
 
     /** Samples a structure of similar area, or a neighbour by area if those are few. It is never from {@code old}'s mask. */

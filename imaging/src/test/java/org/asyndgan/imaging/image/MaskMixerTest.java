@@ -47,6 +47,19 @@ class MaskMixerTest {
         assertThat(contacts(mixed, 3, 2)).isGreaterThan(20 * (contacts(mixed, 3, 1) + contacts(mixed, 3, 0)));
     }
 
+    /** Like a liver with a tumour in every third slice. Sectors of unlike donors would put a piece into most masks. */
+    @Test
+    void doesNotSpreadALesionOverOrgansWithoutOne() {
+        List<LabelMap> livers = masks(random -> {
+            Ellipse organ = Ellipse.sample(24, 24, 1, 7, random);
+            double lesion = random.nextInt(3) == 0 ? 0.5 : 0;
+            return LabelMap.generate(
+                    SIDE, SIDE, 3, p -> organ.distance(p) < lesion ? 2 : organ.distance(p) < 1 ? 1 : 0);
+        });
+
+        assertThat(frequency(mix(livers, false), 2)).isCloseTo(frequency(livers, 2), withinPercentage(30));
+    }
+
     @Test
     void treatsAClassThatEnclosesTheOthersAsTheBody() {
         assertThat(new MaskMixer(HEADS, false, SEED).body()).isEqualTo(1);
@@ -231,6 +244,10 @@ class MaskMixerTest {
 
     private static double area(List<LabelMap> masks, int k) {
         return masks.stream().mapToInt(mask -> mask.histogram()[k]).average().orElseThrow();
+    }
+
+    private static double frequency(List<LabelMap> masks, int k) {
+        return (double) masks.stream().filter(mask -> mask.histogram()[k] > 0).count() / masks.size();
     }
 
     private static long contacts(List<LabelMap> masks, int one, int other) {
