@@ -10,6 +10,7 @@ import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteReport;
+import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
@@ -33,6 +34,7 @@ public final class InProcessTraining implements AutoCloseable {
     private final InProcessRun loops;
     private final List<Double> generatorLosses = new ArrayList<>();
     private final List<Double> discriminatorLosses = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /** Creates an instance that trains the run's networks, without differential privacy. */
     public InProcessTraining(RunSettings run, List<SiteDataset> data) {
@@ -52,8 +54,7 @@ public final class InProcessTraining implements AutoCloseable {
         this.copyChecks = copyChecks;
         List<SiteDiscriminator> discriminators =
                 sites.stream().map(LocalSite::discriminator).toList();
-        this.loops =
-                new InProcessRun(CentralGenerator.of(run, generator), discriminators, copyChecks, new LossRecorder());
+        this.loops = new InProcessRun(CentralGenerator.of(run, generator), discriminators, copyChecks, new Recorder());
     }
 
     public void runTo(long step) {
@@ -66,7 +67,9 @@ public final class InProcessTraining implements AutoCloseable {
             runTo(step);
             observer.progress("steps", step, run.steps(), "G " + TextTable.decimal(generatorLosses.get(step - 1), 3));
         }
-        return loops.publishSamples().stream()
+        List<SyntheticSample> samples = loops.publishSamples();
+        warnings.forEach(observer::note);
+        return samples.stream()
                 .map(sample -> sample.toTrainingSample().inEightBits())
                 .toList();
     }
@@ -101,7 +104,7 @@ public final class InProcessTraining implements AutoCloseable {
         sites.forEach(LocalSite::close);
     }
 
-    private final class LossRecorder implements GeneratorObserver {
+    private final class Recorder implements GeneratorObserver {
 
         @Override
         public void recorded(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator central) {
@@ -113,6 +116,11 @@ public final class InProcessTraining implements AutoCloseable {
                     .flatMapToDouble(report -> report.discriminatorLoss().stream())
                     .average()
                     .ifPresent(discriminatorLosses::add);
+        }
+
+        @Override
+        public void masksDiffer(String warning) {
+            warnings.add(warning);
         }
     }
 }

@@ -40,7 +40,7 @@ public final class TrainingWatch {
         }
     }
 
-    /** Returns a message for events that need attention: a copy alarm, an absent or slow site, or a stalled run. */
+    /** Returns a message for events that need attention: a copy alarm, an absent or slow site, a stall, or odd masks. */
     public static Optional<String> noteOf(RunEvent event) {
         if (event.type().equals("copied")) {
             return Optional.of(
@@ -56,7 +56,9 @@ public final class TrainingWatch {
             return Optional.of(
                     "Site " + event.texts().get("site") + ", " + state + (reason.isEmpty() ? "" : ": " + reason));
         }
-        return Set.of("stalled", "bottleneck").contains(event.type()) ? Optional.of(reason) : Optional.empty();
+        return Set.of("stalled", "bottleneck", "masksDiffer").contains(event.type())
+                ? Optional.of(reason)
+                : Optional.empty();
     }
 
     /** The generator's highest step so far. */

@@ -243,10 +243,12 @@ public final class GeneratorLoop {
 
     /** Publishes the synthetic data set. Repeating the call after a crash gives the same samples. */
     public void publishSamples() {
-        new SyntheticDataset(generator).samples(samples -> {
+        SyntheticDataset dataset = new SyntheticDataset(generator);
+        dataset.samples(samples -> {
             outbox.publishSamples(samples);
             observer.samplesPublished(samples.get(samples.size() - 1));
         });
+        dataset.warnings().forEach(observer::masksDiffer);
     }
 
     /** The sites whose masks or answers are missing for the next step. */

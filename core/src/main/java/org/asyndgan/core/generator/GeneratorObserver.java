@@ -35,4 +35,7 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
 
     /** Called once all samples up to {@code latest} are published. Throwing aborts publishing; it can be retried. */
     default void samplesPublished(SyntheticSample latest) {}
+
+    /** Called after publishing, for each class in which the new masks differ much from the real ones. */
+    default void masksDiffer(String warning) {}
 }

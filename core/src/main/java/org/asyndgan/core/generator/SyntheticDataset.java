@@ -40,6 +40,7 @@ final class SyntheticDataset {
     private final CentralGenerator generator;
     private final RunSettings run;
     private final MaskLibrary masks;
+    private final MaskComparison comparison = new MaskComparison();
 
     SyntheticDataset(CentralGenerator generator) {
         this.generator = generator;
@@ -85,10 +86,17 @@ final class SyntheticDataset {
         List<LabelMap> labels = new ArrayList<>();
         for (MaskUse use : chunk.uses()) {
             int template = firstOfSite + masks.indexOf(chunk.site(), use);
-            labels.add(new Dihedral(use.flip())
-                    .of(mixer.mix(template, firstIndex + labels.size()).mask()));
+            MaskMixer.Mixed mixed = mixer.mix(template, firstIndex + labels.size());
+            comparison.add(masks.labels(chunk.site(), List.of(use)).get(0), mixed.mask());
+            labels.add(new Dihedral(use.flip()).of(mixed.mask()));
         }
         return labels;
+    }
+
+    /** Describes the classes in which the new masks of {@link #samples} differ much from the real ones. */
+    List<String> warnings() {
+        int body = run.image().body() ? 1 : 0;
+        return comparison.warnings(k -> k == body ? "body" : run.classTable().name(k - body));
     }
 
     /**

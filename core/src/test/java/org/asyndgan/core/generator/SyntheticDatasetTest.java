@@ -211,6 +211,28 @@ class SyntheticDatasetTest {
                 .allMatch(mask -> mask.histogram()[1] > 0 && mask.histogram()[2] == 0);
     }
 
+    /** A structure is never its own donor, so the only lesion is lost. */
+    @Test
+    void warnsOfAClassThatTheNewMasksLack() {
+        RunSettings run = RunSettings.DEFAULT.with(Map.of("image.body", true, "generator.siteCode", 0));
+        Network network = new LinearNetwork(3, 1, 0, 0, 0);
+        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
+        for (int i = 0; i < 10; i++) {
+            int lesion = i == 0 ? 2 : 1;
+            LabelMap mask = LabelMap.generate(16, 16, 3, p -> p == 136 ? lesion : 1);
+            generator.masks().add(new SharedMask(MERCY, "m" + i, mask), i);
+        }
+        generator.apply(CentralGeneratorTest.joining(MERCY, 10));
+        SyntheticDataset dataset = new SyntheticDataset(generator);
+
+        dataset.samples(samples -> {});
+
+        assertThat(dataset.warnings())
+                .singleElement()
+                .asString()
+                .startsWith("Class " + run.classTable().name(1) + " covers 0 pixels in 0 new masks");
+    }
+
     private void promise(SiteId site, Optional<PrivacyStatement> privacy) {
         promises.add(new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, privacy, 1));
     }

@@ -105,6 +105,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType PUBLISHING =
             debug("publishing").published().health("published {samples} of {count} samples", "publishing to end");
     private static final EventType PUBLISHED = info("published").published();
+    private static final EventType MASKS_DIFFER = warn("masksDiffer").published();
     private static final EventType FINISHED =
             info("finished").published().health("finished at step {step}", "nothing: the run is over");
     private static final EventType STOPPED = info("stopped").published();
@@ -383,6 +384,11 @@ final class GeneratorTelemetry implements GeneratorObserver {
         if (!isComplete) {
             context.checkStop();
         }
+    }
+
+    @Override
+    public void masksDiffer(String warning) {
+        telemetry.event(MASKS_DIFFER).with("reason", warning).emit();
     }
 
     void finished() {
