@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.image;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -108,13 +109,17 @@ final class StructurePool {
 
     /** Samples donors, if possible with equal classes: otherwise nearly every organ would get a piece of a lesion. */
     private List<Structure> donors(Structure old, int count, SplittableRandom random) {
-        Structure first = donor(old, random);
-        Stream<Structure> others = Stream.generate(() -> Stream.generate(() -> donor(old, random))
-                .limit(ATTEMPTS)
-                .filter(first::hasSameClasses)
-                .findFirst()
-                .orElseGet(() -> donor(old, random)));
-        return Stream.concat(Stream.of(first), others.limit(count - 1)).toList();
+        List<Structure> parts = new ArrayList<>(List.of(donor(old, random)));
+        while (parts.size() < count) {
+            Structure next = donor(old, random);
+            for (int i = 0; i < ATTEMPTS && !next.hasSameClasses(parts.get(0)); i++) {
+                Structure other = donor(old, random);
+                // With a rare combination of classes, one structure would otherwise supply all sectors.
+                next = other.hasSameClasses(parts.get(0)) && Collections.frequency(parts, other) < 2 ? other : next;
+            }
+            parts.add(next);
+        }
+        return parts;
     }
 
     /** Samples a structure of similar area, or a neighbour by area if those are few. It is never from {@code old}'s mask. */

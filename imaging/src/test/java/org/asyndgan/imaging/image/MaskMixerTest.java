@@ -50,14 +50,26 @@ class MaskMixerTest {
     /** Like a liver with a tumour in every third slice. Sectors of unlike donors would put a piece into most masks. */
     @Test
     void doesNotSpreadALesionOverOrgansWithoutOne() {
-        List<LabelMap> livers = masks(random -> {
-            Ellipse organ = Ellipse.sample(24, 24, 1, 7, random);
-            double lesion = random.nextInt(3) == 0 ? 0.5 : 0;
-            return LabelMap.generate(
-                    SIDE, SIDE, 3, p -> organ.distance(p) < lesion ? 2 : organ.distance(p) < 1 ? 1 : 0);
-        });
+        List<LabelMap> livers = masks(random -> liver(random.nextInt(3) == 0 ? 0.5 : 0, random));
 
         assertThat(frequency(mix(livers, false), 2)).isCloseTo(frequency(livers, 2), withinPercentage(30));
+    }
+
+    @Test
+    void doesNotTakeEverySectorFromTheOnlyOrganWithALesion() {
+        List<LabelMap> livers =
+                new ArrayList<>(masks(random -> liver(0, random)).subList(0, 12));
+        livers.add(liver(0.5, new SplittableRandom(2)));
+        MaskMixer mixer = new MaskMixer(livers, false, SEED);
+
+        // The sources are the template, the donors of the sectors, and the donor of the position.
+        long fewSources = IntStream.range(0, 1000)
+                .mapToObj(i -> mixer.mix(0, i))
+                .filter(mixed ->
+                        mixed.mask().histogram()[2] > 0 && mixed.structures().size() <= 3)
+                .count();
+
+        assertThat(fewSources).isLessThan(10);
     }
 
     @Test
@@ -275,6 +287,12 @@ class MaskMixerTest {
                 SIDE,
                 4,
                 p -> lesion.distance(p) < 0.5 ? 3 : lesion.distance(p) < 1 ? 2 : body.distance(p) < 1 ? 1 : 0);
+    }
+
+    /** An organ (1) with a lesion (2) of this relative radius. */
+    private static LabelMap liver(double lesion, SplittableRandom random) {
+        Ellipse organ = Ellipse.sample(24, 24, 1, 7, random);
+        return LabelMap.generate(SIDE, SIDE, 3, p -> organ.distance(p) < lesion ? 2 : organ.distance(p) < 1 ? 1 : 0);
     }
 
     private static LabelMap organs(SplittableRandom random) {
