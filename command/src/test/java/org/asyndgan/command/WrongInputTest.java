@@ -139,7 +139,7 @@ class WrongInputTest {
                                 "--out=" + folder.resolve("out"),
                                 "--segmentation-augmentation=spin=3@0.2")
                         .error())
-                .contains("spin=3@0.2", "strong, standard, light, none");
+                .contains("spin=3@0.2", "strong, none");
     }
 
     @Test

@@ -365,7 +365,7 @@ public record RunSettings(
             @Help("Number of feature maps in the U-Net's top level") int width,
             @Help("Number of downsampling stages in the U-Net") int depth,
             @Help("Learning rate of the U-Net") double learningRate,
-            @Help("U-Net augmentation: strong, standard, light, none, or a list like rotate=15@0.2,gamma=0.25@0.5")
+            @Help("U-Net augmentation: strong, none, or a list like rotate=15@0.2,gamma=0.25@0.5")
                     String augmentation) {
 
         public SegmentationSettings {
@@ -376,7 +376,7 @@ public record RunSettings(
             requireRate("segmentation.learningRate", learningRate);
             require(
                     augmentation.matches("[\\w=@.,+ -]{1,400}"),
-                    "segmentation.augmentation is not a list of augmentations; choose strong, standard, light or none");
+                    "segmentation.augmentation is not a list of augmentations; choose strong or none");
         }
     }
 

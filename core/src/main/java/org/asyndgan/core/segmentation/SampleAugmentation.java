@@ -24,23 +24,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
 
     public static final SampleAugmentation NONE = new SampleAugmentation(Map.of());
 
-    /** All kinds, with nnU-Net's probabilities except for shift and elastic deformation. */
-    public static final SampleAugmentation STANDARD = new SampleAugmentation(Map.of(
-            Kind.ROTATE, new Change(15, 0.2),
-            Kind.SCALE, new Change(0.25, 0.2),
-            Kind.SHIFT, new Change(0.08, 0.5),
-            Kind.ELASTIC, new Change(0.02, 0.2),
-            Kind.GAMMA, new Change(0.25, 0.5),
-            Kind.CONTRAST, new Change(0.25, 0.15),
-            Kind.NOISE, new Change(0.1, 0.1),
-            Kind.BLUR, new Change(1, 0.2),
-            Kind.LOW_RESOLUTION, new Change(2, 0.15)));
-
-    /** Shift and gamma only. Outperformed {@link #STANDARD} on real images at 14,400 samples. */
-    public static final SampleAugmentation LIGHT =
-            new SampleAugmentation(Map.of(Kind.SHIFT, new Change(0.08, 0.5), Kind.GAMMA, new Change(0.25, 1)));
-
-    /** Stronger and more frequent than {@link #STANDARD}, so that a U-Net relies less on synthetic artefacts. */
+    /** Stronger and more frequent than nnU-Net's, so that a U-Net relies less on synthetic artefacts. */
     public static final SampleAugmentation STRONG = new SampleAugmentation(Map.of(
             Kind.ROTATE, new Change(30, 0.3),
             Kind.SCALE, new Change(0.35, 0.3),
@@ -53,8 +37,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
             Kind.LOW_RESOLUTION, new Change(2, 0.3)));
 
     private static final String NONE_NAME = "none";
-    private static final Map<String, SampleAugmentation> BY_NAME =
-            Map.of("strong", STRONG, "standard", STANDARD, "light", LIGHT, NONE_NAME, NONE, "", NONE);
+    private static final Map<String, SampleAugmentation> BY_NAME = Map.of("strong", STRONG, NONE_NAME, NONE);
 
     public SampleAugmentation {
         changes = Map.copyOf(changes);
@@ -67,7 +50,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
             throw new IllegalArgumentException("The augmentation " + kind.text() + "=" + change
                     + " must be above " + min + " and at most " + kind.limit
                     + ", with a probability above 0 and at most"
-                    + " 1, such as " + kind.text() + "=" + STANDARD.changes().getOrDefault(kind, new Change(1, 0.3)));
+                    + " 1, such as " + kind.text() + "=" + STRONG.changes().getOrDefault(kind, new Change(1, 0.3)));
         }
     }
 
@@ -122,19 +105,15 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
     }
 
     /**
-     * Reads {@code strong}, {@code standard}, {@code light}, {@code none} or a list such as
+     * Reads {@code strong}, {@code none} or a list such as
      * {@code rotate=15@0.2,shift=0.08@0.5}, whose entries are these names or kind=magnitude@probability.
      *
      * @throws IllegalArgumentException if the text is not valid
      */
     public static SampleAugmentation parse(String text) {
-        SampleAugmentation named = BY_NAME.get(text.trim());
-        if (named != null) {
-            return named;
-        }
         Map<Kind, Change> changes = new EnumMap<>(Kind.class);
         for (String part : text.split(",", -1)) {
-            if (BY_NAME.containsKey(part.trim()) && !part.isBlank()) {
+            if (BY_NAME.containsKey(part.trim())) {
                 changes.putAll(BY_NAME.get(part.trim()).changes());
                 continue;
             }
@@ -157,8 +136,8 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
 
     private static IllegalArgumentException unreadable(String text, Exception why) {
         return new IllegalArgumentException(
-                "The augmentation \"" + text + "\" is not valid. Use strong, standard, light, none or a list of kinds"
-                        + " with magnitude and probability, such as " + STANDARD,
+                "The augmentation \"" + text + "\" is not valid. Use strong, none or a list of kinds"
+                        + " with magnitude and probability, such as " + STRONG,
                 why);
     }
 

@@ -28,7 +28,7 @@ class SampleAugmentationTest {
     @ParameterizedTest
     @EnumSource(value = Kind.class, mode = EnumSource.Mode.EXCLUDE, names = "DROP_CHANNEL")
     void changesEachPairInItsShareOfTheTimes(Kind kind) {
-        Change usual = SampleAugmentation.STANDARD.changes().get(kind);
+        Change usual = SampleAugmentation.STRONG.changes().get(kind);
         var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.most(), 0.25)));
         TrainingSample pair = pair();
         int changed = 0;
@@ -49,7 +49,7 @@ class SampleAugmentationTest {
             value = Kind.class,
             names = {"ROTATE", "SCALE", "SHIFT", "ELASTIC"})
     void movesImageAndLabelsTogether(Kind kind) {
-        Change usual = SampleAugmentation.STANDARD.changes().get(kind);
+        Change usual = SampleAugmentation.STRONG.changes().get(kind);
         var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.most(), 1)));
         for (int seed = 0; seed < 50; seed++) {
             TrainingSample shown = augmentation.of(pair(), new SplittableRandom(seed));
@@ -66,12 +66,10 @@ class SampleAugmentationTest {
     void comesToTheSamePairFromTheSameRandomNumbers() {
         TrainingSample pair = pair();
 
-        TrainingSample first = SampleAugmentation.STANDARD.of(pair, new SplittableRandom(5));
+        TrainingSample first = SampleAugmentation.STRONG.of(pair, new SplittableRandom(5));
 
-        assertThat(SampleAugmentation.STANDARD.of(pair, new SplittableRandom(5)))
-                .isEqualTo(first);
-        assertThat(SampleAugmentation.STANDARD.of(pair, new SplittableRandom(6)))
-                .isNotEqualTo(first);
+        assertThat(SampleAugmentation.STRONG.of(pair, new SplittableRandom(5))).isEqualTo(first);
+        assertThat(SampleAugmentation.STRONG.of(pair, new SplittableRandom(6))).isNotEqualTo(first);
         assertThat(SampleAugmentation.NONE.of(pair, new SplittableRandom(5))).isSameAs(pair);
     }
 
@@ -134,19 +132,17 @@ class SampleAugmentationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"none", "rotate=15.0@0.2", "rotate=15.0@0.2,shift=0.08@0.5,low-resolution=2.0@0.15"})
+    @ValueSource(strings = {"none", "rotate=15.0@0.2", "rotate=15.0@0.2,shift=0.08@0.5,low-resolution=2.0@0.3"})
     void readsWhatItWrites(String text) {
         assertThat(SampleAugmentation.parse(text)).hasToString(text);
     }
 
     @Test
-    void knowsItsStandardByName() {
-        assertThat(SampleAugmentation.parse("standard")).isEqualTo(SampleAugmentation.STANDARD);
-        assertThat(SampleAugmentation.parse(SampleAugmentation.STANDARD.toString()))
-                .isEqualTo(SampleAugmentation.STANDARD);
-        assertThat(SampleAugmentation.parse("light")).hasToString("shift=0.08@0.5,gamma=0.25@1.0");
+    void knowsItsPresetsByName() {
         assertThat(SampleAugmentation.parse("strong")).isEqualTo(SampleAugmentation.STRONG);
-        assertThat(SampleAugmentation.parse("")).isEqualTo(SampleAugmentation.NONE);
+        assertThat(SampleAugmentation.parse(SampleAugmentation.STRONG.toString()))
+                .isEqualTo(SampleAugmentation.STRONG);
+        assertThat(SampleAugmentation.parse("none")).isEqualTo(SampleAugmentation.NONE);
     }
 
     @ParameterizedTest
@@ -154,7 +150,7 @@ class SampleAugmentationTest {
     void saysWhatItCannotRead(String text) {
         assertThatThrownBy(() -> SampleAugmentation.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContainingAll(text, SampleAugmentation.STANDARD.toString());
+                .hasMessageContainingAll(text, SampleAugmentation.STRONG.toString());
     }
 
     @ParameterizedTest
@@ -184,8 +180,8 @@ class SampleAugmentationTest {
 
     @Test
     void addsAKindToANamedAugmentation() {
-        assertThat(SampleAugmentation.parse("standard,drop-channel=1@0.3").changes())
-                .containsAllEntriesOf(SampleAugmentation.STANDARD.changes())
+        assertThat(SampleAugmentation.parse("strong,drop-channel=1@0.3").changes())
+                .containsAllEntriesOf(SampleAugmentation.STRONG.changes())
                 .containsKey(Kind.DROP_CHANNEL);
     }
 
@@ -194,13 +190,13 @@ class SampleAugmentationTest {
         assertThatThrownBy(() -> SampleAugmentation.parse("low-resolution=0.5@0.2"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
-                        "The augmentation low-resolution=0.5@0.2 must be above 1 and at most 16.0, with a probability above 0 and at most 1, such as low-resolution=2.0@0.15");
+                        "The augmentation low-resolution=0.5@0.2 must be above 1 and at most 16.0, with a probability above 0 and at most 1, such as low-resolution=2.0@0.3");
     }
 
     @ParameterizedTest
     @CsvSource({"rotate, 181.0, 0.2, 180.0", "shift, 0.0, 0.2, 1.0", "shift, NaN, 0.2, 1.0", "blur, 1.0, 1.5, 32.0"})
     void refusesWhatLeavesNothingOfAnImage(String kind, double most, double share, double limit) {
-        String usual = SampleAugmentation.STANDARD
+        String usual = SampleAugmentation.STRONG
                 .changes()
                 .get(Kind.valueOf(kind.toUpperCase(java.util.Locale.ROOT)))
                 .toString();

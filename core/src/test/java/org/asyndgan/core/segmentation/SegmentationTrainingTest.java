@@ -90,7 +90,7 @@ class SegmentationTrainingTest {
 
     @Test
     void comesToTheSameWeightsFromASnapshotOfAnyStep() {
-        RunSettings run = RUN.with("segmentation.augmentation", "light");
+        RunSettings run = RUN.with("segmentation.augmentation", "shift=0.08@0.5,gamma=0.25@1");
         for (List<TrainingSample> validation : List.of(RIGHT, List.<TrainingSample>of())) {
             SegmentationTraining undisturbed = misled(run, validation);
             finish(undisturbed);
