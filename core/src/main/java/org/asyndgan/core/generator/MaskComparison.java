@@ -31,7 +31,7 @@ final class MaskComparison {
             if (isLost || (differs && Math.max(real.masks[k], mixed.masks[k]) >= MIN_MASKS)) {
                 warnings.add(String.format(
                         Locale.ROOT,
-                        "Class %s covers %,d pixels in %,d new masks, but %,d pixels in %,d of their real templates."
+                        "Warning: class %s covers %,d pixels in %,d new masks, but %,d pixels in %,d of their real templates."
                                 + " Look at the masks before you use the data set; see “New masks” in docs/data.md.",
                         className.apply(k),
                         mixed.pixels[k],

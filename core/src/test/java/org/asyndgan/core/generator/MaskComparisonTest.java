@@ -22,7 +22,7 @@ class MaskComparisonTest {
     void reportsAClassThatShrinks() {
         add(20, 5, 3);
 
-        assertThat(warnings()).singleElement().asString().startsWith("Class tumour covers 60 pixels");
+        assertThat(warnings()).singleElement().asString().startsWith("Warning: class tumour covers 60 pixels");
     }
 
     @Test

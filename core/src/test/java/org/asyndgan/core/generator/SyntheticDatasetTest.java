@@ -230,7 +230,7 @@ class SyntheticDatasetTest {
         assertThat(dataset.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("Class " + run.classTable().name(1) + " covers 0 pixels in 0 new masks");
+                .startsWith("Warning: class " + run.classTable().name(1) + " covers 0 pixels in 0 new masks");
     }
 
     private void promise(SiteId site, Optional<PrivacyStatement> privacy) {
