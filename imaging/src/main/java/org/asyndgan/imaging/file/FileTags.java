@@ -18,7 +18,7 @@ import javax.imageio.stream.MemoryCacheImageInputStream;
  *
  * <p>EXIF is an embedded TIFF structure: segment APP1 of a JPEG, chunk eXIf of a PNG.
  */
-final class FileTags {
+record FileTags(Format format, Optional<Directory> directory, boolean isFourColour) {
 
     static final String TO_RGB =
             "Convert it to RGB or grey, for example with ImageMagick: convert FILE -colorspace sRGB OUT.";
@@ -38,18 +38,7 @@ final class FileTags {
     private static final int SIGNED = 2;
     private static final Set<Integer> JPEG_WITHIN = Set.of(6, 7);
 
-    private final Format format;
-    private final Optional<Directory> directory;
-
-    private final boolean isFourColour;
-
-    private FileTags(Format format, Optional<Directory> directory, boolean isFourColour) {
-        this.format = format;
-        this.directory = directory;
-        this.isFourColour = isFourColour;
-    }
-
-    private enum Format {
+    enum Format {
         TIFF,
         JPEG,
         OTHER
@@ -162,16 +151,6 @@ final class FileTags {
         return isJpeg() || (isTiff() && JPEG_WITHIN.contains(number(COMPRESSION).orElse(1)));
     }
 
-    /** Rejects a TIFF with channels other than grey, RGB and alpha, such as several stains. */
-    void requireColours() {
-        int channels = isTiff() ? number(SAMPLES_PER_PIXEL).orElse(1) : 1;
-        if (channels > 4 || (channels == 2 && number(EXTRA_SAMPLES).orElse(0) == 0)) {
-            throw new UnreadableException(
-                    "it has " + channels + " channels that are neither greyscale nor RGB",
-                    "Save the relevant channel as grey, or three of them as RGB.");
-        }
-    }
-
     Orientation orientation() {
         return new Orientation(number(ORIENTATION).orElse(1));
     }
@@ -209,6 +188,13 @@ final class FileTags {
             throw new UnreadableException(
                     "its samples are signed numbers",
                     "Add an offset so that none is negative, and save it with unsigned samples of 8 or 16 bits.");
+        }
+        // Only grey, RGB and alpha are supported, not other channels such as several stains.
+        int channels = number(SAMPLES_PER_PIXEL).orElse(1);
+        if (channels > 4 || (channels == 2 && number(EXTRA_SAMPLES).orElse(0) == 0)) {
+            throw new UnreadableException(
+                    "it has " + channels + " channels that are neither greyscale nor RGB",
+                    "Save the relevant channel as grey, or three of them as RGB.");
         }
     }
 

@@ -68,6 +68,7 @@ public final class ImageDecoder {
             reader.addIIOReadWarningListener((source, warning) -> warnings.add(warning));
             try {
                 reader.setInput(stream);
+                requireSupported(reader, tags);
                 T result = reading.of(reader, tags);
                 requireNoWarning(warnings);
                 return result;
@@ -171,8 +172,9 @@ public final class ImageDecoder {
         }
     }
 
-    private static void requireOnePage(ImageReader reader) throws IOException {
-        int pages = reader.getNumImages(true);
+    private static void requireSupported(ImageReader reader, FileTags tags) throws IOException {
+        // Allow extra images in a JPEG: phones append an HDR gain map as a second image.
+        int pages = tags.isJpeg() ? 1 : reader.getNumImages(true);
         if (pages == 0) {
             throw truncated(null); // a truncated TIFF has lost its image directory
         }
@@ -180,19 +182,10 @@ public final class ImageDecoder {
             throw new UnreadableException(
                     "it contains " + pages + " images, but only one per file is supported", SAVE_AGAIN);
         }
-    }
-
-    private static void requireSupported(ImageReader reader, FileTags tags) throws IOException {
-        // Allow extra images in a JPEG: phones append an HDR gain map as a second image.
-        if (!tags.isJpeg()) {
-            requireOnePage(reader);
-        }
         tags.requireReadable();
-        tags.requireColours();
     }
 
     private static StoredImage decode(ImageReader reader, FileTags tags) throws IOException {
-        requireSupported(reader, tags);
         if (tags.isTiff() && !tags.needsConversion()) {
             ColorModel stored = reader.getRawImageType(0).getColorModel();
             return stored(reader.readRaster(0, null), stored, tags);
@@ -229,7 +222,6 @@ public final class ImageDecoder {
     }
 
     private static ImageHeader describe(ImageReader reader, FileTags tags) throws IOException {
-        requireSupported(reader, tags);
         int height = reader.getHeight(0);
         int width = reader.getWidth(0);
         ImageTypeSpecifier type = reader.getRawImageType(0);
