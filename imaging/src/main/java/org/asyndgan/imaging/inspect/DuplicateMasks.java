@@ -1,11 +1,10 @@
 package org.asyndgan.imaging.inspect;
 
 import java.math.BigInteger;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.image.RawImage;
@@ -22,32 +21,21 @@ final class DuplicateMasks {
     /** A mask shared by more than this many images is not patient-specific; it may be a camera's field of view. */
     private static final int MAX_IMAGES = 8;
 
-    private final Map<BigInteger, Group> groups = new HashMap<>();
-
-    /** The images that share one mask. */
-    private static final class Group {
-
-        private final Set<BigInteger> images = new HashSet<>();
-        private int tested;
-        private int trained;
-    }
+    /** For each mask, the images that share it, with the split in which each was seen first. */
+    private final Map<BigInteger, Map<BigInteger, Split>> groups = new HashMap<>();
 
     /** Records a mask with the digest of its image. */
     void add(Split split, BigInteger image, RawImage label, BigInteger labelDigest) {
-        if (label.size() - label.histogram()[0] < MIN_LABELLED) {
-            return;
-        }
-        Group group = groups.computeIfAbsent(labelDigest, none -> new Group());
-        if (group.images.add(image)) {
-            group.tested += split == Split.TEST ? 1 : 0;
-            group.trained += split == Split.TEST ? 0 : 1;
+        if (label.size() - label.histogram()[0] >= MIN_LABELLED) {
+            groups.computeIfAbsent(labelDigest, none -> new HashMap<>()).putIfAbsent(image, split);
         }
     }
 
     Optional<Warning> warning() {
         int shared = groups.values().stream()
-                .filter(group -> group.trained > 0 && group.images.size() <= MAX_IMAGES)
-                .mapToInt(group -> group.tested)
+                .map(Map::values)
+                .filter(splits -> splits.size() <= MAX_IMAGES && splits.stream().anyMatch(split -> split != Split.TEST))
+                .mapToInt(splits -> Collections.frequency(splits, Split.TEST))
                 .sum();
         return shared == 0
                 ? Optional.empty()
