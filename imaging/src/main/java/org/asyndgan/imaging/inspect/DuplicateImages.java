@@ -26,27 +26,21 @@ final class DuplicateImages {
     private int within;
 
     /** Where an image was seen first. */
-    private record Place(String site, String name, Split split) {
-
-        @Override
-        public String toString() {
-            return site + "/" + name;
-        }
-    }
+    private record Place(String name, Split split) {}
 
     /** Records a case, and returns a hash of its image, label and split. */
     int add(String site, CaseFiles file, RawImage image, RawImage label) {
         BigInteger digest = digest(image);
         BigInteger labelDigest = digest(label);
         masks.add(file.split(), digest, label, labelDigest);
-        Place place = new Place(site, file.name(), file.split());
+        Place place = new Place(site + "/" + file.name(), file.split());
         Place duplicate = image.isUniform() ? null : seen.putIfAbsent(digest, place);
         if (duplicate != null) {
             boolean isAcross = (duplicate.split() == Split.TEST) != (place.split() == Split.TEST);
             across += isAcross ? 1 : 0;
             within += isAcross ? 0 : 1;
             if (notes.size() < MAX_NOTES) {
-                notes.add("Duplicate images: " + duplicate + " and " + place);
+                notes.add("Duplicate images: " + duplicate.name() + " and " + place.name());
             }
         }
         return Objects.hash(digest, labelDigest, file.split().name());
