@@ -44,26 +44,20 @@ public final class LabelSurvey {
     private long spots;
     private long compactSpots;
     private boolean hasOneBesideLargest;
-    private int images;
-    private int emptyImages;
     private int framed;
     private long voidPixels;
     private long rimPixels;
 
     public void add(RawImage label) {
         int[] histogram = label.histogram();
-        List<Integer> found = new ArrayList<>();
-        for (int value = 0; value < histogram.length; value++) {
-            if (histogram[value] > 0) {
-                found.add(value);
-            }
-        }
-        images++;
+        List<Integer> found = IntStream.range(0, histogram.length)
+                .filter(value -> histogram[value] > 0)
+                .boxed()
+                .toList();
         values.addAll(found);
         hasOneBesideLargest |= found.contains(1) && found.contains(255);
         List<Integer> marks = found.get(0) == 0 ? found.subList(1, found.size()) : found;
         if (marks.isEmpty()) {
-            emptyImages++;
             return;
         }
         framed += found.size() == 2 && marks.size() == 1 && isFramed(label) ? 1 : 0;
@@ -174,12 +168,12 @@ public final class LabelSurvey {
 
     /** Whether the background value 0 is absent from all labels. */
     public boolean lacksBackground() {
-        return images > 0 && !values.contains(0);
+        return !values.isEmpty() && !values.contains(0);
     }
 
     /** Whether all labels are background only. */
     public boolean isEmpty() {
-        return emptyImages == images;
+        return marks() == 0;
     }
 
     /** Whether the foreground is 1 in some labels and 255 in the others. */
