@@ -36,22 +36,20 @@ final class ClassNameCheck {
             for (int j = 0; j < i; j++) {
                 DatasetSummary.Site earlier = sites.get(j);
                 String both = "Sites " + earlier.name() + " and " + site.name();
-                if (ClassTable.disagree(names.get(j), names.get(i))) {
-                    check.warn(
-                            both, "classes", names.get(j), names.get(i), "dataset.json with channel_names and labels");
-                }
-                if (ClassTable.disagree(earlier.colours(), site.colours())) {
-                    check.warn(both, "mask colours", earlier.colours(), site.colours(), "labelmap.txt");
-                }
+                check.compare(
+                        both, "classes", names.get(j), names.get(i), "dataset.json with channel_names and labels");
+                check.compare(both, "mask colours", earlier.colours(), site.colours(), "labelmap.txt");
             }
         }
         return check.warnings;
     }
 
-    private void warn(String sites, String what, Map<Integer, String> one, Map<Integer, String> other, String file) {
-        warnings.add(Warning.serious(sites + " number their " + what + " differently (" + Inspection.listed(one)
-                + "; and " + Inspection.listed(other) + "). Give both the same classes in a " + file
-                + ", or remap one with --label-map SITE:FROM=TO."));
+    private void compare(String sites, String what, Map<Integer, String> one, Map<Integer, String> other, String file) {
+        if (ClassTable.disagree(one, other)) {
+            warnings.add(Warning.serious(sites + " number their " + what + " differently (" + Inspection.listed(one)
+                    + "; and " + Inspection.listed(other) + "). Give both the same classes in a " + file
+                    + ", or remap one with --label-map SITE:FROM=TO."));
+        }
     }
 
     private void requireNames(String site, Map<Integer, String> names, List<Integer> values) {
