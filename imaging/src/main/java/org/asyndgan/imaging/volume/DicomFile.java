@@ -246,12 +246,20 @@ final class DicomFile {
         return Optional.of(text.replace('\0', ' ').strip()).filter(some -> !some.isEmpty());
     }
 
-    /** Returns the values of a decimal string (DS) or integer string (IS) element; empty if it is missing. */
-    Optional<double[]> numbers(Element element) {
+    /** Returns the {@code count} values of a decimal (DS) or integer (IS) string element; empty if it is missing. */
+    Optional<double[]> numbers(Element element, int count) {
+        return text(element).map(text -> parse(element, text, count));
+    }
+
+    private double[] parse(Element element, String text, int count) {
         try {
-            return text(element).map(text -> Arrays.stream(text.split("\\\\"))
+            double[] numbers = Arrays.stream(text.split("\\\\"))
                     .mapToDouble(Double::parseDouble)
-                    .toArray());
+                    .toArray();
+            if (numbers.length != count) {
+                throw refused("its element " + element + " has " + numbers.length + " numbers instead of " + count);
+            }
+            return numbers;
         } catch (NumberFormatException e) {
             throw refused("its element " + element + " is not numeric", e);
         }

@@ -53,7 +53,7 @@ record DicomSlice(
         requireSupported(file, use);
         int height = file.number(Element.ROWS, 0);
         int width = file.number(Element.COLUMNS, 0);
-        double[] spacing = several(file, Element.PIXEL_SPACING, 2).orElse(new double[0]);
+        double[] spacing = file.numbers(Element.PIXEL_SPACING, 2).orElse(new double[0]);
         if (Arrays.stream(spacing).anyMatch(mm -> mm <= 0)) {
             throw file.refused("its pixel spacing is " + Arrays.toString(spacing) + " mm");
         }
@@ -61,7 +61,7 @@ record DicomSlice(
         return new DicomSlice(
                 file.path().getFileName().toString(),
                 file.text(Element.SERIES).orElse(""),
-                several(file, Element.INSTANCE_NUMBER, 1).map(one -> one[0]),
+                file.numbers(Element.INSTANCE_NUMBER, 1).map(one -> one[0]),
                 place(file, spacing),
                 spacing,
                 height,
@@ -72,7 +72,7 @@ record DicomSlice(
     }
 
     private static void requireSupported(DicomFile file, Use use) {
-        double frames = several(file, Element.FRAMES, 1).orElse(new double[] {1})[0];
+        double frames = file.numbers(Element.FRAMES, 1).orElse(new double[] {1})[0];
         if (file.has(Element.SEGMENTATION_TYPE)
                 || file.text(Element.MODALITY).orElse("").equals("SEG")) {
             throw file.refused("it is a segmentation object (DICOM SEG), which is not supported. Convert it to NIfTI"
@@ -100,23 +100,14 @@ record DicomSlice(
         }
     }
 
-    static Optional<double[]> several(DicomFile file, Element element, int count) {
-        Optional<double[]> numbers = file.numbers(element);
-        if (numbers.isPresent() && numbers.get().length != count) {
-            throw file.refused(
-                    "its element " + element + " has " + numbers.get().length + " numbers instead of " + count);
-        }
-        return numbers;
-    }
-
     private static Optional<Place> place(DicomFile file, double[] spacing) {
-        Optional<double[]> position = several(file, Element.POSITION, 3);
-        Optional<double[]> orientation = several(file, Element.ORIENTATION, 6);
+        Optional<double[]> position = file.numbers(Element.POSITION, 3);
+        Optional<double[]> orientation = file.numbers(Element.ORIENTATION, 6);
         if (position.isEmpty() || orientation.isEmpty() || spacing.length == 0) {
             return Optional.empty();
         }
         double[] cosines = orientation.get();
-        double thickness = several(file, Element.THICKNESS, 1).orElse(new double[] {1})[0];
+        double thickness = file.numbers(Element.THICKNESS, 1).orElse(new double[] {1})[0];
         // PixelSpacing lists the row spacing (the vertical step) first.
         Place place = new Place(
                 position.get(),
@@ -145,8 +136,8 @@ record DicomSlice(
                 throw file.refused("its " + count + " pixels of " + stored + " bits in " + allocated
                         + " do not fit into their " + pixels.remaining() + " bytes");
             }
-            double slope = several(file, Element.SLOPE, 1).orElse(new double[] {1})[0];
-            double intercept = several(file, Element.INTERCEPT, 1).orElse(new double[] {0})[0];
+            double slope = file.numbers(Element.SLOPE, 1).orElse(new double[] {1})[0];
+            double intercept = file.numbers(Element.INTERCEPT, 1).orElse(new double[] {0})[0];
             if (slope == 0 || !Double.isFinite(slope) || !Double.isFinite(intercept)) {
                 throw file.refused("it has an invalid rescale slope or intercept: " + slope + " and " + intercept);
             }
