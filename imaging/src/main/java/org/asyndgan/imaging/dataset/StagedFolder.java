@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
@@ -105,7 +104,12 @@ public final class StagedFolder {
         }
         List<String> left = new ArrayList<>();
         if (isReplaced) {
-            removeFormer(former).ifPresent(left::add);
+            try {
+                FolderTree.remove(former);
+            } catch (IOException e) {
+                left.add("The folder that was replaced could not be removed (" + FileErrors.reason(e)
+                        + ") and remains at " + former + "; it is unused and can be deleted");
+            }
         }
         try (Stream<Path> entries = Files.list(out)) {
             entries.map(entry -> entry.getFileName().toString())
@@ -119,16 +123,5 @@ public final class StagedFolder {
             // The import has succeeded; only the warnings about leftovers are lost.
         }
         return left;
-    }
-
-    /** Deletes the replaced folder; a failure is only a warning. */
-    private static Optional<String> removeFormer(Path former) {
-        try {
-            FolderTree.remove(former);
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("The folder that was replaced could not be removed (" + FileErrors.reason(e)
-                    + ") and remains at " + former + "; it is unused and can be deleted");
-        }
     }
 }
