@@ -59,9 +59,6 @@ final class RegistryHome {
     }
 
     private static Optional<Path> runnerIn(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            return Optional.empty();
-        }
         try (var files = Files.list(folder)) {
             return files.filter(file -> file.getFileName().toString().endsWith("-runner.jar"))
                     .findFirst();

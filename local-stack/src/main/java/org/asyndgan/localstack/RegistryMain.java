@@ -1,6 +1,7 @@
 package org.asyndgan.localstack;
 
 import java.io.IOException;
+import java.io.OutputStream;
 
 /**
  * Main class of the registry process; exits when the parent process does.
@@ -22,9 +23,7 @@ final class RegistryMain {
 
     private static void exitWithParent() {
         try {
-            while (System.in.read() >= 0) {
-                // Discard input until the end of the stream.
-            }
+            System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
             // Treat a read error as the end of the stream.
         }
