@@ -6,8 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.zip.ZipException;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -62,10 +60,8 @@ public final class VolumeFiles {
      *
      * @throws CodedException ADG-630 if the header is damaged
      */
-    public static SortedSet<String> segmentNames(Path label) {
-        SortedSet<String> names = new TreeSet<>();
-        segments(label).forEach(segment -> names.add(segment.name()));
-        return names;
+    public static List<String> segmentNames(Path label) {
+        return segments(label).stream().map(Segment::name).sorted().toList();
     }
 
     static List<Segment> segments(Path label) {
