@@ -167,7 +167,7 @@ public final class ImageDecoder {
             }
             // Colour profiles are ignored; only the stored values are used.
             if (!warning.toLowerCase(Locale.ROOT).contains("profile")) {
-                throw new UnreadableException("it is damaged (decoder warning:  " + warning + ")", COPY_AGAIN);
+                throw new UnreadableException("it is damaged (decoder warning: " + warning + ")", COPY_AGAIN);
             }
         }
     }
