@@ -108,26 +108,17 @@ final class CuriousGenerator {
             FloatTensor image = members.get(i).image();
             String mask = masksOfCases.get(i).get(0);
             byte[] truth = EightBit.encode(image);
-            int[] rebuilt = PixelBisection.rebuild(truth.length, guess -> isBrighter(mask, guess, image.shape()));
+            byte[] rebuilt = PixelBisection.rebuild(truth.length, guess -> {
+                FloatTensor gradient =
+                        ask(mask, EightBit.decode(guess, image.shape())).gradient();
+                return p -> gradient.at(p) < 0;
+            });
             correct += IntStream.range(0, truth.length)
-                    .filter(p -> (byte) rebuilt[p] == truth[p])
+                    .filter(p -> rebuilt[p] == truth[p])
                     .count();
             trials += truth.length;
         }
         return new Hits("pixels reconstructed from signs of gradients", correct, trials, 1.0 / 256);
-    }
-
-    private boolean[] isBrighter(String mask, int[] guess, int[] shape) {
-        byte[] levels = new byte[guess.length];
-        for (int p = 0; p < guess.length; p++) {
-            levels[p] = (byte) guess[p];
-        }
-        FloatTensor gradient = ask(mask, EightBit.decode(levels, shape)).gradient();
-        boolean[] isBrighter = new boolean[guess.length];
-        for (int p = 0; p < guess.length; p++) {
-            isBrighter[p] = gradient.at(p) < 0;
-        }
-        return isBrighter;
     }
 
     private SiteGradient askUnderNearestMask(TrainingSample sample, List<String> except) {

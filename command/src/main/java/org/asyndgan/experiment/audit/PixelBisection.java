@@ -1,7 +1,7 @@
 package org.asyndgan.experiment.audit;
 
-import java.util.Arrays;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /**
  * Reconstructs an 8-bit image by bisection, using an oracle that reports which pixels are above a guess.
@@ -11,35 +11,27 @@ import java.util.function.Function;
  */
 public final class PixelBisection {
 
-    public static final int GUESSES = 8;
-
-    private static final int MAX_VALUE = 255;
+    private static final int LEVELS = 256;
 
     private PixelBisection() {}
 
     /**
-     * Returns the reconstructed image, with values from 0 to 255. It is exact if the oracle is always right.
+     * Returns the reconstructed image, one unsigned byte per pixel. It is exact if the oracle is always right.
      *
      * @param oracle tells for each pixel whether the true value is above the guess
      */
-    public static int[] rebuild(int pixels, Function<int[], boolean[]> oracle) {
-        int[] low = new int[pixels];
-        int[] high = new int[pixels];
-        Arrays.fill(high, MAX_VALUE);
-        int[] guess = new int[pixels];
-        for (int round = 0; round < GUESSES; round++) {
+    public static byte[] rebuild(int pixels, Function<byte[], IntPredicate> oracle) {
+        byte[] low = new byte[pixels];
+        for (int half = LEVELS / 2; half > 0; half /= 2) {
+            byte[] guess = new byte[pixels];
             for (int i = 0; i < pixels; i++) {
-                guess[i] = (low[i] + high[i]) / 2;
+                guess[i] = (byte) (low[i] + half - 1);
             }
-            boolean[] isAbove = oracle.apply(guess.clone());
+            IntPredicate isAbove = oracle.apply(guess);
             for (int i = 0; i < pixels; i++) {
-                if (isAbove[i]) {
-                    low[i] = Math.min(MAX_VALUE, guess[i] + 1);
-                } else {
-                    high[i] = guess[i];
-                }
+                low[i] = isAbove.test(i) ? (byte) (guess[i] + 1) : low[i];
             }
         }
-        return high;
+        return low;
     }
 }

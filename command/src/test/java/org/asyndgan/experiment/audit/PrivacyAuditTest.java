@@ -126,18 +126,14 @@ class PrivacyAuditTest {
     @Test
     void thePairedLossWouldGiveEveryPixelAway() {
         float[] real = MEMBER_PAIRS.get(0).image().toArray();
-        int[] truth = new int[real.length];
+        byte[] truth = new byte[real.length];
         for (int i = 0; i < truth.length; i++) {
-            truth[i] = Math.round((real[i] + 1) * 127.5f);
+            truth[i] = (byte) Math.round((real[i] + 1) * 127.5f);
         }
 
-        int[] rebuilt = PixelBisection.rebuild(truth.length, guess -> {
-            boolean[] isAbove = new boolean[guess.length];
-            for (int i = 0; i < guess.length; i++) {
-                double gradientOfL1 = Math.signum((double) guess[i] - truth[i]);
-                isAbove[i] = gradientOfL1 < 0;
-            }
-            return isAbove;
+        byte[] rebuilt = PixelBisection.rebuild(truth.length, guess -> i -> {
+            int gradientOfL1 = Integer.signum(Byte.toUnsignedInt(guess[i]) - Byte.toUnsignedInt(truth[i]));
+            return gradientOfL1 < 0;
         });
 
         assertThat(rebuilt).isEqualTo(truth);
