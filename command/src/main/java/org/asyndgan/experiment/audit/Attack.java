@@ -21,8 +21,8 @@ public record Attack(
     /** Evaluates an attack whose {@code score} is higher for likely members. */
     static <T> Attack of(String name, List<T> members, List<T> others, ToDoubleFunction<T> score) {
         double[] scores = members.stream().mapToDouble(score).toArray();
-        Roc roc = Roc.of(scores, others.stream().mapToDouble(score).toArray());
-        Roc control = Roc.of(everySecond(scores, 0), everySecond(scores, 1));
+        Roc roc = new Roc(scores, others.stream().mapToDouble(score).toArray());
+        Roc control = new Roc(everySecond(scores, 0), everySecond(scores, 1));
         return new Attack(
                 name, roc.auc(), roc.truePositives(0.01), control.auc(), members.size(), others.size(), roc.points());
     }

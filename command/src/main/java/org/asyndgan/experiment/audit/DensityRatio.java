@@ -29,23 +29,16 @@ public final class DensityRatio {
     private final Density generated;
     private final Density real;
 
-    private DensityRatio(double[] mean, double[][] components, List<double[]> generated, List<double[]> real) {
-        this.mean = mean;
-        this.components = components;
-        this.generated = new Density(generated.stream().map(this::reduced).toList());
-        this.real = new Density(real.stream().map(this::reduced).toList());
-    }
-
     /**
      * Estimates both densities.
      *
      * @param generated points from the generator, at least 2
      * @param real points that the generator was not trained on, at least 2, of the same dimension
      */
-    public static DensityRatio of(List<double[]> generated, List<double[]> real) {
+    public DensityRatio(List<double[]> generated, List<double[]> real) {
         double[][] all = Stream.concat(generated.stream(), real.stream()).toArray(double[][]::new);
         int size = all[0].length;
-        double[] mean = new double[size];
+        this.mean = new double[size];
         Arrays.setAll(
                 mean,
                 i -> Stream.of(all).mapToDouble(point -> point[i] / all.length).sum());
@@ -60,7 +53,9 @@ public final class DensityRatio {
                 components.add(axes.getEigenvector(axis).mapMultiply(scale).toArray());
             }
         }
-        return new DensityRatio(mean, components.toArray(double[][]::new), generated, real);
+        this.components = components.toArray(double[][]::new);
+        this.generated = new Density(generated.stream().map(this::reduced).toList());
+        this.real = new Density(real.stream().map(this::reduced).toList());
     }
 
     /** Returns ln p_G - ln p_R at a point. */

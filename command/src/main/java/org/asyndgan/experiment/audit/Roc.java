@@ -3,6 +3,7 @@ package org.asyndgan.experiment.audit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.DoubleStream;
 import org.apache.commons.math3.distribution.BetaDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 
@@ -20,22 +21,14 @@ public final class Roc {
     private final double[] members;
     private final double[] others;
 
-    private Roc(double[] members, double[] others) {
-        this.members = members;
-        this.others = others;
-    }
-
     /** Computes the curve from at least 2 member scores and 2 non-member scores. */
-    public static Roc of(double[] members, double[] others) {
+    public Roc(double[] members, double[] others) {
         if (members.length < 2 || others.length < 2) {
             throw new IllegalArgumentException(members.length + " members and " + others.length
                     + " non-members are too few for a ROC curve; at least 2 of each are required");
         }
-        double[] in = members.clone();
-        double[] out = others.clone();
-        Arrays.sort(in);
-        Arrays.sort(out);
-        return new Roc(in, out);
+        this.members = Arrays.stream(members).sorted().toArray();
+        this.others = Arrays.stream(others).sorted().toArray();
     }
 
     /** Returns the area under the curve: the probability that a member outscores a non-member. Ties count as half. */
@@ -82,8 +75,7 @@ public final class Roc {
     public List<Point> points() {
         List<Point> points = new ArrayList<>();
         points.add(new Point(0, 0));
-        double[] thresholds = Arrays.stream(new double[][] {members, others})
-                .flatMapToDouble(Arrays::stream)
+        double[] thresholds = DoubleStream.concat(Arrays.stream(members), Arrays.stream(others))
                 .distinct()
                 .sorted()
                 .toArray();

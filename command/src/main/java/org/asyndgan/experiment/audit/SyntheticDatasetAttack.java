@@ -71,7 +71,7 @@ final class SyntheticDatasetAttack {
                 .map(mask -> generatedFeatures(mask.labels()))
                 .toList();
         DensityRatio ratio =
-                DensityRatio.of(generated, everySecondHeldOut(1).map(this::of).toList());
+                new DensityRatio(generated, everySecondHeldOut(1).map(this::of).toList());
         List<TrainingSample> others = everySecondHeldOut(0).toList();
         return Optional.of(
                 Attack.of("synthetic data, density ratio", site.members(), others, sample -> ratio.log(of(sample))));

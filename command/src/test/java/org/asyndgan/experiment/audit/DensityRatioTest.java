@@ -30,14 +30,14 @@ class DensityRatioTest {
                 })
                 .toList();
 
-        Roc.Estimate auc = roc(DensityRatio.of(copies, REFERENCE)).auc();
+        Roc.Estimate auc = roc(new DensityRatio(copies, REFERENCE)).auc();
 
         assertThat(auc.low()).isGreaterThan(0.6);
     }
 
     @Test
     void findsNobodyWhereTheGeneratorDrawsWhatOthersLookLikeToo() {
-        Roc.Estimate auc = roc(DensityRatio.of(points(5, COUNT), REFERENCE)).auc();
+        Roc.Estimate auc = roc(new DensityRatio(points(5, COUNT), REFERENCE)).auc();
 
         assertThat(auc.low()).isLessThan(0.5);
         assertThat(auc.high()).isGreaterThan(0.5);
@@ -46,7 +46,7 @@ class DensityRatioTest {
     /** Points 0 and 2 against points 3 and 5, by hand: kernels of Scott's bandwidth, two on each side. */
     @Test
     void isTheRatioOfTwoSumsOfKernels() {
-        DensityRatio ratio = DensityRatio.of(
+        DensityRatio ratio = new DensityRatio(
                 List.of(new double[] {0}, new double[] {2}), List.of(new double[] {3}, new double[] {5}));
 
         double h = Math.sqrt(2) * Math.pow(2, -0.2);
@@ -59,7 +59,7 @@ class DensityRatioTest {
     }
 
     private static Roc roc(DensityRatio ratio) {
-        return Roc.of(scores(ratio, MEMBERS), scores(ratio, OTHERS));
+        return new Roc(scores(ratio, MEMBERS), scores(ratio, OTHERS));
     }
 
     private static double[] scores(DensityRatio ratio, List<double[]> points) {

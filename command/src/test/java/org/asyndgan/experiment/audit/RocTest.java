@@ -13,7 +13,7 @@ class RocTest {
     /** Of 9 pairs, 3 > 1, 3 > 2, 2 > 1, 5 > 1, 5 > 2, 5 > 4 are won, 2 = 2 is half, 3 and 2 against 4 are lost: 6.5 / 9. */
     @Test
     void areaIsTheShareOfPairsWon() {
-        Roc roc = Roc.of(new double[] {3, 2, 5}, new double[] {1, 2, 4});
+        Roc roc = new Roc(new double[] {3, 2, 5}, new double[] {1, 2, 4});
 
         assertThat(roc.auc().value()).isCloseTo(6.5 / 9, within(1e-12));
     }
@@ -21,8 +21,7 @@ class RocTest {
     /** Placements of members 2/3, 1.5/3, 1 and of others 0, 0.5/3, 2/3: variances 0.0648 and 0.1204, each over 3. */
     @Test
     void intervalIsDeLongs() {
-        Roc.Estimate auc =
-                Roc.of(new double[] {3, 2, 5}, new double[] {1, 2, 4}).auc();
+        Roc.Estimate auc = new Roc(new double[] {3, 2, 5}, new double[] {1, 2, 4}).auc();
 
         assertThat((auc.value() - auc.low()) / 1.959964).isCloseTo(Math.sqrt((0.064815 + 0.120370) / 3), within(1e-4));
         assertThat(auc.high()).isEqualTo(1);
@@ -37,7 +36,7 @@ class RocTest {
         double[] members = {98.5, 99.5, 100, 3};
 
         // One false alarm is allowed: above 98.
-        Roc.Estimate found = Roc.of(members, others).truePositives(0.01);
+        Roc.Estimate found = new Roc(members, others).truePositives(0.01);
         assertThat(found.value()).isEqualTo(0.75);
         // Clopper and Pearson for 3 of 4: 0.1941 to 0.9937.
         assertThat(found.low()).isCloseTo(0.1941, within(1e-4));
@@ -46,7 +45,7 @@ class RocTest {
 
     @Test
     void curveGoesFromNobodyToEverybody() {
-        assertThat(Roc.of(new double[] {3, 2}, new double[] {1, 2}).points())
+        assertThat(new Roc(new double[] {3, 2}, new double[] {1, 2}).points())
                 .containsExactly(
                         new Roc.Point(0, 0), new Roc.Point(0, 0.5), new Roc.Point(0.5, 1), new Roc.Point(1, 1));
     }
@@ -58,7 +57,7 @@ class RocTest {
         double truth = 0.5 * (1 + Erf.erf(0.5));
         int held = 0;
         for (int trial = 0; trial < 400; trial++) {
-            Roc.Estimate auc = Roc.of(sample(random, 1), sample(random, 0)).auc();
+            Roc.Estimate auc = new Roc(sample(random, 1), sample(random, 0)).auc();
             held += auc.low() <= truth && truth <= auc.high() ? 1 : 0;
         }
         assertThat(held).isBetween(362, 398);
