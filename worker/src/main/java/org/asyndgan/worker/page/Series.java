@@ -20,7 +20,6 @@ public final class Series {
     private final int buckets;
     private final int maxNames;
     private final TreeMap<String, Columns> byName = new TreeMap<>();
-    private final TreeMap<String, List<Long>> notFinite = new TreeMap<>();
     private long width = 1;
     private long[] times;
     private int used;
@@ -48,11 +47,8 @@ public final class Series {
         float kept = (float) value;
         if (Float.isFinite(kept)) {
             columns.put(bucket, kept);
-        } else {
-            List<Long> steps = notFinite.computeIfAbsent(name, unused -> new ArrayList<>());
-            if (steps.size() < MAX_NOT_FINITE) {
-                steps.add(step);
-            }
+        } else if (columns.notFinite.size() < MAX_NOT_FINITE) {
+            columns.notFinite.add(step);
         }
     }
 
@@ -79,7 +75,7 @@ public final class Series {
         for (String name : names.isEmpty() ? byName.keySet() : names) {
             Columns found = byName.get(name);
             if (found != null) {
-                columns.put(name, found.copy(used, List.copyOf(notFinite.getOrDefault(name, List.of()))));
+                columns.put(name, found.copy(used));
             }
         }
         return new Table(width, steps, at, columns);
@@ -91,14 +87,10 @@ public final class Series {
      * @param kind the part of the names before the dot, such as {@code adversarialLoss}
      */
     public Table across(String kind) {
-        List<Columns> of = new ArrayList<>();
-        List<Long> bad = new ArrayList<>();
-        byName.tailMap(kind + ".").forEach((name, columns) -> {
-            if (name.startsWith(kind + ".")) {
-                of.add(columns);
-                bad.addAll(notFinite.getOrDefault(name, List.of()));
-            }
-        });
+        List<Columns> of = byName.keySet().stream()
+                .filter(name -> name.startsWith(kind + "."))
+                .map(byName::get)
+                .toList();
         Columns all = new Columns(buckets);
         for (int i = 0; i < used; i++) {
             double sum = 0;
@@ -113,11 +105,14 @@ public final class Series {
             }
             all.last[i] = count == 0 ? Float.NaN : (float) (sum / count);
         }
+        of.stream()
+                .flatMap(one -> one.notFinite.stream())
+                .sorted()
+                .distinct()
+                .limit(MAX_NOT_FINITE)
+                .forEach(all.notFinite::add);
         Table grid = table(List.of(""));
-        List<Long> steps =
-                bad.stream().sorted().distinct().limit(MAX_NOT_FINITE).toList();
-        return new Table(
-                grid.width(), grid.steps(), grid.times(), Map.of(kind + " of all sites", all.copy(used, steps)));
+        return new Table(grid.width(), grid.steps(), grid.times(), Map.of(kind + " of all sites", all.copy(used)));
     }
 
     /** Returns the names in sorted order. */
@@ -143,6 +138,7 @@ public final class Series {
 
     private static final class Columns {
 
+        private final List<Long> notFinite = new ArrayList<>();
         private float[] min;
         private float[] max;
         private float[] last;
@@ -179,8 +175,8 @@ public final class Series {
             last = wider.last;
         }
 
-        Column copy(int used, List<Long> notFinite) {
-            return new Column(list(min, used), list(max, used), list(last, used), notFinite);
+        Column copy(int used) {
+            return new Column(list(min, used), list(max, used), list(last, used), List.copyOf(notFinite));
         }
 
         private static List<Float> list(float[] values, int used) {
