@@ -9,7 +9,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Scan;
@@ -54,14 +53,15 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes) {
                 .named(properties.name())
                 .with(mapping);
         folder.require(Split.TRAIN, 1);
-        if (properties.privacyUnit() == PrivacyUnit.PATIENT
-                && patientsIn(folder).isEmpty()) {
+        boolean lacksPatient = folder.cases(Split.TRAIN).stream()
+                .anyMatch(files -> files.patient().isEmpty());
+        if (properties.privacyUnit() == PrivacyUnit.PATIENT && lacksPatient) {
             throw SettingsException.refused("privacy-unit=patient needs the patient of every training image; add a"
                     + " column patient to manifest.csv, or set privacy-unit=image, which is a weaker guarantee");
         }
         if (properties.privacyEpsilon() != null
                 && properties.privacyUnit() == null
-                && patientsIn(folder).isEmpty()
+                && lacksPatient
                 && !folder.patients(Split.TRAIN).isEmpty()) {
             throw SettingsException.refused("manifest.csv names the patient of some training images but not of all, so"
                     + " differential privacy cannot protect patients; add the missing ids, or set privacy-unit=image,"
@@ -176,12 +176,5 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes) {
         return patients().isEmpty()
                 ? dataset.trainSize()
                 : patients().stream().distinct().count();
-    }
-
-    private static List<String> patientsIn(SiteFolder folder) {
-        List<CaseFiles> files = folder.cases(Split.TRAIN);
-        List<String> named =
-                files.stream().flatMap(file -> file.patient().stream()).toList();
-        return named.size() == files.size() ? named : List.of();
     }
 }
