@@ -94,19 +94,19 @@ public final class Asyndgan implements Runnable {
     }
 
     private static CommandLine complete(CommandLine root) {
-        addHelp(root);
-        return EngineOption.addTo(root)
-                .setCaseInsensitiveEnumValuesAllowed(true)
+        addCommonOptions(root);
+        return root.setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true)
                 .setParameterExceptionHandler(Asyndgan::reportUsageError)
                 .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, command.getErr()::println));
     }
 
     /**
-     * Gives a command and its subcommands --help, which lists the options in their order and the footer as examples.
-     * A command that is a method must declare {@code mixinStandardHelpOptions} itself, or picocli shifts its arguments.
+     * Gives a command and its subcommands the engine options and --help, which lists the options in their order and the
+     * footer as examples. A command that is a method must declare {@code mixinStandardHelpOptions} itself, or picocli
+     * shifts its arguments.
      */
-    private static void addHelp(CommandLine command) {
+    private static void addCommonOptions(CommandLine command) {
         var usage = command.getCommandSpec()
                 .mixinStandardHelpOptions(true)
                 .usageMessage()
@@ -114,7 +114,8 @@ public final class Asyndgan implements Runnable {
         if (usage.footer().length > 0 && usage.footerHeading().isEmpty()) {
             usage.footerHeading(usage.footer().length == 1 ? "%nExample:%n" : "%nExamples:%n");
         }
-        command.getSubcommands().values().forEach(Asyndgan::addHelp);
+        EngineOption.addTo(command.getCommandSpec());
+        command.getSubcommands().values().forEach(Asyndgan::addCommonOptions);
     }
 
     @Override
