@@ -121,11 +121,6 @@ public final class RunFlags {
         return given().containsKey(path);
     }
 
-    /** The name of the run, if one was given. */
-    public Optional<String> name() {
-        return isGiven("name") ? Optional.of(defaults.with(given()).name()) : Optional.empty();
-    }
-
     private String presetJson() throws IOException {
         if (!PRESETS.contains(preset)) {
             throw new IllegalArgumentException(

@@ -44,7 +44,7 @@ public final class TrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (flags.name().isEmpty()) {
+        if (!flags.isGiven("name")) {
             throw new IllegalArgumentException("The run has no name; give one, such as --run first");
         }
         if (initialWeights != null) {
