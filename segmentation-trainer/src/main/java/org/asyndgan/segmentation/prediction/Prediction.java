@@ -89,6 +89,8 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                     .map(entry -> entry.getFileName().toString())
                     .toList();
             return new WrittenMasks(run.classTable(), skipped, List.copyOf(warnings));
+        } catch (IOException e) {
+            throw notWritten(out, e);
         }
     }
 
@@ -186,13 +188,9 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
     }
 
     /** Creates a unique temporary folder, so that concurrent commands can share the output folder. */
-    private Path createStagingFolder() {
-        try {
-            Files.createDirectories(out);
-            return Files.createTempDirectory(out.toAbsolutePath().normalize(), ".new");
-        } catch (IOException e) {
-            throw notWritten(out, FileErrors.reason(e), e);
-        }
+    private Path createStagingFolder() throws IOException {
+        Files.createDirectories(out);
+        return Files.createTempDirectory(out.toAbsolutePath().normalize(), ".new");
     }
 
     private static void write(Scan scan, LabelMap mask, ClassTable classes, Path staging) {
@@ -204,29 +202,25 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                 PngFile.write(file, mask, classes);
             }
         } catch (IOException | UncheckedIOException e) {
-            throw notWritten(staging, FileErrors.reason(e), e);
+            throw notWritten(staging, e);
         }
     }
 
     /** Moves the masks into place only after all are computed, so that a failed prediction leaves no output. */
-    private void publish(List<ScanFiles> files, Path staging) {
-        try {
-            for (ScanFiles file : files) {
-                Files.move(
-                        staging.resolve(mask(file)),
-                        out.resolve(mask(file)),
-                        StandardCopyOption.ATOMIC_MOVE,
-                        StandardCopyOption.REPLACE_EXISTING);
-            }
-        } catch (IOException e) {
-            throw notWritten(out, FileErrors.reason(e), e);
+    private void publish(List<ScanFiles> files, Path staging) throws IOException {
+        for (ScanFiles file : files) {
+            Files.move(
+                    staging.resolve(mask(file)),
+                    out.resolve(mask(file)),
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
-    private static CodedException notWritten(Path path, String reason, Exception cause) {
+    private static CodedException notWritten(Path path, Exception cause) {
         return new CodedException(
                 ErrorCode.PREDICTION_NOT_WRITTEN,
-                "The masks cannot be written: " + reason + " (" + path
+                "The masks cannot be written: " + FileErrors.reason(cause) + " (" + path
                         + "). Free up disk space, or pass a writable folder to --out.",
                 cause);
     }
@@ -265,21 +259,15 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
     /** Checks that no mask would overwrite an image. */
     private void requireDistinctPaths(List<ScanFiles> cases) {
         Path folder = cases.get(0).first().toAbsolutePath().getParent();
-        if (isSame(out, folder)) {
-            throw new CodedException(
-                    ErrorCode.PREDICTION_INPUT_INVALID,
-                    "The masks would overwrite the images in " + folder + ". Pass a different folder to --out.");
-        }
-    }
-
-    private static boolean isSame(Path out, Path images) {
         try {
-            boolean isSameName = out.toAbsolutePath()
-                    .normalize()
-                    .equals(images.toAbsolutePath().normalize());
-            return isSameName || (Files.exists(out) && Files.isSameFile(out, images));
+            boolean isSameName = out.toAbsolutePath().normalize().equals(folder.normalize());
+            if (isSameName || (Files.exists(out) && Files.isSameFile(out, folder))) {
+                throw new CodedException(
+                        ErrorCode.PREDICTION_INPUT_INVALID,
+                        "The masks would overwrite the images in " + folder + ". Pass a different folder to --out.");
+            }
         } catch (IOException e) {
-            throw unreadable(images, e);
+            throw unreadable(folder, e);
         }
     }
 
