@@ -104,7 +104,7 @@ final class DryRun {
             writeMasks(masks, folder);
             JSON.writeValue(
                     folder.resolve("manifest.json").toFile(),
-                    fields(topics.sites(site).encode(manifest), ""));
+                    plain(topics.sites(site).encode(manifest), ""));
             JSON.writeValue(folder.resolve("events.json").toFile(), firstEvents(privacy));
             Files.writeString(folder.resolve("later.txt"), later());
             Files.writeString(folder.resolve("run.json"), run.toJson());
@@ -115,7 +115,7 @@ final class DryRun {
                             .toList());
             Files.writeString(folder.resolve("summary.txt"), summary + "\n");
             return summary;
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw unusable(folder, "cannot be written: " + FileErrors.reason(e), e);
         }
     }
@@ -133,12 +133,8 @@ final class DryRun {
         List<Object> records = new ArrayList<>();
         for (SharedMask mask : masks.all()) {
             String file = "masks/" + mask.id() + ".png";
-            try {
-                PngFile.writeColoured(folder.resolve(file), mask.labels(), Drawing.colours(run.classes()));
-            } catch (UncheckedIOException e) {
-                throw e.getCause();
-            }
-            records.add(fields(topics.masks(site).encode(mask), file));
+            PngFile.writeColoured(folder.resolve(file), mask.labels(), Drawing.colours(run.classes()));
+            records.add(plain(topics.masks(site).encode(mask), file));
         }
         JSON.writeValue(folder.resolve("masks.json").toFile(), records);
     }
@@ -147,7 +143,7 @@ final class DryRun {
         List<Object> events = new ArrayList<>();
         Telemetry telemetry = local.publishingAs(
                 RunEvent.sourceOf(site),
-                event -> events.add(fields(topics.events(site).encode(event), "")));
+                event -> events.add(plain(topics.events(site).encode(event), "")));
         new SiteTelemetry(
                         properties, telemetry, new SiteView(), () -> privacy, next -> {}, published -> {}, alarm -> {})
                 .started(0, 0);
@@ -263,27 +259,22 @@ final class DryRun {
         };
     }
 
-    /** Converts a record to a map, replacing any binary field by the name of the file that contains it. */
-    private static Map<String, Object> fields(SpecificRecord record, String file) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        for (Schema.Field field : record.getSchema().getFields()) {
-            Object value = record.get(field.pos());
-            fields.put(field.name(), plain(value, file));
-        }
-        return fields;
-    }
-
+    /** Converts records to maps, replacing any binary field by the name of the file that contains it. */
     private static Object plain(Object value, String file) {
+        if (value instanceof SpecificRecord record) {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            for (Schema.Field field : record.getSchema().getFields()) {
+                fields.put(field.name(), plain(record.get(field.pos()), file));
+            }
+            return fields;
+        }
         if (value instanceof ByteBuffer) {
             return file;
-        }
-        if (value instanceof SpecificRecord inner) {
-            return fields(inner, file);
         }
         return value instanceof Instant ? value.toString() : value;
     }
 
-    private static CodedException unusable(Path folder, String why, IOException cause) {
+    private static CodedException unusable(Path folder, String why, Exception cause) {
         return new CodedException(
                 ErrorCode.DRY_RUN_FOLDER,
                 "Folder " + folder + " of the dry run " + why + ". Specify another with --dry-run.",
