@@ -50,19 +50,14 @@ public final class WorkerProcess {
 
     /** Fails with ADG-704 if the process has failed. */
     public void requireHealthy() {
-        if (!isAlive() && !isDone() && process.exitValue() == KILLED) {
-            throw new CodedException(
-                    ErrorCode.WORKER_FAILED,
-                    "The " + name.replace('-', ' ')
-                            + " was killed (exit code " + KILLED + "), either manually or by the operating system"
-                            + " because memory ran out (check dmesg). Use fewer sites, smaller batches or images, or"
-                            + " a machine with more memory. Its log is " + log + ".");
-        }
         if (!isAlive() && !isDone()) {
+            String what = exitCode() == KILLED
+                    ? " was killed (exit code " + KILLED + "), either manually or by the operating system"
+                            + " because memory ran out (check dmesg). Use fewer sites, smaller batches or images, or"
+                            + " a machine with more memory."
+                    : " exited with code " + exitCode() + ": " + failureMessage();
             throw new CodedException(
-                    ErrorCode.WORKER_FAILED,
-                    "The " + name.replace('-', ' ') + " exited with code " + process.exitValue() + ": "
-                            + failureMessage() + " Its log is " + log + ".");
+                    ErrorCode.WORKER_FAILED, "The " + name.replace('-', ' ') + what + " Its log is " + log + ".");
         }
     }
 
