@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
@@ -130,18 +129,14 @@ public final class Comparison {
                                         .sum()
                         > sample.labels().size())
                 .toList();
-        return pictures(
-                showing,
-                sample -> Picture.of(
+        return EvenlySpaced.of(showing, PICTURES).stream()
+                .map(sample -> Picture.of(
                         sample.image(),
                         run.isRgb(),
                         sample.labels(),
                         uNet.predict(List.of(sample.image())).get(0),
-                        target));
-    }
-
-    private static List<String> pictures(List<TrainingSample> samples, Function<TrainingSample, String> picture) {
-        return EvenlySpaced.of(samples, PICTURES).stream().map(picture).toList();
+                        target))
+                .toList();
     }
 
     List<TrainingSample> synthetic(String gan, ExperimentObserver observer) {
@@ -154,11 +149,12 @@ public final class Comparison {
         observer.stage("seed " + run.seed() + ": GAN " + gan);
         try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN) ? pooledGan() : asyndgan()) {
             List<TrainingSample> samples = training.finish(observer);
+            List<TrainingSample> shown = EvenlySpaced.of(samples, PICTURES);
             GanResult result = new GanResult(
                     training.losses(),
                     KernelDistance.of(TrainingSample.features(real.training()), TrainingSample.features(samples)),
-                    pictures(samples, sample -> Picture.of(sample.labels())),
-                    pictures(samples, sample -> Picture.of(sample.image(), run.isRgb(), "synthetic")));
+                    Picture.masksOf(shown),
+                    Picture.imagesOf(shown, run.isRgb(), "synthetic"));
             folder.writeJson(GanResult.file(gan, run.seed()), result);
             observer.note(
                     gan + ", seed " + run.seed() + ": kernel distance " + TextTable.decimal(result.distance(), 4));

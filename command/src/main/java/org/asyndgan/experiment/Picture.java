@@ -1,11 +1,13 @@
 package org.asyndgan.experiment;
 
 import java.util.Base64;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.worker.page.Drawing;
 
@@ -25,6 +27,16 @@ public final class Picture {
     static String of(FloatTensor image, boolean isRgb, LabelMap truth, LabelMap prediction, Set<Integer> target) {
         return elements(
                 image, isRgb, tile -> Drawing.segmentation(tile, isRgb, truth, prediction, target), "segmentation");
+    }
+
+    public static List<String> masksOf(List<TrainingSample> samples) {
+        return samples.stream().map(sample -> of(sample.labels())).toList();
+    }
+
+    public static List<String> imagesOf(List<TrainingSample> samples, boolean isRgb, String altText) {
+        return samples.stream()
+                .map(sample -> of(sample.image(), isRgb, altText))
+                .toList();
     }
 
     private static String elements(

@@ -49,14 +49,8 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
         List<Partner> real =
                 shown.stream().map(sample -> nearest(sample.image())).toList();
         Map<String, List<String>> rows = new LinkedHashMap<>();
-        rows.put(
-                "mask",
-                shown.stream().map(sample -> Picture.of(sample.labels())).toList());
-        rows.put(
-                "synthetic",
-                shown.stream()
-                        .map(sample -> Picture.of(sample.image(), isRgb, "synthetic"))
-                        .toList());
+        rows.put("mask", Picture.masksOf(shown));
+        rows.put("synthetic", Picture.imagesOf(shown, isRgb, "synthetic"));
         rows.put(
                 "real",
                 real.stream().map(one -> Picture.of(one.image(), isRgb, "real")).toList());

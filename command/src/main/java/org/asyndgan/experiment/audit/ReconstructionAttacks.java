@@ -136,18 +136,10 @@ final class ReconstructionAttacks {
 
     /** Returns a table of pictures: masks, real images, and one row of reconstructions per attack. */
     String pictures(List<Reconstruction> results) {
+        List<TrainingSample> real = members.stream().map(Target::sample).toList();
         Map<String, List<String>> rows = new LinkedHashMap<>();
-        rows.put(
-                "mask",
-                members.stream()
-                        .map(target -> Picture.of(target.sample().labels()))
-                        .toList());
-        rows.put(
-                "real",
-                members.stream()
-                        .map(target ->
-                                Picture.of(target.sample().image(), site.run().isRgb(), "real"))
-                        .toList());
+        rows.put("mask", Picture.masksOf(real));
+        rows.put("real", Picture.imagesOf(real, site.run().isRgb(), "real"));
         for (Reconstruction result : results) {
             List<FloatTensor> shown = EvenlySpaced.of(result.images(), members.size());
             rows.put(
