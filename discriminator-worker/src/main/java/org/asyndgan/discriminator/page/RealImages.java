@@ -1,5 +1,7 @@
 package org.asyndgan.discriminator.page;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
@@ -48,16 +50,10 @@ final class RealImages {
     TrainingSample nearest(ScoredImage synthetic) {
         int flip = synthetic.mask().flip();
         FloatTensor query = THUMBNAIL.of(new Dihedral(flip).inverse().of(synthetic.image()));
-        String best = synthetic.mask().mask();
-        double minDistance = Double.POSITIVE_INFINITY;
-        for (Thumbnail one : thumbnails()) {
-            double distance = query.plus(-1, one.pixels()).norm();
-            if (distance < minDistance) {
-                minDistance = distance;
-                best = one.mask();
-            }
-        }
-        return masks.sample(new MaskUse(best, flip));
+        Comparator<Thumbnail> byDistance =
+                Comparator.comparingDouble(one -> query.plus(-1, one.pixels()).norm());
+        return masks.sample(
+                new MaskUse(Collections.min(thumbnails(), byDistance).mask(), flip));
     }
 
     private synchronized List<Thumbnail> thumbnails() {
