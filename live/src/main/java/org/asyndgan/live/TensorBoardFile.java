@@ -80,15 +80,12 @@ public final class TensorBoardFile implements AutoCloseable {
 
     private void write(ProtoMessage event) {
         byte[] data = event.toByteArray();
-        ByteBuffer head = ByteBuffer.allocate(Long.BYTES + Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        head.putLong(data.length);
-        head.putInt(masked(head.array(), Long.BYTES));
-        ByteBuffer tail = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        tail.putInt(masked(data, data.length));
+        int size = Long.BYTES + Integer.BYTES + data.length + Integer.BYTES;
+        ByteBuffer record = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
+        record.putLong(data.length).putInt(masked(record.array(), Long.BYTES));
+        record.put(data).putInt(masked(data, data.length));
         try {
-            out.write(head.array());
-            out.write(data);
-            out.write(tail.array());
+            out.write(record.array());
         } catch (IOException e) {
             throw writeFailure(e);
         }
