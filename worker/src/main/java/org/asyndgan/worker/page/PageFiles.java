@@ -7,8 +7,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Set;
 
-/** Serves a page's own static files and the shared ones by name. No other file is accessible. Immutable. */
-public final class PageFiles {
+/**
+ * Serves a page's own static files and the shared ones by name. No other file is accessible. Immutable.
+ *
+ * @param folder absolute path, ending with a slash, of the resources of {@code owner} that {@code own} names
+ */
+public record PageFiles(Class<?> owner, String folder, Set<String> own) {
 
     private static final String UPLOT = "vendor/uplot-1.6.32/";
     private static final String SHARED_FOLDER = "/org/asyndgan/worker/page/";
@@ -24,15 +28,8 @@ public final class PageFiles {
             UPLOT + "uPlot.iife.min.js",
             UPLOT + "uPlot.min.css");
 
-    private final Class<?> owner;
-    private final String folder;
-    private final Set<String> own;
-
-    /** Serves the named resources of {@code owner} from an absolute folder path that ends with a slash. */
-    public PageFiles(Class<?> owner, String folder, Set<String> own) {
-        this.owner = owner;
-        this.folder = folder;
-        this.own = Set.copyOf(own);
+    public PageFiles {
+        own = Set.copyOf(own);
     }
 
     /** Returns the file, or 404. */
