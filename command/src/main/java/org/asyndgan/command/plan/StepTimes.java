@@ -82,14 +82,12 @@ public record StepTimes(double generation, double generator, double discriminato
                 : System::nanoTime;
         long begin = clock.getAsLong();
         long fastest = Long.MAX_VALUE;
-        int steps = 0;
         long now = begin;
-        while (steps < MIN_STEPS || (now - begin) / NANOS < SECONDS_EACH) {
+        for (int steps = 0; steps < MIN_STEPS || (now - begin) / NANOS < SECONDS_EACH; steps++) {
             long from = now;
             step.run();
             now = clock.getAsLong();
             fastest = Math.min(fastest, now - from);
-            steps++;
         }
         return fastest / NANOS;
     }

@@ -43,16 +43,13 @@ final class TestFolders {
     /** Lists the sites of all test folders. */
     static List<SiteFolder> find(SegmenterProperties properties) {
         Map<String, SiteFolder> sites = new TreeMap<>();
-        List<String> folders = properties.testFolders();
         HeldOut heldOut = properties.ownCases() ? HeldOut.FIFTH : HeldOut.ALL;
-        for (int i = 0; i < folders.size(); i++) {
-            for (SiteFolder site :
-                    DatasetFolder.open(Path.of(folders.get(i)), heldOut).sites()) {
+        for (String folder : properties.testFolders()) {
+            for (SiteFolder site : DatasetFolder.open(Path.of(folder), heldOut).sites()) {
                 site.require(Split.TEST, 1);
                 if (sites.put(site.name(), site.with(properties.mapping())) != null) {
-                    throw SettingsException.refused(
-                            "--test contains a duplicate site " + site.name() + " in " + folders.get(i)
-                                    + "; site names must be unique, so list each site once or rename a folder");
+                    throw SettingsException.refused("--test contains a duplicate site " + site.name() + " in " + folder
+                            + "; site names must be unique, so list each site once or rename a folder");
                 }
             }
         }
