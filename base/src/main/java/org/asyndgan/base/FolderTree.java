@@ -52,6 +52,8 @@ public final class FolderTree {
         List<Path> inside;
         try (Stream<Path> all = Files.walk(folder)) {
             inside = all.sorted(Comparator.reverseOrder()).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
         for (Path file : inside) {
             Files.delete(file);
@@ -62,7 +64,7 @@ public final class FolderTree {
     public static void discard(Path folder) {
         try {
             remove(folder);
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             // Nothing reads the folder.
         }
     }

@@ -1,6 +1,7 @@
 package org.asyndgan.bench;
 
 import java.io.IOException;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.asyndgan.command.Asyndgan;
 import picocli.CommandLine;
@@ -24,6 +25,7 @@ public final class Bench implements Runnable {
 
     /** Runs one command and exits with 0 on success, 1 on failure or 2 on a usage error. */
     public static void main(String[] arguments) {
+        Locale.setDefault(Locale.ROOT); // as in Asyndgan.main
         System.exit(commandLine().execute(arguments));
     }
 

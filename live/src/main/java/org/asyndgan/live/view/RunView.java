@@ -130,7 +130,7 @@ public final class RunView {
         }
     }
 
-    /** Adds a preview generated at the given time. */
+    /** Adds a preview. */
     public synchronized void preview(Preview preview) {
         previews.put(preview);
     }
