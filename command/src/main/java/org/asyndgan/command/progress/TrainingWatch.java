@@ -2,6 +2,8 @@ package org.asyndgan.command.progress;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -20,6 +22,7 @@ public final class TrainingWatch {
     private final Map<String, NavigableMap<Long, Double>> curves = new HashMap<>();
     private final Map<String, Double> values = new HashMap<>();
     private final Map<String, String> texts = new HashMap<>();
+    private final Set<String> maskWarnings = new LinkedHashSet<>();
     private long step;
 
     public void see(RunEvent event) {
@@ -29,6 +32,9 @@ public final class TrainingWatch {
             return;
         }
         step = Math.max(step, event.step());
+        if (event.type().equals("masksDiffer")) {
+            maskWarnings.add(event.texts().getOrDefault("reason", ""));
+        }
         if (event.type().equals("stepped")) {
             // A restarted generator repeats the steps since its checkpoint, so discard their old values.
             curves.values().forEach(curve -> curve.tailMap(event.step()).clear());
@@ -40,7 +46,7 @@ public final class TrainingWatch {
         }
     }
 
-    /** Returns a message for events that need attention: a copy alarm, an absent or slow site, a stall, or odd masks. */
+    /** Returns a message for events that need attention: a copy alarm, an absent or slow site, or a stalled run. */
     public static Optional<String> noteOf(RunEvent event) {
         if (event.type().equals("copied")) {
             return Optional.of(
@@ -56,9 +62,12 @@ public final class TrainingWatch {
             return Optional.of(
                     "Site " + event.texts().get("site") + ", " + state + (reason.isEmpty() ? "" : ": " + reason));
         }
-        return Set.of("stalled", "bottleneck", "masksDiffer").contains(event.type())
-                ? Optional.of(reason)
-                : Optional.empty();
+        return Set.of("stalled", "bottleneck").contains(event.type()) ? Optional.of(reason) : Optional.empty();
+    }
+
+    /** The generator's warnings that new masks differ from the real ones. */
+    public List<String> maskWarnings() {
+        return List.copyOf(maskWarnings);
     }
 
     /** The generator's highest step so far. */

@@ -71,12 +71,12 @@ public record RunReport(
         return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, flaws, Optional.of(gan));
     }
 
-    /** Summarises the result: Dice, image artefacts and the copy check. */
+    /** Summarises the result: Dice, image artefacts, the copy check and warnings. */
     public String verdict() {
 
         return (new ScoreTable(scores).verdict() + " "
                         + flaws.map(ImageArtifacts::text).orElse("")
-                        + training.map(GanSummary::copyCheck).orElse(""))
+                        + training.map(GanSummary::text).orElse(""))
                 .strip();
     }
 
@@ -115,6 +115,7 @@ public record RunReport(
      *
      * @param generator the generator's {@code parameters} and {@code stepsPerSecond}
      * @param copyCheck a description of the sites' copy check results
+     * @param warnings the generator's warnings about the new masks
      * @param adversarialLoss the adversarial loss by site and step
      * @param discriminatorLoss the discriminator loss by site and step; empty for a site that does not share it
      */
@@ -122,6 +123,12 @@ public record RunReport(
             long steps,
             Map<String, Number> generator,
             String copyCheck,
+            List<String> warnings,
             Map<String, Map<Long, Double>> adversarialLoss,
-            Map<String, Map<Long, Double>> discriminatorLoss) {}
+            Map<String, Map<Long, Double>> discriminatorLoss) {
+
+        private String text() {
+            return copyCheck + " " + String.join(" ", warnings);
+        }
+    }
 }

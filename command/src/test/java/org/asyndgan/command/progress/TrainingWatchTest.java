@@ -61,6 +61,17 @@ class TrainingWatchTest {
                 .isEmpty();
     }
 
+    @Test
+    void keepsAMaskWarningOnceWhenARestartRepeatsIt() {
+        TrainingWatch restarted = new TrainingWatch();
+        var event = new RunEvent("generator", Instant.EPOCH, "masksDiffer", 0, Map.of(), Map.of("reason", "lost"));
+
+        restarted.see(event);
+        restarted.see(event);
+
+        assertThat(restarted.maskWarnings()).containsExactly("lost");
+    }
+
     private static RunEvent participation(String state, String reason) {
         return new RunEvent(
                 "generator",

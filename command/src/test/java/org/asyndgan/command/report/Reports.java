@@ -28,11 +28,15 @@ final class Reports {
     }
 
     static RunReport of(UNetScore... scores) {
+        return of(List.of(), scores);
+    }
 
+    static RunReport of(List<String> warnings, UNetScore... scores) {
         var gan = new RunReport.GanSummary(
                 400,
                 Map.of("parameters", 1_960_257, "stepsPerSecond", 3.14),
                 "The copy check ran at 1 of 1 site and raised no alarm.",
+                warnings,
                 Map.of("mercy", new TreeMap<>(Map.of(1L, 0.9, 2L, 0.8))),
                 Map.of("mercy", Map.of()));
         return new RunReport(

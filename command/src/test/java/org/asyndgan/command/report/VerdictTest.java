@@ -6,6 +6,7 @@ import static org.asyndgan.command.report.Reports.OTHER;
 import static org.asyndgan.command.report.Reports.OURS;
 import static org.asyndgan.command.report.Reports.POOLED;
 
+import java.util.List;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,12 @@ class VerdictTest {
     void makesDoWithoutBaselines() {
         assertThat(Reports.of(OURS).verdict())
                 .isEqualTo(OURS_ALONE + ". The copy check ran at 1 of 1 site and raised no alarm.");
+    }
+
+    @Test
+    void endsWithTheWarningsAboutMasks() {
+        assertThat(Reports.of(List.of("Warning: one.", "Warning: two."), OURS).verdict())
+                .endsWith("raised no alarm. Warning: one. Warning: two.");
     }
 
     @Test
