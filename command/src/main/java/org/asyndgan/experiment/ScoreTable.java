@@ -87,12 +87,19 @@ public record ScoreTable(List<UNetScore> scores) {
                 : Optional.empty();
     }
 
-    /** Tests the paper's claims on the mean Dice of each class and region. A dash marks a training set not scored. */
+    /**
+     * Tests the paper's claims on the mean Dice of each class and region. It leaves out training sets that have another
+     * number of seeds than AsynDGAN, as in an unfinished experiment. A dash marks a training set not scored.
+     */
     public TextTable claims() {
-        List<String> sites = names().filter(ScoreTable::isOneSite).toList();
+        int seeds = seedsOf(UNetScore.ASYNDGAN).size();
+        List<String> compared = names().filter(set -> seeds == 0 || seedsOf(set).size() == seeds)
+                .toList();
+        List<String> sites = compared.stream().filter(ScoreTable::isOneSite).toList();
         List<List<String>> rows = new ArrayList<>();
         for (String name : scores.get(0).score().classes().keySet()) {
-            ToDoubleFunction<String> dice = set -> ScoreColumn.diceOf(name).mean(seedsOf(set));
+            ToDoubleFunction<String> dice =
+                    set -> compared.contains(set) ? ScoreColumn.diceOf(name).mean(seedsOf(set)) : Double.NaN;
             double[] gains = sites.stream()
                     .mapToDouble(site -> dice.applyAsDouble(UNetScore.ASYNDGAN + "+" + site) - dice.applyAsDouble(site))
                     .filter(Double::isFinite)
@@ -113,7 +120,7 @@ public record ScoreTable(List<UNetScore> scores) {
                         "Dice of",
                         "asyndgan",
                         "as a fraction of real-all",
-                        "mean of single sites",
+                        "mean of single sites (" + sites.size() + ")",
                         "sites that gain from adding it"),
                 rows);
     }

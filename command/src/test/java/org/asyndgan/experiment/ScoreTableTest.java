@@ -58,6 +58,21 @@ class ScoreTableTest {
     }
 
     @Test
+    void comparesNoTrainingSetWithFewerSeedsAndSaysHowManySitesItAverages() {
+        ScoreTable unfinished = new ScoreTable(List.of(
+                score("real-all", 0.8),
+                score("real-a", 0.5),
+                score("real-a", 0.5),
+                score("real-b", 0.7),
+                score("asyndgan", 0.6),
+                score("asyndgan", 0.6),
+                score("asyndgan+real-a", 0.65)));
+
+        assertThat(unfinished.claims().rows().get(0)).containsExactly("a<b", "0.600", "-", "0.500", "-");
+        assertThat(unfinished.claims().header()).contains("mean of single sites (1)");
+    }
+
+    @Test
     void padsMarkdownColumns() {
         assertThat(new TextTable(List.of("a", "b"), List.of(List.of("wider", "1")))
                         .markdown()
