@@ -14,9 +14,10 @@ import java.util.stream.Stream;
  * @param area in pixels
  * @param pixels its bounding box; all other pixels are 0
  * @param centre its centroid in {@code pixels}
- * @param position its centroid as a fraction of the frame in which it was found
+ * @param frame the bounding box of its body, or its whole mask if that has no body
+ * @param position its centroid as a fraction of {@code frame}
  */
-record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre, Point position) {
+record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre, Box frame, Point position) {
 
     /** Returns the connected components of a mask's foreground. */
     static List<Structure> in(LabelMap mask, int source, Box frame) {
@@ -59,7 +60,7 @@ record Structure(int source, Kind kind, int area, LabelMap pixels, Point centre,
                 (box.top + centre.row - frame.top) / frame.height,
                 (box.left + centre.column - frame.left) / frame.width);
         LabelMap cut = LabelMap.adopt(box.height, box.width, mask.classes(), pixels);
-        return new Structure(source, kind, positions.length, cut, centre, position);
+        return new Structure(source, kind, positions.length, cut, centre, frame, position);
     }
 
     /** An image edge cuts a structure if it touches half of its side. */

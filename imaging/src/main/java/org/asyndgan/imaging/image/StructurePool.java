@@ -65,7 +65,8 @@ final class StructurePool {
      * @param sources receives the index of each mask whose shapes or positions are used
      */
     LabelMap replace(List<Structure> structures, LabelMap canvas, Set<Integer> sources, SplittableRandom random) {
-        Box frame = Box.ofForeground(canvas);
+        Box body = Box.ofForeground(canvas);
+        Box whole = Box.of(canvas);
         byte[] pixels = canvas.toArray();
         int free = IntStream.range(0, canvas.size()).map(canvas::at).max().orElseThrow();
         int total = structures.stream().mapToInt(Structure::area).sum();
@@ -91,6 +92,8 @@ final class StructurePool {
             int placedBy = old.source();
             for (int i = 0; i < ATTEMPTS && (best == null || best.conflicts > 0); i++) {
                 Structure located = donor(old, random);
+                // A site may withhold its bodies. Unless both masks have one, the position in the image is kept.
+                Box frame = body.equals(whole) || located.frame().equals(whole) ? located.frame() : body;
                 Structure.Point at = located.position();
                 int row = (int) Math.round(frame.top() + at.row() * frame.height() + jitter * random.nextGaussian());
                 int column =

@@ -102,6 +102,26 @@ class MaskMixerTest {
         assertThat(areas[2]).isPositive();
     }
 
+    /** The heads and their lesions lie around row 12. Half of the masks lack them. */
+    @Test
+    void keepsLesionsInTheHeadIfOnlySomeMasksHaveABody() {
+        List<LabelMap> masks = new ArrayList<>(masks(random -> {
+            Ellipse body = Ellipse.sample(12, 14, 1, 10, random);
+            Ellipse lesion = Ellipse.sample(12, 9, 1, 3, random);
+            return LabelMap.generate(SIDE, SIDE, 3, p -> lesion.distance(p) < 1 ? 2 : body.distance(p) < 1 ? 1 : 0);
+        }));
+        IntStream.range(0, COUNT / 2).forEach(i -> masks.set(i, lesion(masks.get(i))));
+
+        List<LabelMap> mixed = mix(masks, true);
+
+        for (List<LabelMap> half : List.of(mixed.subList(0, COUNT / 2), mixed.subList(COUNT / 2, COUNT))) {
+            IntStream rows = half.stream()
+                    .flatMapToInt(mask -> IntStream.range(0, mask.size()).filter(p -> mask.at(p) == 2))
+                    .map(p -> p / SIDE);
+            assertThat(rows.average().orElseThrow()).isBetween(11.0, 13.0);
+        }
+    }
+
     @Test
     void dependsOnTheMasksAndNotOnlyOnThePublishedSeed() {
         List<LabelMap> others = new ArrayList<>(HEADS);
