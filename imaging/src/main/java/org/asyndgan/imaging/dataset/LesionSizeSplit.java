@@ -20,7 +20,7 @@ public final class LesionSizeSplit {
      * Returns the sites {@code size-01} (smallest lesions) to {@code size-N}. The original sites keep their other cases.
      *
      * @param target the label values that count as lesion; empty for all except 0
-     * @throws IllegalArgumentException if there are fewer patients than sites, or the sites' labels are defined differently
+     * @throws IllegalArgumentException if a site would have no patient or no lesion, or the sites' labels are defined differently
      */
     public static DatasetFolder of(DatasetFolder folder, int count, List<Integer> target) {
         Map<String, Patient> patients = new TreeMap<>();
@@ -42,6 +42,10 @@ public final class LesionSizeSplit {
         List<Patient> sorted = patients.values().stream()
                 .sorted(Comparator.comparingDouble(Patient::size))
                 .toList();
+        if (sorted.get(sorted.size() / count - 1).size() == 0) {
+            throw new IllegalArgumentException("The site size-01 would have no lesion, because many patients have none."
+                    + " Check --target, choose fewer sites, or give each picture's patient in manifest.csv");
+        }
         for (int i = 0; i < count; i++) {
             List<CaseFiles> cases = sorted.subList(i * sorted.size() / count, (i + 1) * sorted.size() / count).stream()
                     .flatMap(patient -> patient.cases().stream())

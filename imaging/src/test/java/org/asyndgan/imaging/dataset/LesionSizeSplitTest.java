@@ -48,6 +48,17 @@ class LesionSizeSplitTest {
     }
 
     @Test
+    void refusesASiteWithoutLesions() throws IOException {
+        add("trinity", "g", "healthy", "train", 0);
+        Files.writeString(root.resolve("manifest.csv"), manifest);
+        DatasetFolder folder = DatasetFolder.open(root);
+
+        assertThatThrownBy(() -> LesionSizeSplit.of(folder, 3, List.of(255)))
+                .hasMessageContaining("size-01 would have no lesion");
+        assertThat(LesionSizeSplit.of(folder, 2, List.of(255)).trainingSites()).hasSize(2);
+    }
+
+    @Test
     void refusesSitesWhoseLabelsAreMappedDifferently() {
         DatasetFolder mapped = DatasetFolder.open(root).with(LabelMapping.parse(List.of("mercy:255=1")));
 
