@@ -37,6 +37,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     /** The U-Nets only measure the data set, so they are shortened until the GAN has more than half of the time. */
     private static final double MAX_U_NET_SHARE = 0.45;
 
+    private static final Set<String> SCHEDULE = Set.of("steps", "image.size");
     private static final List<Integer> SIZES = List.of(128, 96, 64);
 
     /** The size at which the defaults were measured on volumes. Larger ones are chosen only with a time budget. */
@@ -45,6 +46,10 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     public RunPlan {
         if (!(hours.orElse(1) > 0)) {
             throw new IllegalArgumentException("--hours must be above 0, such as 0.5");
+        }
+        if (hours.isPresent() && given.containsAll(SCHEDULE)) {
+            throw new IllegalArgumentException("--hours chooses the steps and the image size, but flags or --run-file"
+                    + " already set both; remove --hours or one of the two settings");
         }
     }
 
@@ -59,7 +64,7 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         UnaryOperator<RunSettings> fitted =
                 base -> DataSettings.apply(base, given, data.folder(), images, local.hasDifferentialPrivacy());
         RunSettings run = fitted.apply(requested);
-        if (!given.containsAll(Set.of("steps", "image.size"))) {
+        if (!given.containsAll(SCHEDULE)) {
             int uNets = 1
                     + (local.baselines()
                             ? TrainingSet.baselines(data.siteNames()).size()

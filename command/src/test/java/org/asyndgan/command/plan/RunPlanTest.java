@@ -1,6 +1,7 @@
 package org.asyndgan.command.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.nio.file.Path;
@@ -53,6 +54,11 @@ class RunPlanTest {
         assertThat(chosen(plan(100, "image.size"), ASYNC.with("image.size", 256), 500))
                 .startsWith("256,");
         assertThat(chosen(plan(0.7, "steps"), ASYNC.with("steps", 20_000), 128)).isEqualTo("64, 20000");
+    }
+
+    @Test
+    void refusesHoursThatCanChangeNothing() {
+        assertThatThrownBy(() -> plan(0.25, "steps", "image.size")).hasMessageContainingAll("--hours", "--run-file");
     }
 
     @Test
