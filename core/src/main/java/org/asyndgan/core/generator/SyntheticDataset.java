@@ -169,7 +169,7 @@ final class SyntheticDataset {
         return !record.folds().isEmpty() && (step == 1 || step % Math.max(10, run.steps() / 100) == 0);
     }
 
-    /** Generates previews for the centre from fixed real masks and seeds. Sites that join later do not renumber earlier probes. */
+    /** Generates previews for the centre from fixed real masks and seeds. Sites that join later or are excluded do not renumber the other probes. */
     List<Preview> previews() {
         Seed seed = new Seed(run.seed()).at("preview");
         List<SiteId> shown = generator.members().keySet().stream()
@@ -184,6 +184,7 @@ final class SyntheticDataset {
                 previews.add(new Preview(generator.version(), previews.size(), site, sample.labels(), sample.image()));
             }
         }
+        previews.removeIf(preview -> !generator.members().get(preview.site()).isTrusted());
         return previews;
     }
 

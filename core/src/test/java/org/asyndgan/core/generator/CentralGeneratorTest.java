@@ -16,6 +16,7 @@ import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.FoldRecord.Fold;
 import org.asyndgan.core.protocol.FoldRecord.MemberChange;
 import org.asyndgan.core.protocol.GeneratorVersion;
+import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
@@ -86,6 +87,22 @@ class CentralGeneratorTest {
                 .isEqualTo(new SyntheticDataset(generator).previews());
 
         assertThat(generator.apply(fold(FIRST, 1, 1, 1))).isEqualTo(replaying.apply(fold(FIRST, 1, 1, 1)));
+    }
+
+    @Test
+    void previewsNoMaskOfARevokedSiteAndKeepsTheOtherProbes() {
+        SiteId north = new SiteId("north");
+        generator.masks().add(new SharedMask(north, "m", MASK), 0);
+        generator.apply(joining(north, 1));
+        List<Preview> before = new SyntheticDataset(generator).previews();
+        var revoked = new MemberChange(MERCY, FoldRecord.Status.REVOKED, 1, CopyCheckStatus.OFF, Optional.empty(), 1);
+
+        generator.apply(new FoldStep(
+                new FoldRecord(
+                        GeneratorVersion.INITIAL, List.of(), List.of(), List.of(revoked), List.of(), Map.of(), 0),
+                Map.of()));
+
+        assertThat(new SyntheticDataset(generator).previews()).containsExactly(before.get(1));
     }
 
     @Test
