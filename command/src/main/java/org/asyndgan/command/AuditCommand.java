@@ -100,18 +100,18 @@ public final class AuditCommand implements Runnable {
                 audits.add(audit);
             }
         }
-        if (audits.isEmpty()) {
-            throw new CodedException(
-                    ErrorCode.AUDIT_TOO_FEW_IMAGES,
-                    "No site of run " + name + " has the " + MIN_MEMBERS + " training and " + MIN_NON_MEMBERS
-                            + " held-out images that an audit needs. Mark more cases as \"test\" in the manifest's"
-                            + " split column and train again.");
-        }
         List<Hits> linkage = new MaskLinkage(folder.run(), masks, patients).attack();
         out.println(PrivacyAudit.LINKAGE);
         out.println(Hits.table(linkage).markdown());
         ResultFolder results = new ResultFolder(folder.path());
         results.writeJson("linkage.json", linkage);
+        if (audits.isEmpty()) {
+            throw new CodedException(
+                    ErrorCode.AUDIT_TOO_FEW_IMAGES,
+                    "No site of run " + name + " has the " + MIN_MEMBERS + " training and " + MIN_NON_MEMBERS
+                            + " held-out images that the attacks on images need. Mark more cases as \"test\" in the manifest's"
+                            + " split column and train again.");
+        }
         results.writeJson("audit.json", audits.stream().collect(Collectors.toMap(PrivacyAudit::site, audit -> audit)));
         out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits, linkage)));
     }

@@ -50,10 +50,12 @@ class PrivacyAuditIT {
         assertThat(path.resolve("linkage.json")).content().contains("structures: a contributing patient");
 
         Files.delete(path.resolve("audit.json"));
+        Files.delete(path.resolve("linkage.json"));
         markHeldOut(path.resolve("data"), 1);
 
         assertThat(TinyTraining.refused(audit(run))).contains("(ADG-325)");
         assertThat(path.resolve("audit.json")).doesNotExist();
+        assertThat(path.resolve("linkage.json")).content().contains("structures: a contributing patient");
     }
 
     private String[] audit(TinyTraining run) {
