@@ -29,7 +29,7 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
             "The actual share is the site's part of the summed weight of all gradients; it is lower"
                     + " than planned if the site was away. Async mode clips gradients that are larger than the other sites', which"
                     + " lowers that site's share as well. The data set has no masks or style of a site that was"
-                    + " suspended or revoked, or had less than a tenth of its planned share.";
+                    + " suspended or revoked at the last step, or had less than a tenth of its planned share.";
 
     private static final String NEW_MASKS =
             "they are new, built from deformed parts of the sites' masks. The number, largest classes and rough"
@@ -39,8 +39,8 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
     private static final String REAL_MASKS =
             "they are annotations of real patients; anyone who has such a mask can recognise it here.";
     private static final String UNBOUND = ", so there is no bound on what they may reveal about real images.";
-    private static final String BODY = " The generator was also conditioned on body outlines derived from patients'"
-            + " images. They are not labelled here, but the images show them.";
+    private static final String BODY = " The same holds for the patients' body outlines, where sites shared them."
+            + " They are not labelled here, but the images show them.";
 
     /** The card in Markdown. */
     String text() {

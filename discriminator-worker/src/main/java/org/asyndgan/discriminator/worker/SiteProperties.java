@@ -48,7 +48,8 @@ public record SiteProperties(
                 @Positive
                 @DecimalMax(value = "1", inclusive = false)
                 double privacyDelta,
-        @Flag("Unit of privacy. Defaults to PATIENT if manifest.csv lists a patient for every image.") @Nullable
+        @Flag("Unit of privacy. Defaults to PATIENT if all images have one. Without an id, each volume is a patient.")
+                @Nullable
                 PrivacyUnit privacyUnit,
         @Flag("Expected number of units sampled per private step; all units if there are fewer.")
                 @Bindable(defaultValue = "8")
