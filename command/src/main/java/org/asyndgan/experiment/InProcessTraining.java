@@ -119,7 +119,7 @@ public final class InProcessTraining implements AutoCloseable {
         }
 
         @Override
-        public void masksDiffer(String warning) {
+        public void datasetWarning(String warning) {
             warnings.add(warning);
         }
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -36,6 +37,8 @@ final class SyntheticDataset {
 
     private static final int PREVIEWS = 8;
     private static final int PREVIEWS_PER_SITE = 2;
+    private static final String CLIPPED = "Warning: clipping cut the weight of site %s from %.0f %% to %.0f %%, so the"
+            + " images in its style may be wrong. Look at them; see “A site's gradients are clipped” in docs/deploy.md.";
 
     private final CentralGenerator generator;
     private final RunSettings run;
@@ -93,10 +96,17 @@ final class SyntheticDataset {
         return labels;
     }
 
-    /** Describes the classes in which the new masks of {@link #samples} differ much from the real ones. */
+    /** Names the classes whose new masks differ much from the real ones, and the sites that were mostly clipped. */
     List<String> warnings() {
         int body = run.image().body() ? 1 : 0;
-        return comparison.warnings(k -> k == body ? "body" : run.classTable().name(k - body));
+        List<String> warnings = new ArrayList<>(
+                comparison.warnings(k -> k == body ? "body" : run.classTable().name(k - body)));
+        generator.siteShares().forEach((site, share) -> {
+            if (share.dataset() > 0 && share.clipped() < share.actual() / 2) {
+                warnings.add(String.format(Locale.ROOT, CLIPPED, site, 100 * share.actual(), 100 * share.clipped()));
+            }
+        });
+        return warnings;
     }
 
     /**
