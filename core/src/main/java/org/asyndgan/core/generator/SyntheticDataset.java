@@ -37,8 +37,6 @@ final class SyntheticDataset {
 
     private static final int PREVIEWS = 8;
     private static final int PREVIEWS_PER_SITE = 2;
-    private static final String CLIPPED = "Warning: clipping cut the weight of site %s from %.0f %% to %.0f %%, so the"
-            + " images in its style may be wrong. Look at them; see “A site's gradients are clipped” in docs/deploy.md.";
 
     private final CentralGenerator generator;
     private final RunSettings run;
@@ -103,7 +101,13 @@ final class SyntheticDataset {
                 comparison.warnings(k -> k == body ? "body" : run.classTable().name(k - body)));
         generator.siteShares().forEach((site, share) -> {
             if (share.dataset() > 0 && share.clipped() < share.actual() / 2) {
-                warnings.add(String.format(Locale.ROOT, CLIPPED, site, 100 * share.actual(), 100 * share.clipped()));
+                warnings.add(String.format(
+                        Locale.ROOT,
+                        "Warning: clipping cut the weight of site %s from %.0f %% to %.0f %%, so the images in its style"
+                                + " may be wrong. Look at them; see “A site's gradients are clipped” in docs/deploy.md.",
+                        site,
+                        100 * share.actual(),
+                        100 * share.clipped()));
             }
         });
         return warnings;
