@@ -102,13 +102,16 @@ public final class MaskMixer {
         long[] areas = new long[classes];
         long[][] contacts = new long[classes][classes];
         for (LabelMap mask : masks) {
+            if (hasBody && mask.histogram()[1] == 0) {
+                continue; // Its site withholds bodies.
+            }
             for (int p = mask.width(); p < mask.size(); p++) {
                 areas[mask.at(p)]++;
                 contacts[mask.at(p)][mask.at(p - mask.width())]++;
             }
         }
         if (hasBody) {
-            return areas[1] >= Arrays.stream(areas).skip(2).sum() ? 1 : 0;
+            return areas[1] > Arrays.stream(areas).skip(2).sum() ? 1 : 0;
         }
         int largest = IntStream.range(1, classes)
                 .boxed()

@@ -123,6 +123,15 @@ class MaskMixerTest {
     }
 
     @Test
+    void findsTheBodyIfFewMasksHaveOne() {
+        List<LabelMap> masks = new ArrayList<>(HEADS);
+        IntStream.range(3, COUNT).forEach(i -> masks.set(i, lesion(masks.get(i))));
+
+        assertThat(new MaskMixer(masks, true, SEED).body()).isEqualTo(1);
+        assertThat(new MaskMixer(masks.subList(3, COUNT), true, SEED).body()).isZero();
+    }
+
+    @Test
     void dependsOnTheMasksAndNotOnlyOnThePublishedSeed() {
         List<LabelMap> others = new ArrayList<>(HEADS);
         others.set(COUNT - 1, HEADS.get(COUNT - 1).mapped(k -> k == 3 ? 2 : k));
