@@ -124,6 +124,7 @@ final class SyntheticDataset {
                 .toArray();
         // A network caches buffers for four pass sizes. Use a quarter of the rows so that they total one full pass.
         int rows = Math.max(1, run.rowsPerPass() / 4);
+        boolean swapsStyles = sites.stream().map(this::sharesBodies).distinct().count() == 1;
         List<Chunk> chunks = new ArrayList<>();
         for (SiteId site : sites) {
             List<List<MaskUse>> rounds =
@@ -135,11 +136,16 @@ final class SyntheticDataset {
                         style = (style + 1) % sites.size();
                     }
                     spare[style] -= round > 0 ? uses.size() : 0;
-                    chunks.add(new Chunk(site, sites.get(style), uses));
+                    chunks.add(new Chunk(site, swapsStyles ? sites.get(style) : site, uses));
                 }
             }
         }
         return chunks;
+    }
+
+    /** If so, class 0 is air in this site's style, whereas in the others' it includes the patient. */
+    private boolean sharesBodies(SiteId site) {
+        return run.image().body() && masks.all(List.of(site)).stream().anyMatch(mask -> mask.histogram()[1] > 0);
     }
 
     private Map<SiteId, Integer> quotas() {

@@ -95,12 +95,8 @@ class CentralGeneratorTest {
         generator.masks().add(new SharedMask(north, "m", MASK), 0);
         generator.apply(joining(north, 1));
         List<Preview> before = new SyntheticDataset(generator).previews();
-        var revoked = new MemberChange(MERCY, FoldRecord.Status.REVOKED, 1, CopyCheckStatus.OFF, Optional.empty(), 1);
 
-        generator.apply(new FoldStep(
-                new FoldRecord(
-                        GeneratorVersion.INITIAL, List.of(), List.of(), List.of(revoked), List.of(), Map.of(), 0),
-                Map.of()));
+        generator.apply(changing(MERCY, FoldRecord.Status.REVOKED, 1));
 
         assertThat(new SyntheticDataset(generator).previews()).containsExactly(before.get(1));
     }
@@ -150,10 +146,13 @@ class CentralGeneratorTest {
     }
 
     static FoldStep joining(SiteId site, int masks, BatchId... batches) {
-        var joined =
-                new MemberChange(site, FoldRecord.Status.JOINED, masks, CopyCheckStatus.OFF, Optional.empty(), masks);
+        return changing(site, FoldRecord.Status.JOINED, masks, batches);
+    }
+
+    static FoldStep changing(SiteId site, FoldRecord.Status status, int masks, BatchId... batches) {
+        var change = new MemberChange(site, status, masks, CopyCheckStatus.OFF, Optional.empty(), masks);
         var record = new FoldRecord(
-                GeneratorVersion.INITIAL, List.of(), List.of(), List.of(joined), List.of(batches), Map.of(), 0);
+                GeneratorVersion.INITIAL, List.of(), List.of(), List.of(change), List.of(batches), Map.of(), 0);
         return new FoldStep(record, Map.of());
     }
 

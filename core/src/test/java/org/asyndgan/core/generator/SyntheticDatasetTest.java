@@ -43,6 +43,7 @@ class SyntheticDatasetTest {
     private final List<String> drawn = new ArrayList<>();
     private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
     private Optional<WeightsOrigin> initial = Optional.empty();
+    private RunSettings base = RunSettings.DEFAULT;
 
     @Test
     void drawsEveryMaskOnceInTheStyleOfItsSiteAndPublishesWholePasses() {
@@ -59,6 +60,16 @@ class SyntheticDatasetTest {
         assertThat(drawn.subList(3, 6)).containsExactlyInAnyOrder("0 as north", "1 as north", "2 as north");
         assertThat(drawn.subList(6, 9)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
         assertThat(drawn.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as mercy");
+    }
+
+    /** Class 1 is the body, which north withholds. In mercy's style its background would be drawn as air. */
+    @Test
+    void keepsEachSitesStyleIfOnlySomeSitesShareBodies() {
+        base = base.with("image.body", true);
+
+        publishSamples(12);
+
+        assertThat(drawn).hasSize(12).containsOnly("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
     }
 
     @Test
@@ -195,12 +206,7 @@ class SyntheticDatasetTest {
         }
         generator.apply(CentralGeneratorTest.joining(MERCY, 10));
         generator.apply(CentralGeneratorTest.joining(NORTH, 10));
-        var revoked = new FoldRecord.MemberChange(
-                NORTH, FoldRecord.Status.REVOKED, 10, CopyCheckStatus.OFF, Optional.empty(), 10);
-        generator.apply(new FoldStep(
-                new FoldRecord(
-                        GeneratorVersion.INITIAL, List.of(), List.of(), List.of(revoked), List.of(), Map.of(), 0),
-                Map.of()));
+        generator.apply(CentralGeneratorTest.changing(NORTH, FoldRecord.Status.REVOKED, 10));
         List<SyntheticSample> samples = new ArrayList<>();
 
         new SyntheticDataset(generator).samples(samples::addAll);
@@ -258,8 +264,8 @@ class SyntheticDatasetTest {
     }
 
     private List<List<SyntheticSample>> publishSamples(int count) {
-        RunSettings run = RunSettings.DEFAULT.with(
-                Map.of("generator.siteCode", 1, "generator.samples", count, "generator.realMasks", true));
+        RunSettings run =
+                base.with(Map.of("generator.siteCode", 1, "generator.samples", count, "generator.realMasks", true));
         Network network = new WatchedNetwork(new LinearNetwork(8, 1, new float[8]), this::note);
         CentralGenerator generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
         for (byte i = 0; i < 4; i++) {
