@@ -80,7 +80,7 @@ public final class AuditCommand implements Runnable {
         List<String> patients = new ArrayList<>();
         for (SiteFolder site : data.sites()) {
             SiteDataset loaded = data.load(site, folder.run());
-            SiteDataset images = folder.local().hasDifferentialPrivacy() ? loaded.withoutBody() : loaded;
+            SiteDataset images = folder.local().withholdsBody() ? loaded.withoutBody() : loaded;
             byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
             SharedMasks shared = SharedMasks.of(folder.run(), images, secret);
             List<String> owners = images.patients().isEmpty() ? images.names() : images.patients();

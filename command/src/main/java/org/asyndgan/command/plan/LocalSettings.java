@@ -28,6 +28,11 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
         return properties.containsKey(EPSILON);
     }
 
+    /** Whether the sites keep their body masks, on request or because differential privacy would not cover them. */
+    public boolean withholdsBody() {
+        return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-body"));
+    }
+
     /** Returns all settings, keyed by name. */
     public Map<String, Object> values() {
         Map<String, Object> values = new TreeMap<>(properties);
