@@ -26,7 +26,8 @@ public final class TrainCommand implements Callable<Integer> {
     @Option(
             names = "--hours",
             paramLabel = "X",
-            description = "Time budget in hours; image size and steps are chosen to fit (default: at most 1).")
+            description =
+                    "Time budget in hours; image size and steps of a new run are chosen to fit (default: at most 1).")
     private Double hours;
 
     @Option(

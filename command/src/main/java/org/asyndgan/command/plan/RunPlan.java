@@ -48,8 +48,9 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
             throw new IllegalArgumentException("--hours must be above 0, such as 0.5");
         }
         if (hours.isPresent() && given.containsAll(SCHEDULE)) {
-            throw new IllegalArgumentException("--hours chooses the steps and the image size, but flags or --run-file"
-                    + " already set both; remove --hours or one of the two settings");
+            throw new IllegalArgumentException(
+                    "--hours chooses the steps and the image size, but flags, --preset or --run-file"
+                            + " already set both; remove --hours, or leave one of the two unset");
         }
     }
 
