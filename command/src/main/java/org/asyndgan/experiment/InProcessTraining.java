@@ -119,7 +119,7 @@ public final class InProcessTraining implements AutoCloseable {
         }
 
         @Override
-        public void datasetWarning(String warning) {
+        public void masksDiffer(String warning) {
             warnings.add(warning);
         }
     }

@@ -22,7 +22,7 @@ public final class TrainingWatch {
     private final Map<String, NavigableMap<Long, Double>> curves = new HashMap<>();
     private final Map<String, Double> values = new HashMap<>();
     private final Map<String, String> texts = new HashMap<>();
-    private final Set<String> datasetWarnings = new LinkedHashSet<>();
+    private final Set<String> maskWarnings = new LinkedHashSet<>();
     private long step;
 
     public void see(RunEvent event) {
@@ -32,8 +32,8 @@ public final class TrainingWatch {
             return;
         }
         step = Math.max(step, event.step());
-        if (event.type().equals("datasetWarning")) {
-            datasetWarnings.add(event.texts().getOrDefault("reason", ""));
+        if (event.type().equals("masksDiffer")) {
+            maskWarnings.add(event.texts().getOrDefault("reason", ""));
         }
         if (event.type().equals("stepped")) {
             // A restarted generator repeats the steps since its checkpoint, so discard their old values.
@@ -65,9 +65,9 @@ public final class TrainingWatch {
         return Set.of("stalled", "bottleneck").contains(event.type()) ? Optional.of(reason) : Optional.empty();
     }
 
-    /** The generator's warnings about the synthetic data set. */
-    public List<String> datasetWarnings() {
-        return List.copyOf(datasetWarnings);
+    /** The generator's warnings that new masks differ from the real ones. */
+    public List<String> maskWarnings() {
+        return List.copyOf(maskWarnings);
     }
 
     /** The generator's highest step so far. */

@@ -28,7 +28,7 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
     static final String SHARES =
             "The actual share is the site's part of the summed weight of all gradients; it is lower"
                     + " than planned if the site was away. Async mode clips gradients that are larger than the other sites', which"
-                    + " lowers that site's share as well; below half, its style may not have been learnt. The data set has no masks or style of a site that was"
+                    + " lowers that site's share as well. The data set has no masks or style of a site that was"
                     + " suspended or revoked at the last step, or had less than a tenth of its planned share.";
 
     private static final String NEW_MASKS =

@@ -94,7 +94,7 @@ final class RunRecorder {
                 run.steps(),
                 Map.of("parameters", count(GENERATOR, "parameters"), "stepsPerSecond", stepsPerSecond),
                 samples.first().origin().copyCheck(),
-                watch.datasetWarnings(),
+                watch.maskWarnings(),
                 curves("adversarialLoss"),
                 curves("discriminatorLoss"));
         RunReport report = RunReport.of(

@@ -64,12 +64,12 @@ class TrainingWatchTest {
     @Test
     void keepsAMaskWarningOnceWhenARestartRepeatsIt() {
         TrainingWatch restarted = new TrainingWatch();
-        var event = new RunEvent("generator", Instant.EPOCH, "datasetWarning", 0, Map.of(), Map.of("reason", "lost"));
+        var event = new RunEvent("generator", Instant.EPOCH, "masksDiffer", 0, Map.of(), Map.of("reason", "lost"));
 
         restarted.see(event);
         restarted.see(event);
 
-        assertThat(restarted.datasetWarnings()).containsExactly("lost");
+        assertThat(restarted.maskWarnings()).containsExactly("lost");
     }
 
     private static RunEvent participation(String state, String reason) {

@@ -248,7 +248,7 @@ public final class GeneratorLoop {
             outbox.publishSamples(samples);
             observer.samplesPublished(samples.get(samples.size() - 1));
         });
-        dataset.warnings().forEach(observer::datasetWarning);
+        dataset.warnings().forEach(observer::masksDiffer);
     }
 
     /** The sites whose masks or answers are missing for the next step. */

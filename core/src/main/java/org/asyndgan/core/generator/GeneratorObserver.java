@@ -36,6 +36,6 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
     /** Called once all samples up to {@code latest} are published. Throwing aborts publishing; it can be retried. */
     default void samplesPublished(SyntheticSample latest) {}
 
-    /** Called after publishing, for each sign that the data set is flawed. */
-    default void datasetWarning(String warning) {}
+    /** Called after publishing, for each class in which the new masks differ much from the real ones. */
+    default void masksDiffer(String warning) {}
 }

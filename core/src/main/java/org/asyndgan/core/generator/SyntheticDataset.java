@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -94,23 +93,10 @@ final class SyntheticDataset {
         return labels;
     }
 
-    /** Names the classes whose new masks differ much from the real ones, and the sites that were mostly clipped. */
+    /** Describes the classes in which the new masks of {@link #samples} differ much from the real ones. */
     List<String> warnings() {
         int body = run.image().body() ? 1 : 0;
-        List<String> warnings = new ArrayList<>(
-                comparison.warnings(k -> k == body ? "body" : run.classTable().name(k - body)));
-        generator.siteShares().forEach((site, share) -> {
-            if (share.dataset() > 0 && share.clipped() < share.actual() / 2) {
-                warnings.add(String.format(
-                        Locale.ROOT,
-                        "Warning: clipping cut the weight of site %s from %.0f %% to %.0f %%, so the images in its style"
-                                + " may be wrong. Look at them; see “A site's gradients are clipped” in docs/deploy.md.",
-                        site,
-                        100 * share.actual(),
-                        100 * share.clipped()));
-            }
-        });
-        return warnings;
+        return comparison.warnings(k -> k == body ? "body" : run.classTable().name(k - body));
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
@@ -29,7 +28,6 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mercy has the masks 0, 1 and 2, north has mask 3; each is one pixel of that class. */
@@ -239,24 +237,6 @@ class SyntheticDatasetTest {
                 .singleElement()
                 .asString()
                 .startsWith("Warning: class " + run.classTable().name(1) + " covers 0 pixels in 0 new masks");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0.2, 1", "0.5, 0"})
-    void warnsOfASiteThatLostMostOfItsWeightToClipping(double factor, int warnings) {
-        RunSettings run = RunSettings.DEFAULT.with("generator.siteCode", 0);
-        Network network = new LinearNetwork(2, 1, 0, 0);
-        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
-        for (SiteId site : List.of(MERCY, NORTH)) {
-            generator.masks().add(new SharedMask(site, "m", LabelMap.of(1, 1, 2, new byte[] {1})), 0);
-            generator.apply(CentralGeneratorTest.joining(site, 1, new BatchId(site, 0)));
-        }
-        generator.apply(CentralGeneratorTest.fold(new BatchId(MERCY, 0), factor, 1, 1));
-        generator.apply(CentralGeneratorTest.fold(new BatchId(NORTH, 0), 1, 2, 1));
-
-        assertThat(new SyntheticDataset(generator).warnings())
-                .hasSize(warnings)
-                .allMatch(warning -> warning.contains("site mercy from 50 % to 17 %"));
     }
 
     private void promise(SiteId site, Optional<PrivacyStatement> privacy) {

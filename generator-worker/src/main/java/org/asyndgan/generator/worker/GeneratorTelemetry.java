@@ -105,7 +105,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private static final EventType PUBLISHING =
             debug("publishing").published().health("published {samples} of {count} samples", "publishing to end");
     private static final EventType PUBLISHED = info("published").published();
-    private static final EventType DATASET_WARNING = warn("datasetWarning").published();
+    private static final EventType MASKS_DIFFER = warn("masksDiffer").published();
     private static final EventType FINISHED =
             info("finished").published().health("finished at step {step}", "nothing: the run is over");
     private static final EventType STOPPED = info("stopped").published();
@@ -387,8 +387,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     @Override
-    public void datasetWarning(String warning) {
-        telemetry.event(DATASET_WARNING).with("reason", warning).emit();
+    public void masksDiffer(String warning) {
+        telemetry.event(MASKS_DIFFER).with("reason", warning).emit();
     }
 
     void finished() {
