@@ -79,8 +79,9 @@ public final class AuditCommand implements Runnable {
         List<LabelMap> masks = new ArrayList<>();
         List<String> patients = new ArrayList<>();
         for (SiteFolder site : data.sites()) {
-            SiteDataset loaded = data.load(site, folder.run());
-            SiteDataset images = folder.local().withholdsBody() ? loaded.withoutBody() : loaded;
+            Function<RunSettings, SiteDataset> loader =
+                    run -> folder.local().withholdsBody() ? data.load(site, run).withoutBody() : data.load(site, run);
+            SiteDataset images = loader.apply(folder.run());
             byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
             SharedMasks shared = SharedMasks.of(folder.run(), images, secret);
             List<String> owners = images.patients().isEmpty() ? images.names() : images.patients();
@@ -90,7 +91,7 @@ public final class AuditCommand implements Runnable {
                 patients.addAll(Collections.nCopies(ids.get(i).size(), site.name() + "/" + owners.get(i)));
             }
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                PrivacyAudit audit = attack(folder, images, secret, run -> data.load(site, run));
+                PrivacyAudit audit = attack(folder, images, secret, loader);
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
                 out.println(Hits.table(audit.other()).markdown());
