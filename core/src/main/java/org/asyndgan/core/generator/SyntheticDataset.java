@@ -53,9 +53,10 @@ final class SyntheticDataset {
         SampleOrigin origin = origin();
         Seed seed = new Seed(run.seed()).at("release");
         Map<SiteId, Integer> quotas = quotas();
-        List<Chunk> chunks = plan(quotas);
-        int count = chunks.stream().mapToInt(chunk -> chunk.uses().size()).sum();
         List<SiteId> sites = List.copyOf(quotas.keySet());
+        List<SiteId> withBodies = sites.stream().filter(this::sharesBodies).toList();
+        List<Chunk> chunks = plan(quotas, withBodies.isEmpty() || withBodies.equals(sites));
+        int count = chunks.stream().mapToInt(chunk -> chunk.uses().size()).sum();
         Optional<MaskMixer> mixer = run.generator().realMasks() || sites.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new MaskMixer(masks.all(sites), run.image().body(), seed.at("masks")));
@@ -68,8 +69,8 @@ final class SyntheticDataset {
             for (TrainingSample sample : generate(labels, chunk.style(), seed, index)) {
                 SplittableRandom random = seed.at("id").at(index).random();
                 String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
-                boolean hasBody = run.image().body();
-                LabelMap mask = hasBody ? BodyMask.removed(sample.labels()) : sample.labels();
+                boolean hasBody = withBodies.contains(chunk.site());
+                LabelMap mask = run.image().body() ? BodyMask.removed(sample.labels()) : sample.labels();
                 FloatTensor image =
                         hasBody ? BodyMask.withCleanBackground(sample.image(), sample.labels()) : sample.image();
                 samples.add(new SyntheticSample(generator.version(), id, index++, count, mask, image, origin));
@@ -101,16 +102,15 @@ final class SyntheticDataset {
 
     /**
      * Divides the masks and the styles of the samples among the learnt sites in proportion to π_j. Each mask is used
-     * once per round: first in its own site's style, then in those of the other sites until they have their share.
+     * once per round: first in its own site's style, then, if allowed, in the other sites' until they have their share.
      */
-    private List<Chunk> plan(Map<SiteId, Integer> quotas) {
+    private List<Chunk> plan(Map<SiteId, Integer> quotas, boolean swapsStyles) {
         List<SiteId> sites = List.copyOf(quotas.keySet());
         int[] spare = sites.stream()
                 .mapToInt(site -> quotas.get(site) - masks.count(site))
                 .toArray();
         // A network caches buffers for four pass sizes. Use a quarter of the rows so that they total one full pass.
         int rows = Math.max(1, run.rowsPerPass() / 4);
-        boolean swapsStyles = sites.stream().map(this::sharesBodies).distinct().count() == 1;
         List<Chunk> chunks = new ArrayList<>();
         for (SiteId site : sites) {
             List<List<MaskUse>> rounds =

@@ -168,24 +168,34 @@ class SyntheticDatasetTest {
 
     @Test
     void publishesNoBodyClassAndACleanBackground() {
-        RunSettings run = RunSettings.DEFAULT.with(
-                Map.of("image.body", true, "generator.siteCode", 0, "generator.realMasks", true));
-        // The generator paints the background and the body nearly black, and the lesion bright.
-        Network network = new LinearNetwork(3, 1, -0.9f, -0.9f, 0.5f);
-        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
-        generator.masks().add(new SharedMask(MERCY, "m", LabelMap.of(1, 3, 3, new byte[] {0, 1, 2})), 0);
-        generator.apply(CentralGeneratorTest.joining(MERCY, 1));
-        List<SyntheticSample> samples = new ArrayList<>();
-
-        new SyntheticDataset(generator).samples(samples::addAll);
-
-        assertThat(samples).isNotEmpty().allSatisfy(sample -> {
+        assertThat(samplesOfARunWithBodies(new byte[] {0, 1, 2})).isNotEmpty().allSatisfy(sample -> {
             boolean isMirrored = sample.labels().at(0) == 1;
             assertThat(sample.labels())
                     .isEqualTo(LabelMap.of(1, 3, 2, isMirrored ? new byte[] {1, 0, 0} : new byte[] {0, 0, 1}));
             assertThat(sample.image().at(isMirrored ? 2 : 0)).isEqualTo(-1);
             assertThat(sample.image().at(1)).isBetween(-0.91f, -0.89f);
         });
+    }
+
+    /** Without a body, the background includes dark tissue such as the lungs. */
+    @Test
+    void keepsTheDarkPixelsOfASiteThatWithholdsBodies() {
+        assertThat(samplesOfARunWithBodies(new byte[] {0, 0, 2}))
+                .isNotEmpty()
+                .allSatisfy(sample -> assertThat(sample.image().at(1)).isBetween(-0.91f, -0.89f));
+    }
+
+    private List<SyntheticSample> samplesOfARunWithBodies(byte[] mask) {
+        RunSettings run = RunSettings.DEFAULT.with(
+                Map.of("image.body", true, "generator.siteCode", 0, "generator.realMasks", true));
+        // The generator paints the background and the body nearly black, and the lesion bright.
+        Network network = new LinearNetwork(3, 1, -0.9f, -0.9f, 0.5f);
+        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()), initial);
+        generator.masks().add(new SharedMask(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
+        generator.apply(CentralGeneratorTest.joining(MERCY, 1));
+        List<SyntheticSample> samples = new ArrayList<>();
+        new SyntheticDataset(generator).samples(samples::addAll);
+        return samples;
     }
 
     /** Each mask is a random pattern. Those of the revoked site are the only ones with class 2. */
