@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -55,6 +56,9 @@ public record RunSettings(
 
     /** The defaults, from the resource {@code defaults.json}; docs/experiments.md shows how they were chosen. */
     public static final RunSettings DEFAULT = RunJson.defaults();
+
+    /** An async step follows a single site. With {@link #DEFAULT}'s values, the generator can confuse two sites' styles. */
+    public static final Map<String, Object> ASYNC_DEFAULTS = Map.of("generator.siteCode", 16, "learningRate", "0.0005");
 
     /** The staleness limit is this multiple of the open batches, which leaves room for answers out of order. */
     public static final int STALENESS_PER_OPEN_BATCH = 3;
@@ -127,6 +131,11 @@ public record RunSettings(
         return RunJson.change(this, changes);
     }
 
+    /** Applies a user's choices to these defaults, after adjusting the defaults to the mode that results. */
+    public RunSettings chosen(UnaryOperator<RunSettings> choices) {
+        return choices.apply(choices.apply(this).mode == FoldMode.ASYNC ? with(ASYNC_DEFAULTS) : this);
+    }
+
     /** The number of classes K in the generator's masks: the background, the body if enabled, and the labels. */
     public int classes() {
         return image.labels().size() + (image.body() ? 1 : 0);
@@ -167,9 +176,10 @@ public record RunSettings(
         return new LearningRate(segmentation.learningRate(), 0, 0.9);
     }
 
-    /** Returns the images per generator forward pass: at most 32 (and 32 × 64 × 64 pixels), but at least one batch. */
+    /** Images per generator pass: up to 32 (and 32 × 64 × 64 pixels), fewer with a long site code, at least a batch. */
     public int rowsPerPass() {
-        return Math.max(batchSize, Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (image.size() * image.size())));
+        int rows = Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (image.size() * image.size()));
+        return Math.max(batchSize, rows / Math.max(1, (1 + generator.siteCode()) / 4));
     }
 
     /**

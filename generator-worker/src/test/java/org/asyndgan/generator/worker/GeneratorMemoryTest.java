@@ -3,6 +3,7 @@ package org.asyndgan.generator.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.nn.backend.MemoryEstimate;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class GeneratorMemoryTest {
 
-    private static final RunSettings ASYNC = RunSettings.DEFAULT.with(Map.of("mode", "async", "image.size", 256));
+    private static final RunSettings ASYNC =
+            RunSettings.DEFAULT.chosen(run -> run.with(Map.of("mode", "async", "image.size", 256)));
     private static final RunSettings SYNC = ASYNC.with("mode", "sync");
 
     @Test
@@ -39,6 +41,15 @@ class GeneratorMemoryTest {
 
         assertThat(estimate.heapBytes()).isLessThan(1100L << 20);
         assertThat(estimate.nativeBytes()).isLessThan(1L << 30);
+    }
+
+    /** Each class has 17 input channels in an async run. */
+    @Test
+    void fifteenClassesAt64PixelsFitAContainerOf3GiB() {
+        RunSettings run = ASYNC.with(Map.of(
+                "image.size", 64, "image.labels", IntStream.range(0, 15).boxed().toList()));
+
+        assertThat(heap(run, 4)).isLessThan(1100L << 20);
     }
 
     private static long heap(RunSettings run, int sites) {
