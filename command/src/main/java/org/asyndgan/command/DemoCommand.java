@@ -67,7 +67,7 @@ public final class DemoCommand implements Callable<Integer> {
         given.putAll(overrides);
         LocalSettings local = new LocalSettings(data().toString(), List.of(), false, Map.of());
         RunPlan plan = new RunPlan(given.keySet(), OptionalDouble.empty(), local);
-        RunSettings requested = DEFAULTS.chosen(run -> run.with(given));
+        RunSettings requested = DEFAULTS.with(given);
         LocalData data = LocalData.of(local, folder, requested.image().plane());
         return RunFlags.checked(plan.settle(requested, data, note -> {}));
     }

@@ -71,7 +71,7 @@ final class LocalOptions {
     int execute(Map<String, Object> given, Path data, OptionalDouble hours) {
         LogFile.anywhere();
         page.requireConsistent();
-        RunSettings requested = DEFAULTS.chosen(run -> run.with(given));
+        RunSettings requested = DEFAULTS.with(given);
         RunPlan plan = new RunPlan(given.keySet(), hours, local(data));
         RunFolder folder =
                 resume ? RunFolder.existing(runs, requested.name()) : RunFolder.create(runs, requested.name());

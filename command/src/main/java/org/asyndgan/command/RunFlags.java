@@ -66,10 +66,6 @@ public final class RunFlags {
         this.defaults = defaults;
         this.shownDefaults = defaults.values();
         this.withoutFlag = Set.of(withoutFlag);
-        if (!this.withoutFlag.contains("mode")) {
-            RunSettings.ASYNC_DEFAULTS.forEach(
-                    (path, value) -> showing(shownDefaults.get(path) + "; async: " + value, path));
-        }
     }
 
     /** Shows {@code text} in the help in place of the default value of the given settings. */

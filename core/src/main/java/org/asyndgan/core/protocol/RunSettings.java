@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
@@ -56,9 +55,6 @@ public record RunSettings(
 
     /** The defaults, from the resource {@code defaults.json}; docs/experiments.md shows how they were chosen. */
     public static final RunSettings DEFAULT = RunJson.defaults();
-
-    /** An async step follows a single site. With {@link #DEFAULT}'s values, the generator can confuse two sites' styles. */
-    public static final Map<String, Object> ASYNC_DEFAULTS = Map.of("generator.siteCode", 16, "learningRate", "0.0005");
 
     /** The staleness limit is this multiple of the open batches, which leaves room for answers out of order. */
     public static final int STALENESS_PER_OPEN_BATCH = 3;
@@ -129,11 +125,6 @@ public record RunSettings(
      */
     public RunSettings with(Map<String, ?> changes) {
         return RunJson.change(this, changes);
-    }
-
-    /** Applies a user's choices to these defaults, after adjusting the defaults to the mode that results. */
-    public RunSettings chosen(UnaryOperator<RunSettings> choices) {
-        return choices.apply(choices.apply(this).mode == FoldMode.ASYNC ? with(ASYNC_DEFAULTS) : this);
     }
 
     /** The number of classes K in the generator's masks: the background, the body if enabled, and the labels. */

@@ -23,17 +23,6 @@ class RunSettingsTest {
                 .isNotEqualTo(DEFAULT.toJson());
     }
 
-    @Test
-    void anAsyncRunGetsItsOwnDefaultsUnlessTheUserChoseThoseSettings() {
-        RunSettings sync = DEFAULT.with("mode", FoldMode.SYNC);
-
-        assertThat(DEFAULT.chosen(run -> run.with("mode", "sync"))).isEqualTo(sync);
-        assertThat(sync.chosen(run -> run.with(Map.of("mode", "async", "learningRate", 0.001)))
-                        .values())
-                .containsEntry("generator.siteCode", 16)
-                .containsEntry("learningRate", 0.001);
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

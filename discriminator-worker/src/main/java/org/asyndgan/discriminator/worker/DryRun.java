@@ -80,7 +80,7 @@ final class DryRun {
         this.properties = properties;
         this.policyProperties = policyProperties;
         this.site = properties.site();
-        this.run = RunSettings.DEFAULT.chosen(arguments.runFlags());
+        this.run = arguments.runFlags().apply(RunSettings.DEFAULT);
         this.topics = new Topics(LinkSettings.DEFAULT_FEDERATION, run);
         this.state = Path.of(worker.state());
         this.local = local;

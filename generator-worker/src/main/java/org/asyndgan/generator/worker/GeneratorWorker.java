@@ -145,7 +145,7 @@ public final class GeneratorWorker implements WorkerRole {
 
     /** Validates the settings up front: they are immutable, and sites review a run as soon as it is announced. */
     private RunSettings newRun() {
-        RunSettings run = RunSettings.DEFAULT.chosen(arguments.runFlags()).with("name", worker.run());
+        RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
         run.requireNetworksFit();
         SampleAugmentation.parse(run.segmentation().augmentation());
         if (properties.initialWeights() != null) {

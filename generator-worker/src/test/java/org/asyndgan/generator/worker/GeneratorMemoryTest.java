@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class GeneratorMemoryTest {
 
-    private static final RunSettings ASYNC =
-            RunSettings.DEFAULT.chosen(run -> run.with(Map.of("mode", "async", "image.size", 256)));
+    private static final RunSettings ASYNC = RunSettings.DEFAULT.with(Map.of("mode", "async", "image.size", 256));
     private static final RunSettings SYNC = ASYNC.with("mode", "sync");
 
     @Test
@@ -43,13 +42,13 @@ class GeneratorMemoryTest {
         assertThat(estimate.nativeBytes()).isLessThan(1L << 30);
     }
 
-    /** Each class has 17 input channels in an async run. */
+    /** Each class has 17 input channels. */
     @Test
-    void fifteenClassesAt64PixelsFitAContainerOf3GiB() {
+    void fifteenClassesWithALongSiteCodeFitAContainerOf3GiB() {
         RunSettings run = ASYNC.with(Map.of(
                 "image.size", 64, "image.labels", IntStream.range(0, 15).boxed().toList()));
 
-        assertThat(heap(run, 4)).isLessThan(1100L << 20);
+        assertThat(heap(run.with("generator.siteCode", 16), 4)).isLessThan(1100L << 20);
     }
 
     private static long heap(RunSettings run, int sites) {
