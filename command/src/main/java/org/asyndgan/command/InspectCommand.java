@@ -60,7 +60,7 @@ public final class InspectCommand implements Callable<Integer> {
             out.println("train and experiment reject this data unless you pass --ignore-warnings.");
         }
         RunSettings run = DataSettings.apply(RunSettings.DEFAULT, Set.of(), folder, summary, false);
-        out.println("Run flags that suit this data, for the generator of a federation (train sets them itself):");
+        out.println("Run flags that suit this data, for the generator of an async federation (train needs none):");
         out.println("  " + flags(run));
         try {
             ContactSheet.write(sheet, folder, run);

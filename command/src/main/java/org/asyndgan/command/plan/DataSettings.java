@@ -12,7 +12,7 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 public final class DataSettings {
 
     /**
-     * Stains can differ so much that an async run, whose steps follow one site at a time, confuses two sites' styles.
+     * Pictures can differ so much that an async run, whose steps follow one site at a time, confuses two sites' styles.
      * These settings separate the sites. On MR volumes they made the images worse (docs/experiments.md).
      */
     private static final Map<String, Object> ASYNC_COLOUR = Map.of("generator.siteCode", 16, "learningRate", 0.0005);
