@@ -43,6 +43,15 @@ public final class CopyCheck {
     /** Minimum threshold for a copy; one matching contour, such as that of a head, can reach 0.7 by chance. */
     private static final double MIN_COPY = 0.8;
 
+    /** Views with less content, 4 % of the grid, are left out: their few pixels correlate by chance. */
+    private static final int MIN_CONTENT = GreyGrid.SIDE * GreyGrid.SIDE / 25;
+
+    /** Views with less content, such as the last slices of a head, need {@link #MIN_SPARSE_COPY}. */
+    private static final int SPARSE_CONTENT = GreyGrid.SIDE * GreyGrid.SIDE / 10;
+
+    /** Minimum threshold for a copy of a sparse view, which a plain blob can match up to 0.86. */
+    private static final double MIN_SPARSE_COPY = 0.9;
+
     /** Minimum threshold for a converging query. */
     private static final double MIN_RESEMBLANCE = 0.5;
 
@@ -82,7 +91,7 @@ public final class CopyCheck {
     private long alarms;
     private double closest;
 
-    /** The copy threshold of the channel in which {@link #closest} was found. */
+    /** The copy threshold of the view in which {@link #closest} was found. */
     private double threshold;
 
     private CopyCheck(Mode mode, RunSettings run, SharedMasks masks, List<String> patients) {
@@ -111,9 +120,9 @@ public final class CopyCheck {
                     : patients.get(image);
             for (String id : ids.get(image)) {
                 GreyGrid grid = grid(masks.sample(new MaskUse(id, 0)).image(), channel);
-                if (!grid.isNearlyEmpty()) {
-                    views.add(new View(
-                            id, channel, image, patient, new ImageSketch(ImageSketch.cells(grid.shifted(0, 0)))));
+                if (grid.content() >= MIN_CONTENT) {
+                    var sketch = new ImageSketch(ImageSketch.cells(grid.shifted(0, 0)));
+                    views.add(new View(id, channel, image, patient, sketch, grid.content() < SPARSE_CONTENT));
                 }
             }
         }
@@ -149,7 +158,8 @@ public final class CopyCheck {
         List<View> others = views.stream()
                 .filter(other -> !other.patient().equals(view.patient()))
                 .toList();
-        return matches(grid(view), others, view.mask()).stream()
+        GreyGrid grid = grid(masks.sample(new MaskUse(view.mask(), 0)).image(), view.channel());
+        return matches(grid, others, view.mask()).stream()
                 .mapToDouble(Match::correlation)
                 .filter(correlation -> correlation < DUPLICATE)
                 .max()
@@ -171,7 +181,7 @@ public final class CopyCheck {
                 for (Match match : matches(grid(image, channel.index()), channel.views(), mask)) {
                     if (match.correlation() > closest) {
                         closest = match.correlation();
-                        threshold = channel.copyThreshold();
+                        threshold = channel.copyThreshold(match.view());
                     }
                     judge(match, mask, channel).ifPresent(raised::add);
                 }
@@ -185,16 +195,15 @@ public final class CopyCheck {
     }
 
     private Optional<Alarm> judge(Match match, String mask, Channel channel) {
-        double copyThreshold = channel.copyThreshold();
-        double resemblanceThreshold = channel.resemblanceThreshold();
+        double copyThreshold = channel.copyThreshold(match.view());
         int image = match.view().image();
         if (match.correlation() >= copyThreshold) {
             return Optional.of(new Alarm(Kind.COPY, image, match.correlation(), copyThreshold));
         }
-        boolean resembles = match.view().mask().equals(mask) && match.correlation() >= resemblanceThreshold;
+        boolean resembles = match.view().mask().equals(mask) && match.correlation() >= channel.resemblanceThreshold();
         if (resembles && resemblances.merge(match.view(), 1, Integer::sum) >= CONVERGING_IMAGES) {
             resemblances.remove(match.view());
-            return Optional.of(new Alarm(Kind.CONVERGENCE, image, match.correlation(), resemblanceThreshold));
+            return Optional.of(new Alarm(Kind.CONVERGENCE, image, match.correlation(), channel.resemblanceThreshold()));
         }
         return Optional.empty();
     }
@@ -273,10 +282,6 @@ public final class CopyCheck {
         });
     }
 
-    private GreyGrid grid(View view) {
-        return grid(masks.sample(new MaskUse(view.mask(), 0)).image(), view.channel());
-    }
-
     private GreyGrid grid(FloatTensor image, int channel) {
         return GreyGrid.of(image, channel, isRgb ? image.dim(0) : 1);
     }
@@ -318,10 +323,14 @@ public final class CopyCheck {
     public record Summary(long images, long alarms, double closest, double threshold) {}
 
     /** One patch of a real image, as the discriminator sees it. An uncropped image has a single view. */
-    private record View(String mask, int channel, int image, String patient, ImageSketch sketch) {}
+    private record View(String mask, int channel, int image, String patient, ImageSketch sketch, boolean isSparse) {}
 
     /** The views of one channel that are not nearly empty, and the thresholds calibrated on them. */
-    private record Channel(int index, List<View> views, double copyThreshold, double resemblanceThreshold) {}
+    private record Channel(int index, List<View> views, double copyThreshold, double resemblanceThreshold) {
+        double copyThreshold(View view) {
+            return view.isSparse() ? Math.max(copyThreshold, MIN_SPARSE_COPY) : copyThreshold;
+        }
+    }
 
     /** A synthetic image, shifted and then flipped or rotated. */
     private record Pose(int top, int left, Dihedral symmetry, ImageSketch sketch) {}

@@ -13,9 +13,6 @@ final class GreyGrid {
 
     private static final int PADDED = SIDE + 2 * MAX_SHIFT;
 
-    /** The minimum number of pixels that differ from the background: 4 % of the grid. */
-    private static final int MIN_CONTENT = SIDE * SIDE / 25;
-
     /** The pixels, padded on each side with {@link #MAX_SHIFT} copies of the edge pixel. */
     private final float[] padded = new float[PADDED * PADDED];
 
@@ -49,13 +46,13 @@ final class GreyGrid {
         return new GreyGrid(pixels);
     }
 
-    /** Whether almost all pixels are equal, as in the last slices of a head. The few others correlate by chance. */
-    boolean isNearlyEmpty() {
+    /** The number of pixels that differ from the top left one, which is taken as the background. */
+    int content() {
         int different = 0;
         for (float pixel : padded) {
             different += Math.abs(pixel - padded[0]) > 1e-4 ? 1 : 0;
         }
-        return different < MIN_CONTENT;
+        return different;
     }
 
     /** Clamps a row or column index to the grid. */

@@ -110,6 +110,22 @@ class CopyCheckTest {
     }
 
     @Test
+    void needsACloserMatchInASliceWithLittleTissue() {
+        TrainingSample head = head(RUN, 0, 0);
+        FloatTensor tip = tip(head.image());
+        TexturedSite site = TexturedSite.of(RUN, List.of(new TrainingSample(tip, head.labels()), head));
+        CopyCheck ofTip = site.check(Mode.PAUSE, List.of());
+        FloatTensor lookalike = mixed(tip, map(tip, i -> tip.at(i) > -1 && i % 64 < 32 ? 0.9 : -1), 0.42);
+
+        assertThat(ofTip.check(site.batch(0, 0, lookalike))).isEmpty();
+        assertThat(ofTip.summary().closest()).isBetween(0.8, 0.9);
+        assertThat(ofTip.summary().threshold()).isEqualTo(0.9);
+        assertThat(ofTip.check(site.batch(1, 0, noisy(shifted(tip, 2, -1), 0.05)))
+                        .map(Alarm::image))
+                .hasValue(0);
+    }
+
+    @Test
     void findsOneCopiedChannelAtASiteThatLacksAnother() {
         RunSettings run = RUN.with("image.channels", List.of("T1", "T1c", "T2", "FLAIR"));
         int plane = 64 * 64;
@@ -246,6 +262,11 @@ class CopyCheckTest {
                             mixed(head.image(), head(RUN, i / each, 100 + i).image(), 0.3), head.labels());
                 })
                 .toList();
+    }
+
+    /** The central 16 × 16 pixels on black: 6 % of the image. */
+    private static FloatTensor tip(FloatTensor image) {
+        return map(image, i -> (i / 64 + 8) / 16 == 2 && (i % 64 + 8) / 16 == 2 ? image.at(i) : -1);
     }
 
     /** Half a patient's texture and half another, with grain. */
