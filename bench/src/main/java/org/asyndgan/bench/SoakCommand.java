@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import org.asyndgan.command.plan.RunFolder;
@@ -69,7 +70,7 @@ public final class SoakCommand implements Callable<Integer> {
             int count = kills / modes.size();
             long steps = count * stepsPerKill + Kill.QUIET_STEPS;
             for (FoldMode mode : modes) {
-                TinyRun run = TinyRun.of(folder, mode.name().toLowerCase(Locale.ROOT), mode, steps)
+                TinyRun run = TinyRun.of(folder, mode.name().toLowerCase(Locale.ROOT), mode, steps, Map.of())
                         .with("seed", seed);
                 held &= holds(stack, run, Kill.sample(random, count, steps), stop);
             }

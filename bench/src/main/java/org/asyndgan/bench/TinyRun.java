@@ -25,22 +25,18 @@ record TinyRun(Path root, RunSettings settings, Map<String, String> properties) 
     static final List<String> SITES = List.of("east", "west");
     static final long SEGMENTATION_STEPS = 300;
 
-    static TinyRun of(Path root, String name, FoldMode mode, long steps) {
+    static TinyRun of(Path root, String name, FoldMode mode, long steps, Map<String, String> properties) {
         RunSettings settings = RunSettings.DEFAULT
                 .with(Map.of("name", name, "mode", mode, "steps", steps, "batchSize", 2, "image.size", 16))
                 .with(Map.of("generator.width", 4, "generator.blocks", 1, "generator.dropout", 0.5))
                 .with(Map.of("discriminator.width", 4, "discriminator.layers", 1))
                 .with(Map.of("segmentation.steps", SEGMENTATION_STEPS, "segmentation.batchSize", 2))
                 .with(Map.of("segmentation.width", 4, "segmentation.depth", 2));
-        return new TinyRun(root, settings, Map.of());
+        return new TinyRun(root, settings, properties);
     }
 
     TinyRun with(String path, Object value) {
         return new TinyRun(root, settings.with(path, value), properties);
-    }
-
-    TinyRun withProperties(Map<String, String> others) {
-        return new TinyRun(root, settings, others);
     }
 
     Path runs() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.run.Launcher;
 import org.asyndgan.command.run.ManagedWorkers;
@@ -30,7 +31,7 @@ class FourProcessesIT {
 
     @Test
     void trainStopGoOnReleaseAndScore() throws IOException {
-        TinyRun run = TinyRun.of(root, "four", FoldMode.SYNC, STEPS).with("segmentation.steps", 10);
+        TinyRun run = TinyRun.of(root, "four", FoldMode.SYNC, STEPS, Map.of()).with("segmentation.steps", 10);
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));
                 ManagedWorkers workers = run.workers(stack);
                 Attendance attendance = new Attendance(workers, run.folder())) {

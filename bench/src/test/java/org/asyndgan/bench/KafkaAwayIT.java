@@ -26,8 +26,8 @@ class KafkaAwayIT {
 
     @Test
     void workersWaitSaySoOnceAndGoOn() {
-        TinyRun run = TinyRun.of(root, "away", FoldMode.SYNC, STEPS)
-                .withProperties(Map.of("asyndgan.link.kafka.delivery.timeout.ms", "16000"));
+        TinyRun run = TinyRun.of(
+                root, "away", FoldMode.SYNC, STEPS, Map.of("asyndgan.link.kafka.delivery.timeout.ms", "16000"));
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));
                 ManagedWorkers workers = run.workers(stack);
                 Attendance attendance = new Attendance(workers, run.folder())) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.asyndgan.command.run.ManagedWorkers;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.localstack.LocalStack;
@@ -34,7 +35,7 @@ class KillsIT {
 
     @Test
     void nothingIsLostNothingIsFoldedTwiceAndTheWeightsAreTheUndisturbedOnes() throws IOException {
-        TinyRun run = TinyRun.of(root, "killed", FoldMode.SYNC, STEPS);
+        TinyRun run = TinyRun.of(root, "killed", FoldMode.SYNC, STEPS, Map.of());
         try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
             TrialResult killed = Trial.run(stack, run, KILLS, new StopSignal());
             TrialResult quiet = Trial.run(stack, run.with("name", "quiet"), List.of(), new StopSignal());

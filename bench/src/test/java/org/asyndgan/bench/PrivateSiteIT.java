@@ -28,9 +28,13 @@ class PrivateSiteIT {
 
     @Test
     void aKilledSiteReplaysItsStepsAndPaysForEachOnce(@TempDir Path root) {
-        TinyRun run = TinyRun.of(root, "killed", FoldMode.SYNC, STEPS)
-                .with("segmentation.steps", 1)
-                .withProperties(Map.of("asyndgan.site.privacy-batch", "2", "asyndgan.site.privacy-epsilon", "8"));
+        TinyRun run = TinyRun.of(
+                        root,
+                        "killed",
+                        FoldMode.SYNC,
+                        STEPS,
+                        Map.of("asyndgan.site.privacy-batch", "2", "asyndgan.site.privacy-epsilon", "8"))
+                .with("segmentation.steps", 1);
         try (LocalStack stack = LocalStack.open(root.resolve("stack"));
                 ManagedWorkers workers = run.workers(stack);
                 Attendance attendance = new Attendance(workers, run.folder())) {

@@ -32,9 +32,8 @@ class TorchKillsIT {
 
     @Test
     void theRunEndsAndReplaysToTheSameWeights() throws IOException {
-        TinyRun run = TinyRun.of(root, "torch", FoldMode.ASYNC, STEPS)
-                .with("segmentation.steps", 20)
-                .withProperties(Map.of("asyndgan.engine.backend", "torch"));
+        TinyRun run = TinyRun.of(root, "torch", FoldMode.ASYNC, STEPS, Map.of("asyndgan.engine.backend", "torch"))
+                .with("segmentation.steps", 20);
         try (LocalStack stack = LocalStack.open(root.resolve("stack"))) {
             TrialResult result = Trial.run(stack, run, KILLS, new StopSignal());
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -173,7 +174,7 @@ class ApprovalIT {
         settings.put("asyndgan.link.registry", link.registry().url());
         settings.put("asyndgan.http.port", 0);
         settings.put("asyndgan.state", folder.resolve("state").toString());
-        return WorkerArguments.of(settings);
+        return new WorkerArguments(settings, Map.of(), UnaryOperator.identity());
     }
 
     private static CompletableFuture<Integer> start(Supplier<Integer> worker) {

@@ -1,6 +1,8 @@
 package org.asyndgan.live;
 
 import io.micronaut.core.cli.CommandLine;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.asyndgan.worker.Worker;
 import org.asyndgan.worker.setting.WorkerArguments;
 
@@ -11,6 +13,8 @@ public final class WorkerMain {
 
     public static void main(String[] arguments) {
         System.exit(Worker.run(
-                arguments[0], WorkerArguments.of(CommandLine.parse(arguments).getUndeclaredOptions())));
+                arguments[0],
+                new WorkerArguments(
+                        CommandLine.parse(arguments).getUndeclaredOptions(), Map.of(), UnaryOperator.identity())));
     }
 }

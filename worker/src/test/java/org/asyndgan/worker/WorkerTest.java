@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,6 +105,6 @@ class WorkerTest {
         WorkerRole role = context -> {
             throw new AssertionError("There is no run to open");
         };
-        return Worker.runUntil(stop, "test", WorkerArguments.of(all), role);
+        return Worker.runUntil(stop, "test", new WorkerArguments(all, Map.of(), UnaryOperator.identity()), role);
     }
 }

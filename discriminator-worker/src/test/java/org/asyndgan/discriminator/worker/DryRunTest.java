@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.worker.setting.WorkerArguments;
@@ -73,7 +74,8 @@ class DryRunTest {
                 "asyndgan.state",
                 folder.resolve("state").toString()));
         settings.putAll(more);
-        return DiscriminatorWorker.dryRun(WorkerArguments.of(settings), folder.resolve("leaves"));
+        return DiscriminatorWorker.dryRun(
+                new WorkerArguments(settings, Map.of(), UnaryOperator.identity()), folder.resolve("leaves"));
     }
 
     private List<String> files(String under) throws IOException {

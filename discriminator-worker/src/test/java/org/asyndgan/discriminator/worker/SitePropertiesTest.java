@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.dataset.Split;
@@ -43,8 +44,7 @@ class SitePropertiesTest {
             all.put("asyndgan.site." + setting.split("=", 2)[0], setting.split("=", 2)[1]);
         }
 
-        assertThatThrownBy(() ->
-                        SiteImages.list(Settings.bind(WorkerArguments.of(all), SiteProperties.class), Path.of("state")))
+        assertThatThrownBy(() -> SiteImages.list(Settings.bind(arguments(all), SiteProperties.class), Path.of("state")))
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining(why);
     }
@@ -52,12 +52,12 @@ class SitePropertiesTest {
     @Test
     void checksForCopiesByDefaultButNeverUnderDifferentialPrivacy() {
         Map<String, Object> all = new HashMap<>(Map.of("asyndgan.site.name", "mercy", "asyndgan.site.data", "data"));
-        assertThat(Settings.bind(WorkerArguments.of(all), SiteProperties.class).effectiveCopyCheck())
+        assertThat(Settings.bind(arguments(all), SiteProperties.class).effectiveCopyCheck())
                 .isEqualTo(CopyCheck.Mode.PAUSE);
 
         all.putAll(Map.of("asyndgan.site.privacy-epsilon", "0.5", "asyndgan.site.privacy-ledger", "ledger"));
 
-        assertThat(Settings.bind(WorkerArguments.of(all), SiteProperties.class).effectiveCopyCheck())
+        assertThat(Settings.bind(arguments(all), SiteProperties.class).effectiveCopyCheck())
                 .isEqualTo(CopyCheck.Mode.OFF);
     }
 
@@ -76,13 +76,16 @@ class SitePropertiesTest {
                 "asyndgan.site.privacy-epsilon", "3",
                 "asyndgan.site.privacy-ledger", "ledger"));
 
-        assertThatThrownBy(() ->
-                        SiteImages.list(Settings.bind(WorkerArguments.of(all), SiteProperties.class), Path.of("state")))
+        assertThatThrownBy(() -> SiteImages.list(Settings.bind(arguments(all), SiteProperties.class), Path.of("state")))
                 .hasMessageContainingAll("ADG-503", "some training images", "privacy-unit=image");
 
         all.put("asyndgan.site.privacy-unit", "image");
-        assertThat(SiteImages.list(Settings.bind(WorkerArguments.of(all), SiteProperties.class), Path.of("state"))
+        assertThat(SiteImages.list(Settings.bind(arguments(all), SiteProperties.class), Path.of("state"))
                         .cases(Split.TRAIN))
                 .hasSize(2);
+    }
+
+    private static WorkerArguments arguments(Map<String, Object> flags) {
+        return new WorkerArguments(flags, Map.of(), UnaryOperator.identity());
     }
 }

@@ -15,11 +15,6 @@ import org.asyndgan.core.protocol.RunSettings;
  */
 public record WorkerArguments(Map<String, Object> flags, Map<String, Object> kit, UnaryOperator<RunSettings> runFlags) {
 
-    /** Creates arguments without a kit or run settings. */
-    public static WorkerArguments of(Map<String, Object> flags) {
-        return new WorkerArguments(flags, Map.of(), UnaryOperator.identity());
-    }
-
     /** Describes the first given run setting that the run does not match, if any. */
     public Optional<String> unmetCondition(RunSettings run) {
         try {

@@ -9,6 +9,7 @@ import io.micronaut.context.env.PropertySource;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.asyndgan.transport.log.LinkSettings;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -129,7 +130,7 @@ class LinkPropertiesTest {
 
         @Test
         void noBrokers() {
-            assertThatThrownBy(() -> Settings.bind(WorkerArguments.of(Map.of()), LinkProperties.class)
+            assertThatThrownBy(() -> Settings.bind(arguments(Map.of()), LinkProperties.class)
                             .settings())
                     .hasMessage("Setting asyndgan.link.brokers is missing; set it to the Kafka brokers' addresses, such"
                             + " as broker-1:9092,broker-2:9092. (ADG-501)");
@@ -138,8 +139,7 @@ class LinkPropertiesTest {
         @Test
         void noRegistry() {
             assertThatThrownBy(() -> Settings.bind(
-                                    WorkerArguments.of(Map.of("asyndgan.link.brokers", "localhost:9092")),
-                                    LinkProperties.class)
+                                    arguments(Map.of("asyndgan.link.brokers", "localhost:9092")), LinkProperties.class)
                             .settings())
                     .hasMessage(
                             "Setting asyndgan.link.registry is missing; set it to the schema registry's URL, such as"
@@ -188,8 +188,8 @@ class LinkPropertiesTest {
 
         @Test
         void aTimeThatIsNone() {
-            assertThatThrownBy(() -> Settings.bind(
-                            WorkerArguments.of(Map.of("asyndgan.http.linger", "soon")), HttpProperties.class))
+            assertThatThrownBy(() ->
+                            Settings.bind(arguments(Map.of("asyndgan.http.linger", "soon")), HttpProperties.class))
                     .hasMessage("Setting asyndgan.http.linger is \"soon\", which is not a duration such as 30s"
                             + " or 5m. (ADG-502)");
         }
@@ -207,6 +207,10 @@ class LinkPropertiesTest {
     private static LinkProperties bound(Map<String, Object> properties) {
         Map<String, Object> all = new HashMap<>(REQUIRED);
         all.putAll(properties);
-        return Settings.bind(WorkerArguments.of(all), LinkProperties.class);
+        return Settings.bind(arguments(all), LinkProperties.class);
+    }
+
+    private static WorkerArguments arguments(Map<String, Object> flags) {
+        return new WorkerArguments(flags, Map.of(), UnaryOperator.identity());
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.asyndgan.core.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,7 @@ class SettingsTest {
 
         System.setProperty("micronaut.config.files", file.toString());
         try {
-            assertThatThrownBy(() -> Settings.bind(WorkerArguments.of(Map.of()), LinkProperties.class))
+            assertThatThrownBy(() -> Settings.bind(arguments(Map.of()), LinkProperties.class))
                     .hasMessageContainingAll("ADG-504", "asyndgan.link.brokers");
         } finally {
             System.clearProperty("micronaut.config.files");
@@ -92,7 +93,7 @@ class SettingsTest {
     @ParameterizedTest
     @CsvSource({"asyndgan.http.port, 65536, 65535", "asyndgan.http.port, -1, 0", "asyndgan.http.linger, -1s, negative"})
     void namesASettingThatIsOutOfRange(String name, String value, String bound) {
-        assertThatThrownBy(() -> Settings.bind(WorkerArguments.of(Map.of(name, value)), HttpProperties.class))
+        assertThatThrownBy(() -> Settings.bind(arguments(Map.of(name, value)), HttpProperties.class))
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContainingAll("ADG-503", name, bound);
     }
@@ -101,18 +102,20 @@ class SettingsTest {
     void anUnresolvedPlaceholderStopsOnlyTheWorkersThatUseIt() {
         Map<String, Object> flags = Map.of("asyndgan.link.brokers", "${NO_SUCH_VARIABLE}");
 
-        assertThat(Settings.bind(WorkerArguments.of(flags), HttpProperties.class)
-                        .port())
-                .isZero();
-        assertThatThrownBy(() -> Settings.bind(WorkerArguments.of(flags), LinkProperties.class))
+        assertThat(Settings.bind(arguments(flags), HttpProperties.class).port()).isZero();
+        assertThatThrownBy(() -> Settings.bind(arguments(flags), LinkProperties.class))
                 .hasMessageContaining("NO_SUCH_VARIABLE");
     }
 
     @Test
     void keepsStateByRunAndWorker() {
-        WorkerProperties worker = Settings.bind(WorkerArguments.of(Map.of()), WorkerProperties.class);
+        WorkerProperties worker = Settings.bind(arguments(Map.of()), WorkerProperties.class);
 
         assertThat(worker.stateOf(RunSettings.DEFAULT.with("name", "nuclei"), "site-a"))
                 .isEqualTo(Path.of("state/nuclei/site-a").toAbsolutePath());
+    }
+
+    private static WorkerArguments arguments(Map<String, Object> flags) {
+        return new WorkerArguments(flags, Map.of(), UnaryOperator.identity());
     }
 }
