@@ -56,11 +56,13 @@ class PrivateSiteIT {
         // What the kill left of a block of 16 stays charged.
         Path ledger = run.runs().resolve("ledgers/images-east");
         LedgerState book = LedgerState.read(ledger);
-        assertThat(book.steps() - book.unnamed()).isEqualTo(STEPS);
+        long charged =
+                book.charges().stream().mapToLong(LedgerState.Charge::steps).sum();
+        assertThat(charged - book.unnamed()).isEqualTo(STEPS);
         assertThat(book.unnamed()).isLessThanOrEqualTo(16);
         StringWriter out = new StringWriter();
         Asyndgan.commandLine().setOut(new PrintWriter(out, true)).execute("privacy", "ledger", ledger.toString());
         // Batches of 2 out of the 7 training images.
-        assertThat(out.toString()).contains("by image").containsPattern("killed +[\\d.]+ +0\\.2857 +" + book.steps());
+        assertThat(out.toString()).contains("by image").containsPattern("killed +[\\d.]+ +0\\.2857 +" + charged);
     }
 }

@@ -83,11 +83,6 @@ public final class LedgerState {
         return list;
     }
 
-    /** Total number of steps charged. */
-    public long steps() {
-        return charged.values().stream().mapToLong(Long::longValue).sum();
-    }
-
     /** Number of steps charged to a run. */
     long stepsOf(String run) {
         return charges().stream()

@@ -27,8 +27,8 @@ import org.asyndgan.imaging.image.Dihedral;
  * sampled, so there is no gap that the centre could predict.
  *
  * <p>Thresholds are calibrated on r, the correlation that one in ten real images reaches with its nearest neighbour
- * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2 or above. An honest generator
- * often reaches r, but it uses all masks equally often, so many such images for one mask indicate
+ * among other patients. A single image is a {@linkplain Kind#COPY copy} at (1 + r) / 2, and at least 0.8 (0.9 for a
+ * sparse view). An honest generator often reaches r, but it uses all masks equally often, so many for one mask indicate
  * {@linkplain Kind#CONVERGENCE converging queries}. See docs/privacy.md for measurements and limitations.
  *
  * <p>RGB images are compared in grey. Other channels are compared and calibrated one by one, because their mean would
@@ -212,8 +212,13 @@ public final class CopyCheck {
         return mode;
     }
 
+    /** Whether every channel is nearly empty in more than half of the views, as after a run has shrunk the images. */
+    public boolean skipsMostImages() {
+        return channels.stream().allMatch(channel -> 2 * channel.views().size() < masks.count());
+    }
+
     CopyCheckStatus status() {
-        return alarms == 0 ? CopyCheckStatus.NO_ALARM : CopyCheckStatus.ALARM;
+        return alarms > 0 ? CopyCheckStatus.ALARM : skipsMostImages() ? CopyCheckStatus.OFF : CopyCheckStatus.NO_ALARM;
     }
 
     /** Returns the results of all checks that this instance has made so far. */
@@ -318,7 +323,7 @@ public final class CopyCheck {
      * @param images synthetic images checked
      * @param alarms batches that raised an alarm
      * @param closest highest correlation of a synthetic image with a real one, in [0, 1]
-     * @param threshold correlation at or above which a single image counts as a copy
+     * @param threshold correlation at or above which an image counts as a copy of the closest view; others may differ
      */
     public record Summary(long images, long alarms, double closest, double threshold) {}
 

@@ -46,7 +46,7 @@ final class GreyGrid {
         return new GreyGrid(pixels);
     }
 
-    /** The number of pixels that differ from the top left one, which is taken as the background. */
+    /** The number of pixels, with the padding, that differ from the top left one, which is taken as the background. */
     int content() {
         int different = 0;
         for (float pixel : padded) {

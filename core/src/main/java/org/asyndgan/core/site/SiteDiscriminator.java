@@ -247,10 +247,6 @@ public final class SiteDiscriminator {
         return answers;
     }
 
-    public long checksum() {
-        return network.parameters().checksum();
-    }
-
     Snapshot<SiteState> snapshot(long position) {
         InputHashChain history = privacy.map(DpSgdStep::history).orElse(InputHashChain.NONE);
         return Snapshot.of(new SiteState(position, steps, answers, lastAnswered, history))

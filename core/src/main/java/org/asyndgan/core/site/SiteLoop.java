@@ -268,9 +268,4 @@ public final class SiteLoop {
     private boolean isReplaying() {
         return position < answered;
     }
-
-    /** The state that the site has last published in this run. */
-    public Participation participation() {
-        return participation;
-    }
 }

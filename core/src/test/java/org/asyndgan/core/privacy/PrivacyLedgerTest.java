@@ -32,7 +32,7 @@ class PrivacyLedgerTest {
             charge(ledger, 1, 2, 3, 2, 1);
         }
 
-        assertThat(LedgerState.read(folder).steps()).isEqualTo(3);
+        assertThat(chargedSteps(LedgerState.read(folder))).isEqualTo(3);
     }
 
     @Test
@@ -45,7 +45,7 @@ class PrivacyLedgerTest {
             charge(ledger, 2, 3);
         }
 
-        assertThat(LedgerState.read(folder).steps()).isEqualTo(3);
+        assertThat(chargedSteps(LedgerState.read(folder))).isEqualTo(3);
     }
 
     /** 20 steps are in two blocks of 16; the 12 that nobody drew stay charged, because nobody can know. */
@@ -53,14 +53,14 @@ class PrivacyLedgerTest {
     void aKilledProcessStaysChargedForWhatItReserved() throws Exception {
         die(20);
 
-        assertThat(LedgerState.read(folder).steps()).isEqualTo(32);
+        assertThat(chargedSteps(LedgerState.read(folder))).isEqualTo(32);
         assertThat(LedgerState.read(folder).unnamed()).isEqualTo(12);
         try (PrivacyLedger ledger = open()) {
             charge(ledger, 20);
-            assertThat(ledger.state().steps()).isEqualTo(32);
+            assertThat(chargedSteps(ledger.state())).isEqualTo(32);
             charge(ledger, 21);
         }
-        assertThat(LedgerState.read(folder).steps()).isEqualTo(33);
+        assertThat(chargedSteps(LedgerState.read(folder))).isEqualTo(33);
     }
 
     /** The lines of steps are not forced to the disk, those of reservations are. */
@@ -73,7 +73,7 @@ class PrivacyLedgerTest {
         try (PrivacyLedger ledger = open()) {
             ledger.requireCharged(history(19));
             ledger.requireCharged(history(20));
-            assertThat(ledger.state().steps()).isEqualTo(32);
+            assertThat(chargedSteps(ledger.state())).isEqualTo(32);
         }
     }
 
@@ -182,7 +182,7 @@ class PrivacyLedgerTest {
                 .isZero();
 
         try (PrivacyLedger ledger = open()) {
-            assertThat(ledger.state().steps()).isGreaterThan(16).isLessThan(32);
+            assertThat(chargedSteps(ledger.state())).isGreaterThan(16).isLessThan(32);
             charge(ledger, 1000);
         }
     }
@@ -206,7 +206,7 @@ class PrivacyLedgerTest {
             charge(ledger, 1, 2, 3);
         }
 
-        assertThat(LedgerState.read(folder).steps()).isEqualTo(6);
+        assertThat(chargedSteps(LedgerState.read(folder))).isEqualTo(6);
     }
 
     /** As many steps as the plan allows, and not one more; then none in another run either. */
@@ -352,5 +352,9 @@ class PrivacyLedgerTest {
             }
             Runtime.getRuntime().halt(CODE);
         }
+    }
+
+    private static long chargedSteps(LedgerState state) {
+        return state.charges().stream().mapToLong(LedgerState.Charge::steps).sum();
     }
 }

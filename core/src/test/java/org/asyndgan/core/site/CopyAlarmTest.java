@@ -39,9 +39,9 @@ class CopyAlarmTest {
     void pausesBeforeAnsweringACopyAndTellsTheCentreOnlyTheCode() {
         send(honest, site.real(3), honest);
 
-        SiteLoop loop = run(Mode.PAUSE);
+        run(Mode.PAUSE);
 
-        assertThat(loop.participation()).isEqualTo(Participation.COPY_ALARM);
+        assertThat(published()).isEqualTo(Participation.COPY_ALARM);
         assertThat(topics.answers.all()).hasExactlyElementsOfTypes(SiteGradient.class, SiteRefusal.class);
         assertThat(((SiteRefusal) topics.answers.all().get(1)).reason().replace("ADG-450", ""))
                 .doesNotContainPattern("\\d");
@@ -69,10 +69,11 @@ class CopyAlarmTest {
     void neitherLearnsTheRefusedBatchNorPausesAgainAfterARestart() {
         send(honest, site.real(3));
         run(Mode.PAUSE);
-        long paused = discriminator.checksum();
+        long paused = TinySite.checksum(discriminator);
 
-        assertThat(run(Mode.PAUSE).participation()).isEqualTo(Participation.JOINED);
-        assertThat(discriminator.checksum()).isEqualTo(paused);
+        run(Mode.PAUSE);
+        assertThat(published()).isEqualTo(Participation.JOINED);
+        assertThat(TinySite.checksum(discriminator)).isEqualTo(paused);
         assertThat(alarms).hasSize(1);
     }
 
@@ -82,7 +83,8 @@ class CopyAlarmTest {
         run(Mode.OFF);
         assertThat(topics.manifests.all()).extracting(SiteManifest::copyCheck).containsExactly(CopyCheckStatus.OFF);
 
-        assertThat(run(Mode.PAUSE).participation()).isEqualTo(Participation.JOINED);
+        run(Mode.PAUSE);
+        assertThat(published()).isEqualTo(Participation.JOINED);
         assertThat(topics.answers.all()).hasSize(3).hasOnlyElementsOfType(SiteGradient.class);
         assertThat(alarms).isEmpty();
     }
@@ -91,7 +93,8 @@ class CopyAlarmTest {
     void goesOnAndStatesTheFirstAlarmIfAlarmsAreOnlyReported() {
         send(site.real(3), site.real(2));
 
-        assertThat(run(Mode.REPORT).participation()).isEqualTo(Participation.JOINED);
+        run(Mode.REPORT);
+        assertThat(published()).isEqualTo(Participation.JOINED);
         assertThat(topics.answers.all()).hasSize(2).hasOnlyElementsOfType(SiteGradient.class);
         assertThat(topics.manifests.all())
                 .extracting(SiteManifest::copyCheck)
@@ -103,7 +106,8 @@ class CopyAlarmTest {
     void leavesAMalformedBatchToTheDiscriminator() {
         send(FloatTensor.zeros(1, 64, 3));
 
-        assertThat(run(Mode.PAUSE).participation()).isEqualTo(Participation.JOINED);
+        run(Mode.PAUSE);
+        assertThat(published()).isEqualTo(Participation.JOINED);
         assertThat(topics.answers.all()).hasExactlyElementsOfTypes(SiteRefusal.class);
     }
 
@@ -112,6 +116,11 @@ class CopyAlarmTest {
         account = Optional.of(new MemoryAccount(6, 10));
 
         assertThatThrownBy(() -> run(Mode.REPORT)).hasMessageContaining("not covered by differential privacy");
+    }
+
+    private Participation published() {
+        List<SiteManifest> manifests = topics.manifests.all();
+        return manifests.get(manifests.size() - 1).participation();
     }
 
     private void send(FloatTensor... images) {

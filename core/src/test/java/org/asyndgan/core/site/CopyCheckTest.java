@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.CopyCheck.Alarm;
 import org.asyndgan.core.site.CopyCheck.Kind;
@@ -107,6 +108,21 @@ class CopyCheckTest {
 
         assertThat(site.check(Mode.PAUSE, List.of()).check(site.batch(0, 0, speck)))
                 .isEmpty();
+    }
+
+    @Test
+    void reportsItselfAsOffIfItSkipsMostImages() {
+        TrainingSample head = head(RUN, 0, 0);
+        var speck = new TrainingSample(map(head.image(), i -> i == 650 ? 0.5 : -1), head.labels());
+
+        assertThat(TexturedSite.of(RUN, List.of(speck, speck, head))
+                        .check(Mode.REPORT, List.of())
+                        .status())
+                .isEqualTo(CopyCheckStatus.OFF);
+        assertThat(TexturedSite.of(RUN, List.of(speck, head))
+                        .check(Mode.REPORT, List.of())
+                        .status())
+                .isEqualTo(CopyCheckStatus.NO_ALARM);
     }
 
     @Test

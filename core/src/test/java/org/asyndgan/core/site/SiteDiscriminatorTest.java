@@ -127,7 +127,7 @@ class SiteDiscriminatorTest {
 
     private static long initialWeights(RunSettings run, SiteDataset dataset, byte[] secret) {
         try (LocalSite local = LocalSite.of(run, dataset, secret, Optional.empty())) {
-            return local.discriminator().checksum();
+            return TinySite.checksum(local.discriminator());
         }
     }
 
@@ -153,7 +153,7 @@ class SiteDiscriminatorTest {
             discriminator.answer(site.batch(step));
         }
 
-        assertThat(changed.checksum()).isNotEqualTo(discriminator.checksum());
+        assertThat(TinySite.checksum(changed)).isNotEqualTo(TinySite.checksum(discriminator));
     }
 
     /** With the default network, whose spectral norm must keep no state of the early pass. */
@@ -169,8 +169,7 @@ class SiteDiscriminatorTest {
             for (int step = 0; step < 3; step++) {
                 early.discriminator().learnAhead();
 
-                assertThat(early.discriminator().checksum())
-                        .isEqualTo(late.discriminator().checksum());
+                assertThat(TinySite.checksum(early.discriminator())).isEqualTo(TinySite.checksum(late.discriminator()));
                 assertThat(((SiteGradient) early.discriminator().answer(batch)).gradient())
                         .isEqualTo(((SiteGradient) late.discriminator().answer(batch)).gradient());
             }
@@ -186,17 +185,17 @@ class SiteDiscriminatorTest {
     }
 
     private String refusal(SyntheticBatch batch) {
-        long before = discriminator.checksum();
+        long before = TinySite.checksum(discriminator);
         SiteRefusal refusal = (SiteRefusal) discriminator.answer(batch);
         assertThat(refusal.batch()).isEqualTo(batch.id());
-        assertThat(discriminator.checksum()).isEqualTo(before);
+        assertThat(TinySite.checksum(discriminator)).isEqualTo(before);
         return refusal.reason();
     }
 
     private long afterOneBatchOf(long step) {
         SiteDiscriminator fresh = site.discriminator(RUN);
         fresh.answer(site.batch(new GeneratorVersion(1, step), GREY));
-        return fresh.checksum();
+        return TinySite.checksum(fresh);
     }
 
     /** Each step shows the image in another way. */

@@ -94,7 +94,7 @@ class SiteLoopTest {
     void replaysOneBatchATurnAndCanStopBetweenTwo() {
         draw(5);
         drain(start());
-        long undisturbed = discriminator.checksum();
+        long undisturbed = TinySite.checksum(discriminator);
 
         SiteLoop stopped = start();
         stopped.pollOnce();
@@ -102,7 +102,7 @@ class SiteLoopTest {
         stopped.snapshot();
         drain(start());
 
-        assertThat(discriminator.checksum()).isEqualTo(undisturbed);
+        assertThat(TinySite.checksum(discriminator)).isEqualTo(undisturbed);
         assertThat(log.sent).hasSize(5);
         assertThat(told).containsExactly("started at 0 after 0", "started at 5 after 3");
         assertThat(log.presented).containsOnly(ParticipationState.JOINED);
@@ -153,12 +153,12 @@ class SiteLoopTest {
         draw(1);
 
         drain(loop);
-        long checksum = discriminator.checksum();
+        long checksum = TinySite.checksum(discriminator);
         drain(start());
 
         assertThat(told).containsOnlyOnce("lost 3 to 6");
         assertThat(answered()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
-        assertThat(discriminator.checksum()).isEqualTo(checksum);
+        assertThat(TinySite.checksum(discriminator)).isEqualTo(checksum);
     }
 
     @Test
@@ -167,10 +167,8 @@ class SiteLoopTest {
         draw(5);
         drain(start());
 
-        SiteLoop again = start();
-        drain(again);
+        drain(start());
 
-        assertThat(again.participation()).isEqualTo(Participation.BUDGET_SPENT);
         assertThat(log.sent).hasSize(3);
         assertThat(log.presented).endsWith(ParticipationState.BUDGET_SPENT);
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.GeneratorVersion;
@@ -82,5 +83,9 @@ public final class TinySite {
         List<MaskUse> uses =
                 Collections.nCopies(images.dim(0), new MaskUse(masks.ids().get(0), 0));
         return new SyntheticBatch(new BatchId(MERCY, version.step()), version, uses, images);
+    }
+
+    static long checksum(SiteDiscriminator discriminator) {
+        return Arrays.hashCode(discriminator.snapshot(0).tensor(Snapshot.WEIGHTS));
     }
 }

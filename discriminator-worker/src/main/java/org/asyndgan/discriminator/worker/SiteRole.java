@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.worker;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -128,6 +129,15 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             Optional<PrivacyStatement> privacy = properties.ledger().map(folder -> plan(images, folder)
                     .statement(book(folder).epsilon(properties.privacyDelta())));
             SharedMasks masks = SharedMasks.of(run, images.dataset(), secret);
+            // The centre chooses the scale, and must not be able to turn the copy check off with it.
+            CopyCheck.Mode mode = properties.effectiveCopyCheck();
+            if (mode == CopyCheck.Mode.PAUSE
+                    && CopyCheck.of(mode, run, masks, List.of()).orElseThrow().skipsMostImages()) {
+                throw new CodedException(
+                        ErrorCode.OUTSIDE_POLICY,
+                        "Most images are too empty for the copy check at the run's scale. The centre can use a finer"
+                                + " --image-spacing, or the site can set --copy-check off.");
+            }
             Map<String, String> terms = new TreeMap<>(SettingsLine.entries(properties));
             terms.put("data.images", Integer.toString(masks.images()));
             terms.put("data.fingerprint", masks.fingerprint());

@@ -229,6 +229,19 @@ class SiteWorkerIT {
         assertThat(answers(run).get(2).answer()).isInstanceOf(SiteGradient.class);
     }
 
+    @Test
+    void declinesARunThatShrinksItsImagesUntilTheCopyCheckSkipsThem() {
+        RunSettings usual = open(RUN.with("name", "usual"));
+        RunSettings shrunk = open(RUN.with(Map.of("name", "shrunk", "image.size", 256, "image.spacing", 3.0)));
+
+        start(Map.of()).until(() -> !manifests(shrunk).isEmpty());
+
+        assertThat(manifests(shrunk).get(0).participation().toString()).contains("copy check", "ADG-430");
+        assertThat(presences(shrunk)).containsExactly(ParticipationState.DECLINED);
+        assertThat(read(link.topics(shrunk).masks(MERCY))).isEmpty();
+        workers.get(0).until(() -> presences(usual).contains(ParticipationState.JOINED));
+    }
+
     /** Noise is planned for 10 + 64 steps; this generator sends more batches than that. */
     @Test
     @Tag("long")
@@ -251,7 +264,9 @@ class SiteWorkerIT {
         site.stop();
 
         LedgerState book = LedgerState.read(ledger.getParent());
-        assertThat(book.steps()).isEqualTo(answers(run).size()).isBetween(74L, 75L);
+        assertThat(book.charges().stream().mapToLong(LedgerState.Charge::steps).sum())
+                .isEqualTo(answers(run).size())
+                .isBetween(74L, 75L);
         assertThat(book.epsilon(1e-5)).isBetween(2.95, 3.0);
         assertThat(presences(run)).endsWith(ParticipationState.BUDGET_SPENT);
         Map<String, Object> named = new HashMap<>(privacy());
