@@ -69,11 +69,11 @@ class CopyAlarmTest {
     void neitherLearnsTheRefusedBatchNorPausesAgainAfterARestart() {
         send(honest, site.real(3));
         run(Mode.PAUSE);
-        long paused = TinySite.checksum(discriminator);
+        float[] paused = TinySite.weights(discriminator);
 
         run(Mode.PAUSE);
         assertThat(published()).isEqualTo(Participation.JOINED);
-        assertThat(TinySite.checksum(discriminator)).isEqualTo(paused);
+        assertThat(TinySite.weights(discriminator)).isEqualTo(paused);
         assertThat(alarms).hasSize(1);
     }
 

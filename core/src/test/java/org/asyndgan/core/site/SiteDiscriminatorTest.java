@@ -125,9 +125,9 @@ class SiteDiscriminatorTest {
         assertThat(initialWeights(run, dataset, simulated)).isEqualTo(initialWeights(renamed, dataset, simulated));
     }
 
-    private static long initialWeights(RunSettings run, SiteDataset dataset, byte[] secret) {
+    private static float[] initialWeights(RunSettings run, SiteDataset dataset, byte[] secret) {
         try (LocalSite local = LocalSite.of(run, dataset, secret, Optional.empty())) {
-            return TinySite.checksum(local.discriminator());
+            return TinySite.weights(local.discriminator());
         }
     }
 
@@ -153,7 +153,7 @@ class SiteDiscriminatorTest {
             discriminator.answer(site.batch(step));
         }
 
-        assertThat(TinySite.checksum(changed)).isNotEqualTo(TinySite.checksum(discriminator));
+        assertThat(TinySite.weights(changed)).isNotEqualTo(TinySite.weights(discriminator));
     }
 
     /** With the default network, whose spectral norm must keep no state of the early pass. */
@@ -169,7 +169,7 @@ class SiteDiscriminatorTest {
             for (int step = 0; step < 3; step++) {
                 early.discriminator().learnAhead();
 
-                assertThat(TinySite.checksum(early.discriminator())).isEqualTo(TinySite.checksum(late.discriminator()));
+                assertThat(TinySite.weights(early.discriminator())).isEqualTo(TinySite.weights(late.discriminator()));
                 assertThat(((SiteGradient) early.discriminator().answer(batch)).gradient())
                         .isEqualTo(((SiteGradient) late.discriminator().answer(batch)).gradient());
             }
@@ -185,17 +185,17 @@ class SiteDiscriminatorTest {
     }
 
     private String refusal(SyntheticBatch batch) {
-        long before = TinySite.checksum(discriminator);
+        float[] before = TinySite.weights(discriminator);
         SiteRefusal refusal = (SiteRefusal) discriminator.answer(batch);
         assertThat(refusal.batch()).isEqualTo(batch.id());
-        assertThat(TinySite.checksum(discriminator)).isEqualTo(before);
+        assertThat(TinySite.weights(discriminator)).isEqualTo(before);
         return refusal.reason();
     }
 
-    private long afterOneBatchOf(long step) {
+    private float[] afterOneBatchOf(long step) {
         SiteDiscriminator fresh = site.discriminator(RUN);
         fresh.answer(site.batch(new GeneratorVersion(1, step), GREY));
-        return TinySite.checksum(fresh);
+        return TinySite.weights(fresh);
     }
 
     /** Each step shows the image in another way. */

@@ -94,7 +94,7 @@ class SiteLoopTest {
     void replaysOneBatchATurnAndCanStopBetweenTwo() {
         draw(5);
         drain(start());
-        long undisturbed = TinySite.checksum(discriminator);
+        float[] undisturbed = TinySite.weights(discriminator);
 
         SiteLoop stopped = start();
         stopped.pollOnce();
@@ -102,7 +102,7 @@ class SiteLoopTest {
         stopped.snapshot();
         drain(start());
 
-        assertThat(TinySite.checksum(discriminator)).isEqualTo(undisturbed);
+        assertThat(TinySite.weights(discriminator)).isEqualTo(undisturbed);
         assertThat(log.sent).hasSize(5);
         assertThat(told).containsExactly("started at 0 after 0", "started at 5 after 3");
         assertThat(log.presented).containsOnly(ParticipationState.JOINED);
@@ -153,12 +153,12 @@ class SiteLoopTest {
         draw(1);
 
         drain(loop);
-        long checksum = TinySite.checksum(discriminator);
+        float[] weights = TinySite.weights(discriminator);
         drain(start());
 
         assertThat(told).containsOnlyOnce("lost 3 to 6");
         assertThat(answered()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
-        assertThat(TinySite.checksum(discriminator)).isEqualTo(checksum);
+        assertThat(TinySite.weights(discriminator)).isEqualTo(weights);
     }
 
     @Test
@@ -169,6 +169,7 @@ class SiteLoopTest {
 
         drain(start());
 
+        assertThat(log.participation).isEqualTo(Participation.BUDGET_SPENT);
         assertThat(log.sent).hasSize(3);
         assertThat(log.presented).endsWith(ParticipationState.BUDGET_SPENT);
     }
@@ -322,6 +323,7 @@ class SiteLoopTest {
         private final List<Delivery> batches = new ArrayList<>();
         private final List<SiteAnswer> sent = new ArrayList<>();
         private final List<ParticipationState> presented = new ArrayList<>();
+        private Participation participation;
         private int first;
         private int next;
         private long answered;
@@ -357,7 +359,8 @@ class SiteLoopTest {
 
         @Override
         public void present(SiteManifest manifest) {
-            presented.add(manifest.participation().state());
+            participation = manifest.participation();
+            presented.add(participation.state());
         }
 
         @Override

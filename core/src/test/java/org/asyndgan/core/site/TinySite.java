@@ -85,7 +85,8 @@ public final class TinySite {
         return new SyntheticBatch(new BatchId(MERCY, version.step()), version, uses, images);
     }
 
-    static long checksum(SiteDiscriminator discriminator) {
-        return Arrays.hashCode(discriminator.snapshot(0).tensor(Snapshot.WEIGHTS));
+    /** A copy of the weights. */
+    static float[] weights(SiteDiscriminator discriminator) {
+        return discriminator.snapshot(0).tensor(Snapshot.WEIGHTS).clone();
     }
 }
