@@ -127,7 +127,7 @@ public final class ExportCommand implements Runnable {
         requireNoAverage("site");
         RunSettings run = file.identity().run();
         Snapshot<SiteState> snapshot = file.read(SiteState.class);
-        long step = snapshot.state().steps();
+        long step = snapshot.state().discriminator().steps();
         try (Network network = run.discriminatorNetwork().open(0)) {
             network.parameters().assign(snapshot.tensor(Snapshot.WEIGHTS));
             NetworkFile.of("discriminator", run, network.parameters(), Map.of("step", Long.toString(step)))

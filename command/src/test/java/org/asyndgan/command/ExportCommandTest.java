@@ -14,7 +14,9 @@ import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.InputHashChain;
+import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.SiteState;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.SafeTensors;
@@ -93,7 +95,8 @@ class ExportCommandTest {
     private float[] saveSite() {
         try (Network network = RUN.discriminatorNetwork().open(5)) {
             float[] weights = network.parameters().values();
-            var state = new SiteState(8, 7, 7, GeneratorVersion.INITIAL, InputHashChain.NONE);
+            var trained = new SiteDiscriminator.State(7, 7, GeneratorVersion.INITIAL, InputHashChain.NONE);
+            var state = new SiteState(8, 8, 0, trained, CopyCheck.State.INITIAL);
             new SnapshotFolder(folder, TrainingIdentity.of(RUN, "site mercy"), said::append)
                     .save(8, Snapshot.of(state).with(Snapshot.WEIGHTS, () -> weights));
             return weights;

@@ -53,8 +53,8 @@ public final class SnapshotSchedule {
         beginInterval();
     }
 
-    /** Saves the state even if this step has already been saved. */
-    public void replace(long step, Snapshot<?> snapshot) {
+    /** Saves the state even if this step has already been saved; returns whether that succeeded. */
+    public boolean replace(long step, Snapshot<?> snapshot) {
         try {
             store.save(step, snapshot);
             savedStep = step;
@@ -64,6 +64,7 @@ public final class SnapshotSchedule {
             observer.snapshotFailed(step, e.getMessage());
         }
         beginInterval();
+        return savedStep == step;
     }
 
     private void beginInterval() {

@@ -11,7 +11,7 @@ import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticSample;
-import org.asyndgan.core.site.AnswerCounter;
+import org.asyndgan.core.site.AnswerJournal;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.SiteDiscriminator;
 import org.asyndgan.core.site.SiteLoop;
@@ -43,7 +43,7 @@ public final class InProcessRun {
                             discriminator.privacy().isEmpty(),
                             link,
                             SnapshotSchedule.none(),
-                            AnswerCounter.inMemory(),
+                            AnswerJournal.inMemory(generator.run()),
                             () -> 0,
                             SiteObserver.NONE));
         }

@@ -20,6 +20,12 @@ public record Participation(ParticipationState state, String reason) {
     public static final Participation COPY_ALARM = new Participation(
             ParticipationState.PAUSED, "the site's copy check has raised an alarm (" + ErrorCode.COPY_ALARM + ")");
 
+    public static final Participation LOG_CONTRADICTED = new Participation(
+            ParticipationState.PAUSED, "the log contradicts the site's records (" + ErrorCode.LOG_CONTRADICTED + ")");
+
+    public static final Participation STATE_NOT_SAVED = new Participation(
+            ParticipationState.PAUSED, "the site cannot save its state (" + ErrorCode.SNAPSHOT_NOT_WRITTEN + ")");
+
     public Participation {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");
     }

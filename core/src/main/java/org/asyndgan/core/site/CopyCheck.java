@@ -85,7 +85,7 @@ public final class CopyCheck {
     private final Map<View, ImageDetail> details = new LinkedHashMap<>();
 
     /** Number of similar images per view. With n masks, the counts are halved after every n checked images. */
-    private final Map<View, Integer> resemblances = new HashMap<>();
+    private final Map<String, Integer> resemblances = new HashMap<>();
 
     private long images;
     private long alarms;
@@ -173,6 +173,17 @@ public final class CopyCheck {
      * @return the alarm with the highest correlation, if there is any
      */
     public Optional<Alarm> check(SyntheticBatch batch) {
+        Optional<Alarm> alarm = compare(batch);
+        alarms += alarm.isPresent() ? 1 : 0;
+        return alarm;
+    }
+
+    /** Checks a replayed batch, to rebuild the {@link State}. Returns whether the site may answer it. */
+    boolean passesAgain(SyntheticBatch batch) {
+        return compare(batch).isEmpty() || mode != Mode.PAUSE;
+    }
+
+    private Optional<Alarm> compare(SyntheticBatch batch) {
         List<Alarm> raised = new ArrayList<>();
         for (int row = 0; row < batch.size(); row++) {
             String mask = batch.masks().get(row).mask();
@@ -188,9 +199,9 @@ public final class CopyCheck {
             }
             if (++images % masks.count() == 0) {
                 resemblances.replaceAll((id, count) -> count / 2);
+                resemblances.values().removeIf(count -> count == 0);
             }
         }
-        alarms += raised.isEmpty() ? 0 : 1;
         return raised.stream().max(Comparator.comparingDouble(Alarm::correlation));
     }
 
@@ -201,11 +212,22 @@ public final class CopyCheck {
             return Optional.of(new Alarm(Kind.COPY, image, match.correlation(), copyThreshold));
         }
         boolean resembles = match.view().mask().equals(mask) && match.correlation() >= channel.resemblanceThreshold();
-        if (resembles && resemblances.merge(match.view(), 1, Integer::sum) >= CONVERGING_IMAGES) {
-            resemblances.remove(match.view());
+        String view = mask + "/" + channel.index();
+        if (resembles && resemblances.merge(view, 1, Integer::sum) >= CONVERGING_IMAGES) {
+            resemblances.remove(view);
             return Optional.of(new Alarm(Kind.CONVERGENCE, image, match.correlation(), channel.resemblanceThreshold()));
         }
         return Optional.empty();
+    }
+
+    State state() {
+        return new State(images, Map.copyOf(resemblances));
+    }
+
+    void restore(State state) {
+        images = state.images();
+        resemblances.clear();
+        resemblances.putAll(state.resemblances());
     }
 
     Mode mode() {
@@ -326,6 +348,15 @@ public final class CopyCheck {
      * @param threshold correlation at or above which an image counts as a copy of the closest view; others may differ
      */
     public record Summary(long images, long alarms, double closest, double threshold) {}
+
+    /**
+     * The counts behind {@link Kind#CONVERGENCE}. Snapshots hold them, so that a reconnection does not reset them.
+     *
+     * @param resemblances recent similar images, by mask and channel
+     */
+    public record State(long images, Map<String, Integer> resemblances) {
+        public static final State INITIAL = new State(0, Map.of());
+    }
 
     /** One patch of a real image, as the discriminator sees it. An uncropped image has a single view. */
     private record View(String mask, int channel, int image, String patient, ImageSketch sketch, boolean isSparse) {}

@@ -47,6 +47,7 @@ final class DpSgdStep {
     private final List<List<String>> idsOfCases;
     private final PrivacyAccount account;
     private final DpSgdSettings training;
+    private final String engine = Engine.fingerprint();
     private InputHashChain history;
     private long steps;
 
@@ -62,7 +63,6 @@ final class DpSgdStep {
         // Steps that differ in any input must get different noise, or it would cancel out in their difference.
         this.history = InputHashChain.beginning(
                 run.toJson(),
-                Engine.fingerprint(),
                 masks.fingerprint(),
                 training.identity(),
                 training.units().toString(),
@@ -105,7 +105,9 @@ final class DpSgdStep {
     /** Hashes the batch as D sees it, so a channel that the site lacks does not even change the noise. */
     private InputHashChain historyAfter(SyntheticBatch batch) {
         FloatTensor images = masks.blanked(batch.images(), -1);
-        return history.then(new SyntheticBatch(batch.id(), batch.generatedBy(), batch.masks(), images));
+        // Another engine rounds differently, so its step must not reuse the noise.
+        return InputHashChain.beginning(history.hash(), engine)
+                .then(new SyntheticBatch(batch.id(), batch.generatedBy(), batch.masks(), images));
     }
 
     /**

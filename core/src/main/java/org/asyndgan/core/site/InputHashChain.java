@@ -19,7 +19,7 @@ public record InputHashChain(String hash) {
     /** The empty chain, for training without differential privacy. */
     public static final InputHashChain NONE = new InputHashChain("");
 
-    /** Starts a chain from all inputs of the first step except its batch: run, images, weights, settings, engine. */
+    /** Starts a chain from all inputs of the first step except its batch: run, images, weights, settings. */
     public static InputHashChain beginning(String... origins) {
         MessageDigest digest = Sha256.newDigest();
         for (String origin : origins) {

@@ -47,12 +47,12 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
     }
 
     /**
-     * Derives a run's secret random generator. A site never joins two runs of the same name, so streams never repeat.
+     * Derives a run's secret random generator. A run file has one {@link AnswerJournal}, so streams never repeat.
      *
      * <p>A simulated site has no real secret. Its random numbers depend only on the seed, for reproducibility.
      */
     private static KeyedRandom keyedRandomOf(RunSettings run, SiteId site, byte[] secret) {
-        String identity = isSimulated(run, site, secret) ? "" : run.name() + " " + run.seed();
+        String identity = isSimulated(run, site, secret) ? "" : run.toJson();
         return new KeyedRandom(new KeyedRandom(secret).mark("run", identity.getBytes(StandardCharsets.UTF_8)));
     }
 

@@ -159,10 +159,18 @@ public final class SiteDiscriminator {
         steps++;
     }
 
-    /** Skips answers that cannot be replayed. D warms up again, so its restored weights are not queried twice. */
-    void skipTo(long sentAnswers) {
-        answers = sentAnswers;
-        warmUp();
+    /**
+     * Skips answers that cannot be replayed. D warms up again, so that its restored weights are not queried twice, and
+     * continues after the steps of those answers, so that no secret choice of real samples repeats. DP-SGD needs
+     * neither, because it samples new noise for every different step.
+     */
+    void skipTo(long sentAnswers, long sentSteps) {
+        answers = Math.max(answers, sentAnswers);
+        if (privacy.isEmpty()) {
+            steps = Math.max(warmUp.steps(), Math.max(steps, sentSteps));
+            optimizer.restore(snapshot().adam(steps));
+            warmUp();
+        }
     }
 
     /** Precomputes the real half of the next step while idle. Skipped under DP-SGD, which must charge a step first. */
@@ -247,15 +255,19 @@ public final class SiteDiscriminator {
         return answers;
     }
 
-    Snapshot<SiteState> snapshot(long position) {
+    long steps() {
+        return steps;
+    }
+
+    Snapshot<State> snapshot() {
         InputHashChain history = privacy.map(DpSgdStep::history).orElse(InputHashChain.NONE);
-        return Snapshot.of(new SiteState(position, steps, answers, lastAnswered, history))
+        return Snapshot.of(new State(steps, answers, lastAnswered, history))
                 .with(Snapshot.WEIGHTS, network.parameters()::values)
                 .with(optimizer.state());
     }
 
-    void restore(Snapshot<SiteState> snapshot) {
-        SiteState state = snapshot.state();
+    void restore(Snapshot<State> snapshot) {
+        State state = snapshot.state();
         privacy.ifPresent(half -> half.restore(state.history(), state.steps()));
         steps = state.steps();
         lastAnswered = state.lastAnswered();
@@ -263,4 +275,13 @@ public final class SiteDiscriminator {
         network.parameters().assign(snapshot.tensor(Snapshot.WEIGHTS));
         optimizer.restore(snapshot.adam(steps));
     }
+
+    /**
+     * The state of D apart from its weights and Adam's moments.
+     *
+     * @param steps optimiser steps, including warm-ups and steps that were skipped
+     * @param answers gradients computed so far
+     * @param lastAnswered the generator version of the last batch that was answered with a gradient
+     */
+    public record State(long steps, long answers, GeneratorVersion lastAnswered, InputHashChain history) {}
 }

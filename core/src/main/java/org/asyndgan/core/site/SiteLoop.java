@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.LogLostException;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.SiteAnswer;
@@ -18,10 +20,23 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 /**
  * A site's duty cycle on one thread: reads synthetic batches and sends one answer for each.
  *
- * <p>After a restart the loop resumes from its latest snapshot and does not resend answers that are already in the log.
- * Discard the loop after an exception, because its state may be ahead of the log.
+ * <p>The centre controls the log, including its offsets, so the loop trusts only its {@link AnswerJournal}:
+ *
+ * <ul>
+ *   <li>A gradient is sent only after its batch has passed the copy check and is in the journal.
+ *   <li>After a restart the loop restores its latest snapshot and replays exactly the batches in the journal.
+ *   <li>If it cannot replay them, D warms up again, so that no weights answer two different batches.
+ *   <li>If the log contradicts the journal, the site pauses (ADG-451).
+ * </ul>
+ *
+ * <p>Discard the loop after an exception, because its state may be ahead of the log.
  */
 public final class SiteLoop {
+
+    /** How often in a run retention may prevent a replay. Without a limit, the centre could force endless warm-ups. */
+    private static final int MAX_LOST_REPLAYS = 10;
+
+    private static final String LOST_IN_RESTART = "was being answered when the site restarted";
 
     private final SiteDiscriminator discriminator;
     private final Optional<CopyCheck> copyCheck;
@@ -30,7 +45,7 @@ public final class SiteLoop {
     private final SiteInbox inbox;
     private final SiteOutbox outbox;
     private final SnapshotSchedule snapshots;
-    private final AnswerCounter sent;
+    private final AnswerJournal journal;
     private final LongSupplier nanoTime;
     private final SiteObserver observer;
     private final Deque<SiteInbox.Delivery> unread = new ArrayDeque<>();
@@ -39,10 +54,13 @@ public final class SiteLoop {
     /** The next offset to read. */
     private long position;
 
-    /** The batches before this position had already been answered at start-up. */
-    private long answered;
+    /** The position of the last answer in the log, according to the brokers. */
+    private long logged;
 
     private long replayed;
+    private int lostReplays;
+    private long snapshotNumber;
+    private long snapshotPosition;
 
     /**
      * Creates a loop; call {@link #recover} before polling.
@@ -59,7 +77,7 @@ public final class SiteLoop {
             boolean sendsRealScores,
             L link,
             SnapshotSchedule snapshots,
-            AnswerCounter sent,
+            AnswerJournal journal,
             LongSupplier nanoTime,
             SiteObserver observer) {
         if (sendsRealScores && discriminator.privacy().isPresent()) {
@@ -77,23 +95,40 @@ public final class SiteLoop {
         this.inbox = link;
         this.outbox = link;
         this.snapshots = snapshots;
-        this.sent = sent;
+        this.journal = journal;
         this.nanoTime = nanoTime;
         this.observer = observer;
     }
 
     /** Restores the latest snapshot and joins the run. Must be called first; subsequent polls replay the rest. */
     public void recover() {
-        snapshots.latest(SiteState.class).ifPresent(snapshot -> {
-            discriminator.restore(snapshot);
-            position = snapshot.state().position();
-        });
+        snapshots.latest(SiteState.class).ifPresent(this::restore);
         transitionTo(Participation.JOINED);
-        answered = outbox.answered();
-        inbox.startAt(position);
-        if (!isReplaying()) {
-            observer.started(position, 0);
+        journal.claim();
+        logged = outbox.answered();
+        if (position > journal.position() || logged > journal.position()) {
+            pause("the log or a snapshot has answers that the site has not recorded");
+            skipReplay();
+        } else if (!journal.agreesWith(logged)) {
+            contradict("the log has lost answers that the site has sent");
+        } else if (!isReplaying()) {
+            endReplay();
+        } else if (journal.canReplayAfter(discriminator.answers())) {
+            seek(position);
+        } else {
+            observer.lost(position, journal.position(), "the engine has changed, or the snapshot is too old");
+            skipReplay();
         }
+    }
+
+    private void restore(Snapshot<SiteState> snapshot) {
+        SiteState state = snapshot.state();
+        discriminator.restore(new Snapshot<>(state.discriminator(), snapshot.tensors()));
+        copyCheck.ifPresent(check -> check.restore(state.copyCheck()));
+        position = state.position();
+        lostReplays = state.lostReplays();
+        snapshotNumber = state.number();
+        snapshotPosition = position;
     }
 
     /**
@@ -103,24 +138,22 @@ public final class SiteLoop {
      */
     public int pollOnce() {
         if (isJoined() && unread.isEmpty()) {
-            unread.addAll(inbox.poll());
+            fetch();
         }
         if (!isJoined() || unread.isEmpty()) {
             return 0;
         }
-        boolean wasReplaying = isReplaying();
         SiteInbox.Delivery next = unread.remove();
-        if (next instanceof SiteInbox.Received received) {
-            if (wasReplaying || passesCopyCheck(received)) {
-                take(received);
-            }
+        if (next.offset() < position || next.offset() == Long.MAX_VALUE) {
+            contradict("the log has delivered offset " + next.offset() + " at position " + position);
+        } else if (isReplaying()) {
+            replay(next);
+        } else if (next instanceof SiteInbox.Received received) {
+            answer(received);
         } else if (next instanceof SiteInbox.Invalid invalid) {
-            refuseAll(invalid, invalid.reason());
+            refuseAll(next.offset() + 1, invalid.reason());
         } else {
-            skip(next);
-        }
-        if (wasReplaying && !isReplaying()) {
-            observer.started(position, replayed);
+            refuseAll(next.offset() + 1, "was deleted by retention before the site read it");
         }
         if (snapshots.isDue()) {
             snapshot();
@@ -128,11 +161,40 @@ public final class SiteLoop {
         return 1;
     }
 
+    private void fetch() {
+        try {
+            unread.addAll(inbox.poll());
+        } catch (LogLostException e) {
+            contradict("the log has lost records that the site has read");
+        }
+    }
+
+    private void answer(SiteInbox.Received received) {
+        if (!passesCopyCheck(received)) {
+            return;
+        }
+        if (!discriminator.pay(received.batch(), /* wasAnswered= */ false)) {
+            // Leave the batch unanswered, because the budget may be raised later.
+            leave(Participation.BUDGET_SPENT);
+            return;
+        }
+        long stepsBefore = discriminator.steps();
+        long start = nanoTime.getAsLong();
+        SiteAnswer answer = answerOrLeave(received.batch());
+        if (answer instanceof SiteGradient gradient) {
+            journal.addGradient(received, stepsBefore, discriminator.steps(), logged);
+            position = received.offset() + 1;
+            send(received.batch(), gradient, start);
+        } else if (answer instanceof SiteRefusal refusal) {
+            refuse(received.offset() + 1, refusal);
+        }
+    }
+
     /**
-     * Pauses if a new batch raises an alarm, unless alarms are only reported.
+     * Pauses if a batch raises an alarm, unless alarms are only reported.
      *
-     * <p>The batch is then refused, so that it cannot pause the site again. The pause is published first, so that a
-     * crash cannot lose it, and the snapshot prevents a replay from training on the batch.
+     * <p>The batch is then refused, so that it cannot pause the site again. The pause is recorded first, so that a
+     * crash cannot lose it.
      */
     private boolean passesCopyCheck(SiteInbox.Received received) {
         if (copyCheck.isEmpty() || !discriminator.accepts(received.batch())) {
@@ -144,9 +206,8 @@ public final class SiteLoop {
         if (alarm.isPresent() && check.mode() == CopyCheck.Mode.PAUSE) {
             transitionTo(Participation.COPY_ALARM);
             observer.copyAlarm(alarm.get());
-            position = received.offset() + 1;
-            send(new SiteRefusal(
-                    received.batch().id(), "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")"));
+            String reason = "has raised a copy check alarm (" + ErrorCode.COPY_ALARM + ")";
+            refuse(received.offset() + 1, new SiteRefusal(received.batch().id(), reason));
             snapshot();
             return false;
         }
@@ -157,37 +218,94 @@ public final class SiteLoop {
         return true;
     }
 
-    private void take(SiteInbox.Received received) {
-        boolean wasAnswered = received.offset() < answered;
-        if (!discriminator.pay(received.batch(), wasAnswered)) {
-            // Leave the batch unanswered, because the budget may be raised later.
-            leave(Participation.BUDGET_SPENT);
-            return;
+    private void replay(SiteInbox.Delivery next) {
+        long answers = discriminator.answers();
+        if (next.offset() < journal.offsetAfter(answers)) {
+            // This record was refused.
+            position = next.offset() + 1;
+        } else if (next instanceof SiteInbox.Received received
+                && journal.contains(answers, discriminator.steps(), received)) {
+            retrain(received);
+        } else if (!(next instanceof SiteInbox.Missed)) {
+            contradict("the record at offset " + next.offset() + " is not the batch that the site has answered");
+        } else if (++lostReplays > MAX_LOST_REPLAYS) {
+            contradict("batches that a replay needs have been deleted " + lostReplays + " times");
+        } else {
+            observer.lost(position, journal.position(), "retention has deleted batches that a replay needs");
+            position = next.offset() + 1;
+            skipReplay();
         }
+    }
+
+    /** Repeats a step. The latest gradient is sent again, with the same bits, if it has not reached the log. */
+    private void retrain(SiteInbox.Received received) {
+        SyntheticBatch batch = received.batch();
+        boolean passes = copyCheck.isEmpty() || copyCheck.get().passesAgain(batch);
+        discriminator.pay(batch, /* wasAnswered= */ true);
         long start = nanoTime.getAsLong();
-        SiteAnswer answer = answerOrLeave(received.batch());
-        if (answer instanceof SiteGradient gradient && (!wasAnswered || discriminator.answers() >= sent.count())) {
-            // DP-SGD needs no such check, because the ledger charges again for a step with a different history.
-            if (discriminator.privacy().isEmpty() && sent.conflictsWith(gradient)) {
-                observer.rewound(sent.count());
-                discriminator.skipTo(sent.count());
-                snapshots.replace(position, discriminator.snapshot(position));
-                take(received);
-                return;
-            }
-            sent.add(gradient);
-        }
+        SiteAnswer answer = answerOrLeave(batch);
         position = received.offset() + 1;
-        if (wasAnswered) {
-            replayed++;
-        } else if (answer instanceof SiteGradient untimed) {
-            SiteGradient gradient = untimed.withComputeMillis((nanoTime.getAsLong() - start) / 1_000_000);
-            outbox.answer(sendsRealScores ? gradient : gradient.withoutRealImages(), position);
-            observer.answered(received.batch(), gradient);
-            discriminator.learnAhead();
-        } else if (answer instanceof SiteRefusal refusal) {
-            send(refusal);
+        replayed++;
+        if (position == journal.position() && logged < position) {
+            if (passes && answer instanceof SiteGradient gradient) {
+                send(batch, gradient, start);
+            } else {
+                refuseAll(position, LOST_IN_RESTART);
+            }
         }
+        if (!isReplaying()) {
+            endReplay();
+        }
+    }
+
+    /** Continues after the latest record that was answered or refused. */
+    private void endReplay() {
+        if (position < journal.position() && logged < journal.position()) {
+            refuseAll(journal.position(), LOST_IN_RESTART);
+        }
+        seek(journal.position());
+        observer.started(position, replayed);
+    }
+
+    /** Pauses, and brings the state and the log into agreement, so that the site can continue when it is resumed. */
+    private void contradict(String reason) {
+        pause(reason);
+        if (isReplaying()) {
+            skipReplay();
+        } else {
+            refuseAll(journal.position(), "contradicts the site's records (" + ErrorCode.LOG_CONTRADICTED + ")");
+            snapshot();
+        }
+    }
+
+    private void pause(String reason) {
+        observer.contradicted(reason);
+        transitionTo(Participation.LOG_CONTRADICTED);
+    }
+
+    /**
+     * Replaces the rest of the replay with a new warm-up. The site pauses if it cannot save the result, because the
+     * centre could otherwise return it to the old snapshot any number of times.
+     */
+    private void skipReplay() {
+        long end = Math.max(position, Math.max(logged, journal.position()));
+        discriminator.skipTo(journal.count(), journal.steps());
+        if (logged != end || journal.position() != end) {
+            refuseAll(end, LOST_IN_RESTART);
+        }
+        position = end;
+        if (!save() && isJoined()) {
+            transitionTo(Participation.STATE_NOT_SAVED);
+        }
+        if (isJoined()) {
+            endReplay();
+        }
+    }
+
+    private void seek(long offset) {
+        position = offset;
+        unread.clear();
+        inbox.startAt(offset);
     }
 
     /** Answers a batch. If D diverges or hits its limit, the site fails without saving and the run continues. */
@@ -202,28 +320,23 @@ public final class SiteLoop {
         }
     }
 
-    /** Skips deleted batches and saves a snapshot, so that no later replay needs them. */
-    private void skip(SiteInbox.Delivery missed) {
-        if (isReplaying()) {
-            observer.lost(position, answered);
-            position = answered;
-            unread.clear();
-            inbox.startAt(position);
-        } else {
-            refuseAll(missed, "was deleted by retention before the site read it");
-        }
-        snapshot();
+    private void send(SyntheticBatch batch, SiteGradient untimed, long startNanos) {
+        SiteGradient gradient = untimed.withComputeMillis((nanoTime.getAsLong() - startNanos) / 1_000_000);
+        outbox.answer(sendsRealScores ? gradient : gradient.withoutRealImages(), position);
+        logged = position;
+        observer.answered(batch, gradient);
+        discriminator.learnAhead();
     }
 
-    private void refuseAll(SiteInbox.Delivery delivery, String reason) {
-        position = delivery.offset() + 1;
-        if (position > answered) {
-            send(SiteRefusal.ofAll(discriminator.masks().site(), reason));
-        }
+    private void refuseAll(long end, String reason) {
+        refuse(end, SiteRefusal.ofAll(discriminator.masks().site(), reason));
     }
 
-    private void send(SiteRefusal refusal) {
+    private void refuse(long end, SiteRefusal refusal) {
+        journal.addRefusal(end, discriminator.answers(), logged);
+        position = end;
         outbox.answer(refusal, position);
+        logged = position;
         observer.refused(position - 1, refusal.reason());
     }
 
@@ -257,15 +370,26 @@ public final class SiteLoop {
         return participation.is(ParticipationState.JOINED);
     }
 
-    /** Saves the state now, unless nothing has been read yet. */
+    /** Saves the state now, unless nothing has been read since the latest snapshot. */
     public void snapshot() {
-        if (position > 0) {
-            snapshots.save(position, discriminator.snapshot(position));
+        if (position != snapshotPosition) {
+            save();
         }
     }
 
-    /** Whether the loop is replaying batches that were answered before the restart. */
+    private boolean save() {
+        Snapshot<SiteDiscriminator.State> network = discriminator.snapshot();
+        CopyCheck.State counts = copyCheck.map(CopyCheck::state).orElse(CopyCheck.State.INITIAL);
+        var state = new SiteState(++snapshotNumber, position, lostReplays, network.state(), counts);
+        boolean isSaved = snapshots.replace(snapshotNumber, new Snapshot<>(state, network.tensors()));
+        if (isSaved) {
+            snapshotPosition = position;
+        }
+        return isSaved;
+    }
+
+    /** Whether D has yet to repeat steps whose gradients were sent before the restart. */
     private boolean isReplaying() {
-        return position < answered;
+        return discriminator.answers() < journal.count();
     }
 }

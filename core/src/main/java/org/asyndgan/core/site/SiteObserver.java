@@ -25,9 +25,9 @@ public interface SiteObserver extends SnapshotSchedule.Observer {
     /** Called on a copy check alarm. If the site continues, only the first alarm since joining is reported. */
     default void copyAlarm(CopyCheck.Alarm alarm) {}
 
-    /** Called when retention has deleted the answered batches in this offset range, so D's training on them is lost. */
-    default void lost(long from, long to) {}
+    /** Called when the answered batches in this offset range cannot be replayed, so D's training on them is lost. */
+    default void lost(long from, long to, String reason) {}
 
-    /** Called when the log does not reproduce the answers that the site has sent. D then warms up again. */
-    default void rewound(long sentAnswers) {}
+    /** Called when the log contradicts the site's own records, before the site pauses. */
+    default void contradicted(String reason) {}
 }

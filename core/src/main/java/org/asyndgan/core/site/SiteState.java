@@ -1,14 +1,15 @@
 package org.asyndgan.core.site;
 
-import org.asyndgan.core.protocol.GeneratorVersion;
-
 /**
  * The contents of a site's snapshot apart from the weights and Adam's moments.
  *
+ * @param number the site's own count of its snapshots, by which they are ordered
  * @param position next offset to read in the log of batches
- * @param steps optimiser steps of the discriminator, including its warm-up
- * @param answers gradients computed so far
- * @param lastAnswered the generator version of the last batch that was answered with a gradient
+ * @param lostReplays how often the batches that a replay needed had been deleted
  */
 public record SiteState(
-        long position, long steps, long answers, GeneratorVersion lastAnswered, InputHashChain history) {}
+        long number,
+        long position,
+        int lostReplays,
+        SiteDiscriminator.State discriminator,
+        CopyCheck.State copyCheck) {}

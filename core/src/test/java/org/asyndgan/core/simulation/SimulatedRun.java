@@ -25,7 +25,7 @@ import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.AnswerCounter;
+import org.asyndgan.core.site.AnswerJournal;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.PrivacyAccount;
 import org.asyndgan.core.site.RealSamples;
@@ -51,7 +51,7 @@ public final class SimulatedRun {
     private final MemorySnapshots generatorSnapshots = new MemorySnapshots();
     private final Map<SiteId, SiteLoop> sites = new TreeMap<>();
     private final Map<SiteId, PrivacyAccount> accounts = new TreeMap<>();
-    private final Map<SiteId, AnswerCounter> counters = new TreeMap<>();
+    private final Map<SiteId, AnswerJournal> counters = new TreeMap<>();
     private final SplittableRandom random;
     private Supplier<Network> network = () -> new LinearNetwork(2, 1, 0.3f, -0.2f);
     private CentralGenerator generator;
@@ -138,7 +138,7 @@ public final class SimulatedRun {
         writer.failNext(FailingWriter.Fault.NONE);
         var link = log.siteEnd(site, () -> random.nextInt(3));
         var cadence = new SnapshotSchedule(siteSnapshots.get(site), () -> nanos, SiteObserver.NONE);
-        AnswerCounter sent = counters.computeIfAbsent(site, first -> AnswerCounter.inMemory());
+        AnswerJournal sent = counters.computeIfAbsent(site, first -> AnswerJournal.inMemory(run));
         sites.put(
                 site,
                 new SiteLoop(

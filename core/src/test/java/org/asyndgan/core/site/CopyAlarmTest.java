@@ -21,17 +21,19 @@ import org.asyndgan.core.simulation.MemorySnapshots;
 import org.asyndgan.core.simulation.Momentum;
 import org.asyndgan.core.site.CopyCheck.Mode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a {@link SiteLoop} does about the alarms of its {@link CopyCheck}. */
 class CopyAlarmTest {
 
-    private final TexturedSite site = TexturedSite.of(RUN, 6);
+    private TexturedSite site = TexturedSite.of(RUN, 6);
     private final FloatTensor honest = TexturedSite.head(RUN, 0, 100).image();
     private final MemoryLog log = new MemoryLog(Runnable::run);
     private final MemoryLog.SiteTopics topics = log.of(TinySite.MERCY);
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private final List<CopyCheck.Alarm> alarms = new ArrayList<>();
-    private final AnswerCounter sent = AnswerCounter.inMemory();
+    private final AnswerJournal sent = AnswerJournal.inMemory(RUN);
     private Optional<PrivacyAccount> account = Optional.empty();
     private SiteDiscriminator discriminator;
 
@@ -78,7 +80,7 @@ class CopyAlarmTest {
     }
 
     @Test
-    void doesNotCheckReplayedBatches() {
+    void raisesNoAlarmForABatchThatIsOnlyReplayed() {
         send(honest, honest, site.real(3));
         run(Mode.OFF);
         assertThat(topics.manifests.all()).extracting(SiteManifest::copyCheck).containsExactly(CopyCheckStatus.OFF);
@@ -100,6 +102,27 @@ class CopyAlarmTest {
                 .extracting(SiteManifest::copyCheck)
                 .containsExactly(CopyCheckStatus.NO_ALARM, CopyCheckStatus.ALARM);
         assertThat(alarms).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void reconnectionsDoNotHideConvergingQueries(boolean savesSnapshots) {
+        site = TexturedSite.of(RUN, 20);
+        FloatTensor real = site.real(4);
+        FloatTensor other = TexturedSite.head(RUN, 4, 100).image();
+        FloatTensor similar = FloatTensor.generate(i -> (real.at(i) + other.at(i)) / 2, real.shape());
+
+        for (int step = 0; step < 16; step++) {
+            topics.batches.add(site.batch(step, 4, similar));
+            if (step % 4 == 3) {
+                SiteLoop loop = run(Mode.PAUSE);
+                if (savesSnapshots) {
+                    loop.snapshot();
+                }
+            }
+        }
+
+        assertThat(alarms).extracting(CopyCheck.Alarm::kind).containsExactly(CopyCheck.Kind.CONVERGENCE);
     }
 
     @Test

@@ -74,7 +74,7 @@ class SiteDiscriminatorTest {
     void refusesAStepThatGoesBackAlsoAfterARestart() {
         SiteDiscriminator before = site.discriminator(RUN);
         before.answer(site.batch(9));
-        discriminator.restore(before.snapshot(1));
+        discriminator.restore(before.snapshot());
 
         assertThat(refusal(site.batch(0))).isEqualTo("goes back from step 9 to step 0");
     }
@@ -181,7 +181,7 @@ class SiteDiscriminatorTest {
         discriminator.answer(site.batch(0));
         SiteDiscriminator later = site.discriminator(RUN, Optional.of(new MemoryAccount(4, 10)));
 
-        assertThatThrownBy(() -> later.restore(discriminator.snapshot(1))).hasMessageEndingWith("(ADG-423)");
+        assertThatThrownBy(() -> later.restore(discriminator.snapshot())).hasMessageEndingWith("(ADG-423)");
     }
 
     private String refusal(SyntheticBatch batch) {

@@ -3,6 +3,8 @@ package org.asyndgan.core.site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +27,8 @@ import org.asyndgan.core.simulation.MemorySnapshots;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SiteLoopTest {
 
@@ -36,13 +40,14 @@ class SiteLoopTest {
     private boolean sendsRealScores;
     private long nanos;
     private TinySite site;
-    private Path counter;
+    private Path journal;
+    private String engine = "one thread";
     private SiteDiscriminator discriminator;
 
     @BeforeEach
     void openSite(@TempDir Path root) {
         site = new TinySite(root);
-        counter = root.resolve("answers");
+        journal = root.resolve("answers");
     }
 
     @Test
@@ -188,7 +193,7 @@ class SiteLoopTest {
         assertThat(snapshots.latest(SiteState.class)).isEmpty();
     }
 
-    /** The centre deletes the site's answers, replaces the batch after the snapshot, and makes the site reconnect. */
+    /** The centre replaces the latest batch and deletes its answer, and the staff resume the site every time. */
     @Test
     void aTruncatedLogDoesNotResetTheAnswerLimit() {
         draw(1);
@@ -197,58 +202,155 @@ class SiteLoopTest {
         assertThatThrownBy(() -> {
                     for (int attempt = 0; attempt < 1000; attempt++) {
                         int end = log.batches.size();
-                        var probe = site.batch(
-                                new GeneratorVersion(1, 1),
-                                site.batch(attempt).images().times(0.01));
-                        log.batches.add(new SiteInbox.Received(probe, end));
+                        log.batches.add(new SiteInbox.Received(site.batch(1), end));
                         drain(start());
-                        if (snapshots
-                                        .latest(SiteState.class)
-                                        .orElseThrow()
-                                        .state()
-                                        .position()
-                                == end) {
-                            log.batches.remove(end);
-                            log.answered = end;
-                        }
+                        log.batches.set(end, new SiteInbox.Received(site.batch(2), end));
+                        log.answered = end;
+                        drain(start());
                     }
                 })
                 .hasMessageContaining("ADG-402");
 
         // 10 steps allow 2 * 10 + 64 answers.
-        assertThat(log.sent).hasSize(84);
+        assertThat(gradients()).hasSize(84);
     }
 
     @Test
-    void warmsUpAgainInsteadOfAnsweringTwiceFromTheSameWeights() {
+    void pausesAtATruncatedLogAndWarmsUpAgainBeforeItsNextAnswer() {
         draw(3);
         drain(start());
-        log.batches.subList(1, 3).clear();
-        log.batches.add(new SiteInbox.Received(site.batch(5), 1));
         log.answered = 1;
+        draw(1);
 
         drain(start());
+        assertThat(log.participation).isEqualTo(Participation.LOG_CONTRADICTED);
+        assertThat(gradients()).hasSize(3);
 
-        assertThat(log.sent)
-                .extracting(answer -> ((SiteGradient) answer).report().discriminatorSteps())
+        drain(start());
+        assertThat(log.participation).isEqualTo(Participation.JOINED);
+        assertThat(gradients())
+                .extracting(answer -> answer.report().discriminatorSteps())
                 .containsExactly(1L, 2L, 3L, 4L);
-        // Two warm-ups of 3 steps, the first answer, and the withheld one.
-        assertThat(snapshots.latest(SiteState.class).orElseThrow().state().steps())
-                .isEqualTo(8);
+        // Two warm-ups of 3 steps, and four answers.
+        assertThat(discriminator.steps()).isEqualTo(10);
     }
 
-    @Test
-    void noticesAReplayOfOtherBatchesThanItAnswered() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void pausesAtAReplayOfOtherBatchesThanItAnswered(boolean isPrivate) {
+        account = isPrivate ? Optional.of(new MemoryAccount(4, 100)) : Optional.empty();
         draw(3);
         drain(start());
         log.batches.set(
                 1,
                 new SiteInbox.Received(
                         site.batch(new GeneratorVersion(1, 1), site.batch(7).images()), 1));
+        draw(1);
+
+        drain(start());
+        assertThat(log.participation).isEqualTo(Participation.LOG_CONTRADICTED);
+        assertThat(gradients()).hasSize(3);
+
+        drain(start());
+        assertThat(gradients()).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {Long.MIN_VALUE, -1, 0, 1, Long.MAX_VALUE})
+    void pausesAtAForgedOffset(long offset) {
+        draw(2);
+        log.batches.add(new SiteInbox.Invalid(offset, "is not Avro"));
+        draw(1);
 
         drain(start());
 
-        assertThat(told).containsOnlyOnce("rewound after 3");
+        assertThat(log.participation).isEqualTo(Participation.LOG_CONTRADICTED);
+        assertThat(gradients()).hasSize(2);
+    }
+
+    @Test
+    void pausesOnceAfterItsJournalWasRestoredFromABackup() throws IOException {
+        draw(1);
+        drain(start());
+        byte[] backup = Files.readAllBytes(journal);
+        draw(2);
+        drain(start());
+        Files.write(journal, backup);
+        draw(1);
+
+        drain(start());
+        assertThat(log.participation).isEqualTo(Participation.LOG_CONTRADICTED);
+        drain(start());
+
+        assertThat(answered()).containsExactly(0L, 1L, 2L, Long.MAX_VALUE, 3L);
+    }
+
+    @Test
+    void pausesIfItCanNeitherReplayNorSaveItsNewWarmUp() {
+        draw(3);
+        drain(start());
+        snapshots.fill(true);
+        log.first = 3;
+        draw(1);
+
+        drain(start());
+
+        assertThat(log.participation).isEqualTo(Participation.STATE_NOT_SAVED);
+        assertThat(gradients()).hasSize(3);
+    }
+
+    @Test
+    void pausesAtTheEleventhReplayThatRetentionPrevents() {
+        draw(2);
+        drain(start());
+
+        for (int deletion = 1; deletion <= 11; deletion++) {
+            assertThat(log.participation).isEqualTo(Participation.JOINED);
+            log.first = log.batches.size();
+            log.batches.add(new SiteInbox.Received(site.batch(1), log.first));
+            drain(start());
+        }
+
+        assertThat(log.participation).isEqualTo(Participation.LOG_CONTRADICTED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resumesOnAnotherEngineAfterACrashWithoutRecomputingAnAnswer(boolean isPrivate) {
+        account = isPrivate ? Optional.of(new MemoryAccount(4, 100)) : Optional.empty();
+        draw(3);
+        drain(start());
+        log.answered = 2;
+        engine = "two threads";
+        draw(2);
+
+        drain(start());
+        float[] weights = TinySite.weights(discriminator);
+        drain(start());
+
+        assertThat(log.presented).containsOnly(ParticipationState.JOINED);
+        assertThat(answered()).containsExactly(0L, 1L, 2L, Long.MAX_VALUE, 3L, 4L);
+        assertThat(TinySite.weights(discriminator)).isEqualTo(weights);
+    }
+
+    @Test
+    void aNewerWorkerWithTheSameStateFolderFencesTheOlderOneWithoutTheLog() {
+        SiteLoop older = start();
+        start();
+        draw(1);
+
+        assertThatThrownBy(older::pollOnce).hasMessageContaining("ADG-121");
+        assertThat(log.sent).isEmpty();
+    }
+
+    @Test
+    void doesNotMistakeADamagedJournalForAnEmptyOne() throws IOException {
+        start();
+        Files.write(journal, new byte[(int) Files.size(journal)]);
+        assertThatThrownBy(this::start).hasMessageContaining("ADG-403");
+
+        Files.write(journal, new byte[0]);
+        assertThatThrownBy(this::start).hasMessageContaining("ADG-403");
     }
 
     @Test
@@ -275,6 +377,13 @@ class SiteLoopTest {
         }
     }
 
+    private List<SiteGradient> gradients() {
+        return log.sent.stream()
+                .filter(SiteGradient.class::isInstance)
+                .map(SiteGradient.class::cast)
+                .toList();
+    }
+
     private List<Long> answered() {
         return log.sent.stream().map(answer -> answer.batch().sequence()).toList();
     }
@@ -292,12 +401,7 @@ class SiteLoopTest {
             }
 
             @Override
-            public void rewound(long sentAnswers) {
-                told.add("rewound after " + sentAnswers);
-            }
-
-            @Override
-            public void lost(long from, long to) {
+            public void lost(long from, long to, String reason) {
                 told.add("lost " + from + " to " + to);
             }
         };
@@ -310,7 +414,7 @@ class SiteLoopTest {
                 sendsRealScores,
                 log,
                 cadence,
-                AnswerCounter.open(counter),
+                AnswerJournal.open(journal, TinySite.RUN, engine),
                 () -> nanos += 3_000_000,
                 observer);
         loop.recover();

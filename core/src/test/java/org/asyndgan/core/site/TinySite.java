@@ -87,6 +87,6 @@ public final class TinySite {
 
     /** A copy of the weights. */
     static float[] weights(SiteDiscriminator discriminator) {
-        return discriminator.snapshot(0).tensor(Snapshot.WEIGHTS).clone();
+        return discriminator.snapshot().tensor(Snapshot.WEIGHTS).clone();
     }
 }

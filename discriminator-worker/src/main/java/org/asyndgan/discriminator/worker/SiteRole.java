@@ -20,7 +20,7 @@ import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
-import org.asyndgan.core.site.AnswerCounter;
+import org.asyndgan.core.site.AnswerJournal;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.DpSgdSettings;
 import org.asyndgan.core.site.LocalSite;
@@ -31,6 +31,7 @@ import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.link.SiteLink;
 import org.asyndgan.transport.log.LinkSettings;
@@ -214,7 +215,9 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         view.opened(
                 run, site.masks(), site.network().parameters().count(), properties.sendRealScores(), settings.line());
 
-        AnswerCounter sent = AnswerCounter.open(folder.resolve("answers"));
+        // The journal is outside the run's folder, so that deleting that folder does not reset it.
+        Path journals = state.resolve("site-" + properties.site() + ".answers");
+        AnswerJournal sent = AnswerJournal.open(journals.resolve(SiteDecisions.sha256(run)), run, Engine.fingerprint());
         var telemetry = new SiteTelemetry(
                 properties,
                 context.telemetry(),

@@ -46,7 +46,7 @@ final class SiteTelemetry implements SiteObserver {
     private static final EventType REFUSED =
             EventType.warn("refused").published().counter("asyndgan.site.refused", "site");
     private static final EventType COPY_ALARM = EventType.warn("copied").published();
-    private static final EventType REWOUND = EventType.warn("rewound").problem("log", "{reason}");
+    private static final EventType CONTRADICTED = EventType.warn("contradicted");
     private static final EventType LOST = EventType.warn("lost").published();
     private static final EventType SNAPSHOTTED = EventType.debug("snapshotted").problem("snapshots", "");
     private static final EventType SNAPSHOT_FAILED = EventType.warn("snapshotFailed")
@@ -160,32 +160,27 @@ final class SiteTelemetry implements SiteObserver {
     }
 
     @Override
-    public void lost(long from, long to) {
-        event(LOST)
-                .with("from", from)
-                .with("to", to)
-                .with("reason", "retention has deleted batches that a replay needs")
-                .emit();
+    public void lost(long from, long to, String reason) {
+        event(LOST).with("from", from).with("to", to).with("reason", reason).emit();
     }
 
     @Override
-    public void rewound(long sentAnswers) {
-        String reason = "the log does not reproduce the " + sentAnswers
-                + " answers that were sent, so the discriminator warms up"
-                + " again; unless the site was offline for days, ask the centre why";
-        event(REWOUND).local("reason", reason).emit();
-        view.problem(reason);
+    public void contradicted(String reason) {
+        String message = "The site has paused, because " + reason + ". Unless you have restored the state folder from"
+                + " a backup, contact the centre before you resume the site. (" + ErrorCode.LOG_CONTRADICTED + ")";
+        event(CONTRADICTED).local("reason", message).emit();
+        view.problem(message);
     }
 
     @Override
-    public void snapshotted(long position) {
+    public void snapshotted(long number) {
         event(SNAPSHOTTED).emit();
         view.snapshotted(Instant.now());
         countSent();
     }
 
     @Override
-    public void snapshotFailed(long position, String why) {
+    public void snapshotFailed(long number, String why) {
         event(SNAPSHOT_FAILED).local("reason", why).emit();
         view.problem(why);
         countSent();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.specific.SpecificRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
@@ -58,6 +60,7 @@ import org.asyndgan.transport.link.GeneratorLink;
 import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.transport.log.LogReader;
+import org.asyndgan.transport.log.LogWriter;
 import org.asyndgan.worker.StateFolder;
 import org.asyndgan.worker.StopSignal;
 import org.asyndgan.worker.Worker;
@@ -83,6 +86,7 @@ class SiteWorkerIT {
     private static final AtomicInteger FEDERATIONS = new AtomicInteger();
 
     private static LocalStack stack;
+    private static Path stackFolder;
 
     private final ObjectMapper mapper = new ObjectMapper();
     private final List<Started> workers = new ArrayList<>();
@@ -93,7 +97,8 @@ class SiteWorkerIT {
 
     @BeforeAll
     static void openStack(@TempDir Path shared) {
-        stack = LocalStack.open(shared.resolve("stack"));
+        stackFolder = shared.resolve("stack");
+        stack = LocalStack.open(stackFolder);
     }
 
     @BeforeEach
@@ -227,6 +232,43 @@ class SiteWorkerIT {
         restarted.until(() -> answers(run).size() == 3);
 
         assertThat(answers(run).get(2).answer()).isInstanceOf(SiteGradient.class);
+    }
+
+    /** No checksum covers a record's offset, so the brokers' operator can overwrite it in the segment file. */
+    @Test
+    void pausesAtForgedOffsetsInsteadOfAnsweringACopy() throws IOException {
+        RunSettings run = open(RUN.with("name", "forged"));
+        SiteDataset real = SiteDataset.load(SiteFolder.open(folder.resolve("data")), run.classTable(), run.dataset());
+        answer(start(Map.of()), run, 0, 1).stop();
+        Topic<SyntheticBatch> topic = link.topics(run).synthetic(MERCY);
+        try (var writer =
+                new LogWriter(link.broker(), "centre", link.topics(run).maxBytes())) {
+            writer.write(Stream.of(new ProducerRecord<>(topic.name(), "key", new byte[] {7, 7})));
+        }
+        draw(run, 1, 2, real.sample(2, 0).image().reshape(1, 1, SIDE, SIDE));
+        // After a commit marker with the largest offset, Kafka's client accepts any offset.
+        overwriteOffsets(topic, 0, Long.MAX_VALUE, -1);
+
+        start(Map.of()).until(() -> answers(run).size() > 1);
+
+        assertThat(answers(run))
+                .extracting(PositionedAnswer::answer)
+                .hasExactlyElementsOfTypes(SiteGradient.class, SiteRefusal.class);
+        assertThat(manifests(run)).extracting(SiteManifest::participation).endsWith(Participation.LOG_CONTRADICTED);
+        assertThat(new AuditLog(folder.resolve("state"), "mercy").file())
+                .content()
+                .containsPattern("PAUSED.*ADG-451");
+    }
+
+    /** Sets the base offsets of a topic's first record batches. */
+    private static void overwriteOffsets(Topic<?> topic, long... offsets) throws IOException {
+        Path segment = stackFolder.resolve("broker/" + topic.name() + "-0/00000000000000000000.log");
+        try (var file = new RandomAccessFile(segment.toFile(), "rw")) {
+            for (long offset : offsets) {
+                file.writeLong(offset);
+                file.skipBytes(file.readInt());
+            }
+        }
     }
 
     @Test

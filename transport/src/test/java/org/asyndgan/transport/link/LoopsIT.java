@@ -28,7 +28,7 @@ import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.GeneratorVersion;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.site.AnswerCounter;
+import org.asyndgan.core.site.AnswerJournal;
 import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.core.site.SiteObserver;
@@ -164,7 +164,7 @@ class LoopsIT {
                         false,
                         run.site(site),
                         snapshots(site.slug()),
-                        AnswerCounter.inMemory(),
+                        AnswerJournal.open(state.resolve(site + ".answers"), SETTINGS, "engine"),
                         () -> 0,
                         SiteObserver.NONE));
         sites.get(site).recover();
