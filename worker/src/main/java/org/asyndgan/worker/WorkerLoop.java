@@ -28,6 +28,9 @@ final class WorkerLoop {
     private static final Duration MIN_PAUSE = Duration.ofMillis(250);
     private static final int MAX_DOUBLINGS = 6;
 
+    /** A site does not trust the centre, which can open any number of runs. */
+    private static final int MAX_RUNS_AT_SITE = 256;
+
     private static final EventType WAITS = EventType.warn("waits")
             .gauge("asyndgan.worker.waits", "waits")
             .health("has no connection: {because}", "brokers and registry");
@@ -92,7 +95,8 @@ final class WorkerLoop {
     }
 
     private void workOnRuns(String kind) {
-        try (RunCatalog catalog = new RunCatalog(link)) {
+        try (RunCatalog catalog =
+                role.site().isPresent() ? new RunCatalog(link, MAX_RUNS_AT_SITE) : new RunCatalog(link)) {
             String waitingFor = "";
             while (shouldContinue()) {
                 Optional<RunSettings> run = choice.select(catalog);

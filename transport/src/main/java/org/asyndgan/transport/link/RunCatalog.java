@@ -27,6 +27,7 @@ public final class RunCatalog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunCatalog.class);
 
     private final LinkSettings link;
+    private final int maxRuns;
     private final Topic<RunStatus> topic;
     private final Resources resources = new Resources();
     private final SchemaRegistry registry;
@@ -35,7 +36,13 @@ public final class RunCatalog implements AutoCloseable {
 
     /** Reads all existing runs. A missing topic means that there are none yet. */
     public RunCatalog(LinkSettings link) {
+        this(link, Integer.MAX_VALUE);
+    }
+
+    /** Keeps only {@code maxRuns} runs. The oldest finished run is forgotten first, then the oldest open one. */
+    public RunCatalog(LinkSettings link, int maxRuns) {
         this.link = link;
+        this.maxRuns = maxRuns;
         this.topic = Topics.runs(link.federation());
         try {
             registry = resources.add(new SchemaRegistry(link.registry()));
@@ -74,6 +81,11 @@ public final class RunCatalog implements AutoCloseable {
 
     private void put(RunStatus status) {
         named(status.settings().name(), latestFirst).ifPresent(latestFirst::remove);
+        if (latestFirst.size() == maxRuns) {
+            int oldestFinished =
+                    latestFirst.stream().map(RunStatus::finished).toList().lastIndexOf(true);
+            latestFirst.remove(oldestFinished >= 0 ? oldestFinished : maxRuns - 1);
+        }
         latestFirst.add(0, status);
     }
 

@@ -65,6 +65,15 @@ class RunCatalogIT {
     }
 
     @Test
+    void aBoundedCatalogForgetsFinishedRunsBeforeOpenOnes() {
+        var third = new RunStatus(SETTINGS.with("name", "third"), false);
+        run.write(Topics.runs(run.link.federation()), List.of(new RunStatus(SECOND, true), third));
+
+        assertThat(run.open(new RunCatalog(run.link, 2)).runs()).containsExactly(third, new RunStatus(SETTINGS, false));
+        assertThat(run.open(new RunCatalog(run.link, 1)).runs()).containsExactly(third);
+    }
+
+    @Test
     void otherSettingsUnderTheSameNameAreRefusedByWriterAndReader() {
         RunSettings other = SETTINGS.with("image.size", 32);
         String message =
