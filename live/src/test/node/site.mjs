@@ -13,6 +13,7 @@ await browser.run(async () => {
   const page = await browser.open();
   await browser.until(page, () => document.querySelector('#badge').textContent === 'awaiting approval');
   assert.match(await browser.text(page, '#runs'), /site mercy would publish \d+ masks[^]*SHA-256 [0-9a-f]{64}/);
+  await browser.until(page, () => document.querySelector('#runs img').naturalWidth > 0);
   await browser.checkAccessibility(page);
   await page.screenshot({ path: `${browser.screenshots}/site-approval.png` });
   await page.locator('#by').fill('Ada');

@@ -8,6 +8,7 @@ import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.asyndgan.discriminator.audit.SiteHistory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -68,6 +69,9 @@ public final class RunsCommand implements Runnable {
                 reviews.isEmpty()
                         ? "The site has not seen any runs yet."
                         : "`asyndgan runs show RUN` prints the details of a run.");
+        if (decisions.log().history().undecidedRuns() >= SiteHistory.MAX_UNDECIDED_RUNS) {
+            print("Further runs are ignored until you approve or decline one of these.");
+        }
         print("The audit log is " + decisions.log().file());
     }
 
@@ -77,9 +81,17 @@ public final class RunsCommand implements Runnable {
             description =
                     "Prints the run file, the data that would leave the site, and changes since the last approved run.")
     void show(@Parameters(paramLabel = "RUN", description = "Name of the run.") String run) {
-        RunReview review = decisions().review(run);
-        print("Run file, with SHA-256 " + review.sha256() + ":\n" + review.runFile());
+        SiteDecisions decisions = decisions();
+        RunReview review = decisions.review(run);
+        print("Run file, with SHA-256 " + review.runFileSha256() + ":\n" + review.runFile());
         print(review.summary() + "\n");
+        Optional<String> mask = decisions.examples().firstAsText(run);
+        if (mask.isPresent()) {
+            print("The most detailed mask that would leave the site:\n" + mask.get());
+            print("More examples, at full resolution: " + decisions.examples().file(run) + "\n");
+        } else if (review.isApprovable()) {
+            print("The example masks cannot be read. `asyndgan site --dry-run` writes all masks.\n");
+        }
         if (review.comparedWith().isEmpty()) {
             print("The site has not approved any other run.");
         } else {
@@ -102,14 +114,14 @@ public final class RunsCommand implements Runnable {
             mixinStandardHelpOptions = true,
             name = "approve",
             description =
-                    "Lets the site join a run, as long as the run file and the site's settings and data stay the same.")
+                    "Lets the site join a run, until it ends or the run file or the site's settings or data change.")
     void approve(
             @Parameters(paramLabel = "RUN", description = "Name of the run.") String run,
             @Option(
                             names = "--sha256",
                             required = true,
                             paramLabel = "HASH",
-                            description = "The hash printed by `runs show`.")
+                            description = "The hash in the command that `runs show` prints.")
                     String sha256) {
         SiteDecisions decisions = decisions();
         decisions.approve(run, sha256, by());
@@ -143,7 +155,7 @@ public final class RunsCommand implements Runnable {
                             paramLabel = "TEXT",
                             description = "Reason; it is not sent to the centre.")
                     String note) {
-        decisions().log().append(AuditEntry.of(AuditEvent.PAUSED, by(), note));
+        decisions().log().appendRestriction(AuditEntry.of(AuditEvent.PAUSED, by(), note));
         print("The site is paused.");
     }
 

@@ -85,7 +85,7 @@ class ApprovalIT {
             assertThat(read(topics.sites(APPROVES))).allMatch(SiteManifest::isStateOnly);
 
             String review = runs(0, APPROVES, "show", "pilot");
-            assertThat(review).contains(RUN.toJson(), "site mercy would publish");
+            assertThat(review).contains(RUN.toJson(), "site mercy would publish", "##", "pilot.png");
             Matcher sha256 = Pattern.compile("--sha256 (\\p{XDigit}{64})").matcher(review);
             assertThat(sha256.find()).isTrue();
             assertThat(runs(1, APPROVES, "approve", "pilot", "--sha256=" + "0".repeat(64)))
@@ -120,13 +120,13 @@ class ApprovalIT {
                 assertThat(read(topics.events(site))).isEmpty();
             }
             AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
-            AuditEntry approval =
-                    audit.latest(entry -> entry.type() == AuditEvent.APPROVED).orElseThrow();
+            AuditEntry approval = audit.entries().stream()
+                    .filter(entry -> entry.type() == AuditEvent.APPROVED)
+                    .findFirst()
+                    .orElseThrow();
             assertThat(approval.by()).contains("Ada");
             assertThat(approval.details()).containsEntry("asyndgan.site.copy-check", "pause");
-            assertThat(audit.latest(entry -> entry.type() == AuditEvent.SENT)
-                            .orElseThrow()
-                            .details())
+            assertThat(audit.history().sent(approval.sha256()))
                     .isEqualTo(Map.of(
                             "answers", "3",
                             "masks", "" + read(topics.masks(APPROVES)).size(),

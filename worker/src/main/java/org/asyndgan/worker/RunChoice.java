@@ -50,6 +50,17 @@ final class RunChoice {
     /** Selects a run. Throws a {@link CodedException} ADG-505 if the named run does not meet the conditions. */
     Optional<RunSettings> select(RunCatalog catalog) {
         List<RunStatus> latestFirst = catalog.runs();
+        if (role.selector().isPresent()) {
+            // A selector tracks the runs that it has abandoned, and must see them end.
+            done.clear();
+        }
+        if (hasTopics.size() > latestFirst.size()) {
+            hasTopics
+                    .keySet()
+                    .retainAll(latestFirst.stream()
+                            .map(status -> status.settings().name())
+                            .toList());
+        }
         if (role.site().isPresent()) {
             latestFirst.stream().filter(RunStatus::finished).forEach(status -> done(status.settings()));
         }

@@ -10,7 +10,7 @@ public interface RunSelector {
     /**
      * Selects a run. Called before every poll and while idle. The worker leaves a run that is no longer selected.
      *
-     * @param open the runs that the worker has not completed, latest first; not filtered by a configured run name
+     * @param open the unfinished runs, latest first, including those whose task is done; not filtered by a configured run name
      */
     Optional<RunSettings> select(List<RunSettings> open);
 

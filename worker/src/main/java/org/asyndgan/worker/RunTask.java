@@ -11,7 +11,7 @@ public interface RunTask {
     /** Does one unit of work, or waits briefly for records. Returns the number of items processed, 0 if idle. */
     int pollOnce();
 
-    /** Whether the task is complete. The process does not reopen a completed run. */
+    /** Whether the task is complete. Only a {@link RunSelector} can reopen a completed run. */
     default boolean isDone() {
         return false;
     }

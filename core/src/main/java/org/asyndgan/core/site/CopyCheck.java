@@ -235,8 +235,27 @@ public final class CopyCheck {
     }
 
     /** Whether every channel is nearly empty in more than half of the views, as after a run has shrunk the images. */
-    public boolean skipsMostImages() {
-        return channels.stream().allMatch(channel -> 2 * channel.views().size() < masks.count());
+    public static boolean wouldSkipMostImages(RunSettings run, SharedMasks masks) {
+        int[] covered = new int[run.isRgb() ? 1 : run.channels()];
+        for (String id : masks.ids()) {
+            FloatTensor image = masks.sample(new MaskUse(id, 0)).image();
+            for (int channel = 0; channel < covered.length; channel++) {
+                GreyGrid grid = GreyGrid.of(image, channel, run.isRgb() ? image.dim(0) : 1);
+                covered[channel] += grid.content() >= MIN_CONTENT ? 1 : 0;
+                if (isEnough(covered[channel], masks)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean isEnough(int coveredViews, SharedMasks masks) {
+        return 2 * coveredViews >= masks.count();
+    }
+
+    private boolean skipsMostImages() {
+        return channels.stream().noneMatch(channel -> isEnough(channel.views().size(), masks));
     }
 
     CopyCheckStatus status() {

@@ -9,7 +9,7 @@ public enum AuditEvent {
      * approval is bound to. If the site cannot join the run, the text gives the reason and the details are empty.
      */
     SEEN,
-    /** A person has approved a run under the terms in the details. */
+    /** A person has approved a run under the terms in the details. The text is the hash of the review. */
     APPROVED,
     /** The worker has approved a run, as its policy allows. Valid only while automatic approval is enabled. */
     AUTO_APPROVED,
@@ -22,10 +22,14 @@ public enum AuditEvent {
     RESUMED,
     /** The site's state in a run has changed. The text is the state as reported to the centre. */
     STATE,
+    /** The site is about to share masks in a run for the first time. The text is the fingerprint of its data. */
+    SHARING,
     /** The details count the masks, answers and events that the site has sent in a run so far. */
     SENT,
-    /** The run is finished, or no longer open to this site. */
+    /** The run is finished, or no longer open to this site. This ends its approval. */
     CLOSED,
+    /** A restriction could not be saved. It could have been any, so this ends all approvals and acts as a copy alarm. */
+    LOST,
     /** Never written; represents a line that cannot be parsed, such as one truncated by a power failure. */
     UNREADABLE
 }

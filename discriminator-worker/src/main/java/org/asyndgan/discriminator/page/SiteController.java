@@ -82,7 +82,7 @@ record SiteController(
         return view.image(number, row).flatMap(scored -> view.real().flatMap(real -> real.png(scored, kind)));
     }
 
-    /** Returns the runs that the site has seen and its audit log, omitting run files and superseded counts. */
+    /** Returns the runs that the site has seen and the latest entries of its audit log, omitting superseded counts. */
     @Get("/api/audit")
     Audit audit() {
         List<AuditEntry> entries = new ArrayList<>(decisions.log().entries());
@@ -94,7 +94,6 @@ record SiteController(
                 view.refusals(),
                 entries.stream()
                         .filter(entry -> entry.type() != AuditEvent.SENT || counted.add(entry.sha256()))
-                        .map(entry -> entry.withRunFile(""))
                         .toList());
     }
 
@@ -108,11 +107,24 @@ record SiteController(
             }
             case "pause", "leave" -> {
                 var type = choice.equals("pause") ? AuditEvent.PAUSED : AuditEvent.SHUT_DOWN;
-                boolean isSaved = decisions.log().appendOrRemember(AuditEntry.of(type, author(by), ""));
-                yield isSaved ? HttpStatus.OK : HttpStatus.INSUFFICIENT_STORAGE;
+                try {
+                    decisions.log().appendRestriction(AuditEntry.of(type, author(by), ""));
+                    yield HttpStatus.OK;
+                } catch (CodedException e) {
+                    yield HttpStatus.INSUFFICIENT_STORAGE;
+                }
             }
             default -> HttpStatus.NOT_FOUND;
         };
+    }
+
+    /** Returns the example masks of a review, unless another review has replaced it. */
+    @Get("/api/runs/{run}/masks.png")
+    @Produces(MediaType.IMAGE_PNG)
+    Optional<byte[]> masks(@PathVariable String run, @QueryValue String sha256) {
+        return decisions.review(run).sha256().equals(sha256)
+                ? decisions.examples().png(run)
+                : Optional.empty();
     }
 
     @Post("/api/runs/{run}/approve")

@@ -38,16 +38,16 @@ public final class SiteView {
         return new TreeMap<>(refusals);
     }
 
-    /** Clears the run and releases its images. */
-    public synchronized void clear() {
-        shown = new Shown();
+    /** Releases the real images, and hides the gallery until a run is opened. The charts are kept. */
+    public synchronized void releaseImages() {
+        shown.real = Optional.empty();
     }
 
     /** Called when the worker connects to a run. Charts and images are kept if it is the same run as before. */
     public synchronized void opened(
             RunSettings run, SharedMasks masks, long parameters, boolean sendsRealScores, String ownSettings) {
         if (shown.facts != null && !shown.facts.run().equals(run.name())) {
-            clear();
+            shown = new Shown();
         }
         refusals.remove(run.name());
         shown.state = "connecting";
@@ -107,10 +107,10 @@ public final class SiteView {
                 shown.batches,
                 shown.images,
                 shown.refused,
-                shown.gallery.pinLatest().orElse(null),
+                shown.real.isPresent() ? shown.gallery.pinLatest().orElse(null) : null,
                 shown.snapshotAt,
                 shown.budget,
-                shown.gallery.entries(),
+                shown.real.isPresent() ? shown.gallery.entries() : List.of(),
                 shown.series.names());
     }
 

@@ -98,7 +98,7 @@ final class DryRun {
                         .statement(ledgerState.epsilon(properties.privacyDelta())));
         SiteManifest manifest = masks.manifest(
                 UUID.randomUUID().toString(), Participation.JOINED, properties.initialCopyCheck(), privacy);
-        String summary = summary(manifest, images, folder);
+        String summary = summary(manifest, images, masks, folder);
         try {
             requireEmpty(folder);
             writeMasks(masks, folder);
@@ -150,11 +150,11 @@ final class DryRun {
         return events;
     }
 
-    private String summary(SiteManifest manifest, SiteImages images, Path folder) {
+    private String summary(SiteManifest manifest, SiteImages images, SharedMasks masks, Path folder) {
         return String.join(
                 "\n",
                 disclosure(properties, images, manifest),
-                policyVerdict(images),
+                policyVerdict(images, masks),
                 "Other runs may request larger or more masks. To refuse them, start the site with --image-size "
                         + run.image().size() + " --image-views " + run.image().views() + " --image-fit "
                         + run.image().fit() + ".",
@@ -164,11 +164,10 @@ final class DryRun {
                 "No connection was made and nothing was sent.");
     }
 
-    private String policyVerdict(SiteImages images) {
+    private String policyVerdict(SiteImages images, SharedMasks masks) {
         var policy = new SitePolicy(policyProperties, properties.ledger().isPresent(), UnaryOperator.identity());
         try {
-            policy.check(run);
-            policy.checkPatients(images.patientCount());
+            policy.check(images, masks, properties.effectiveCopyCheck());
             return "The run is within the site's policy.";
         } catch (CodedException e) {
             return "The site would decline the run. " + e.getMessage();
@@ -220,10 +219,15 @@ final class DryRun {
         if (!run.image().body()) {
             return "";
         }
-        return properties.sharesBody()
-                ? "Each mask includes a BODY MASK: the patient's outline in that slice, derived from the image. Outlines"
-                        + " of a head can show the face. --withhold-body keeps them at the site.\n"
-                : "The run asks for body masks, but the site withholds them (withhold-body, or differential privacy).\n";
+        if (!properties.sharesBody()) {
+            return "The run asks for body masks, but the site withholds them (withhold-body, or differential privacy).\n";
+        }
+        return "Each mask includes a BODY MASK, derived from the image's pixels: "
+                + (run.dataset().hasVolumes()
+                        ? "the patient's outline in that slice."
+                        : "the shape of the large bright areas of the picture, whether or not they are a body.")
+                + " It can show a face, or burned-in text that is large or touches the body, so look at the masks."
+                + " --withhold-body keeps body masks at the site.\n";
     }
 
     private static String privacy(SiteManifest manifest) {

@@ -24,10 +24,7 @@ final class SentCounts {
         this.sha256 = SiteDecisions.sha256(run);
         this.masks = masks;
         this.answers = answers;
-        this.atStart = decisions
-                .latest(sha256, AuditEvent.SENT)
-                .map(AuditEntry::details)
-                .orElse(Map.of());
+        this.atStart = decisions.log().history().sent(sha256);
         this.recorded = atStart;
     }
 
@@ -44,7 +41,7 @@ final class SentCounts {
             recorded = totals;
             decisions
                     .log()
-                    .appendOrRemember(AuditEntry.of(AuditEvent.SENT, AuditEntry.WORKER, "")
+                    .tryAppend(AuditEntry.of(AuditEvent.SENT, AuditEntry.WORKER, "")
                             .about(run.name(), sha256)
                             .withDetails(totals));
         }

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -27,8 +28,9 @@ import org.slf4j.LoggerFactory;
  * A site's images, loaded with the settings of one run.
  *
  * @param heapBytes upper bound of their heap usage
+ * @param resolution the longer side of the smallest training image at the run's scale, in pixels, before padding or cropping
  */
-record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes) {
+record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, int resolution) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
     private static final int MAX_ZOOM = 8;
@@ -92,10 +94,16 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes) {
                 .require();
 
         AtomicLong used = new AtomicLong(heldBytes);
-        InspectedSite read = InspectedSite.load(
-                Path.of(properties.data()), folder, run.classTable(), run.dataset(), loaded -> network.plusImages(
-                                used.addAndGet(resampledBytes(loaded.scan(), run)))
-                        .require());
+        AtomicInteger resolution = new AtomicInteger(Integer.MAX_VALUE);
+        InspectedSite read =
+                InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), run.dataset(), loaded -> {
+                    network.plusImages(used.addAndGet(resampledBytes(loaded.scan(), run)))
+                            .require();
+                    if (loaded.file().split() == Split.TRAIN) {
+                        Resize scaled = loaded.scan().scaled(run.dataset());
+                        resolution.accumulateAndGet(Math.max(scaled.height(), scaled.width()), Math::min);
+                    }
+                });
         SiteDataset dataset =
                 properties.sharesBody() ? read.dataset() : read.dataset().withoutBody();
         long masks = (long) dataset.trainSize() * run.image().views();
@@ -115,7 +123,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes) {
             LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.ignoreWarnings(), "--ignore-warnings");
-        return new SiteImages(run, dataset, bytes);
+        return new SiteImages(run, dataset, bytes, resolution.get());
     }
 
     /** Returns the heap that a case will need at the run's scale. Refuses a scale that only magnifies its pixels. */

@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.CopyCheck;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.worker.setting.Settings;
@@ -105,6 +108,28 @@ final class SitePolicy {
             throw new CodedException(
                     ErrorCode.OUTSIDE_POLICY,
                     "The run is outside the site's policy: " + String.join("; ", violations) + ".");
+        }
+    }
+
+    /** Applies the whole policy, with the rules that depend on the data. Throws ADG-430 or 431, which may be sent to the centre. */
+    void check(SiteImages images, SharedMasks masks, CopyCheck.Mode copyCheck) {
+        RunSettings run = images.run();
+        check(run);
+        checkPatients(images.patientCount());
+        // A small image in a large frame is as easy to attack as a small image size.
+        Rule sizes = rules.get("image.size");
+        if (sizes != null && IntStream.rangeClosed(1, images.resolution()).noneMatch(sizes.allows()::test)) {
+            throw new CodedException(
+                    ErrorCode.OUTSIDE_POLICY,
+                    "At the run's scale, images are smaller than the policy's image.size of " + sizes.allowed()
+                            + ". The centre can use a finer --image-spacing.");
+        }
+        // The centre chooses the scale, and must not be able to turn the copy check off with it.
+        if (copyCheck == CopyCheck.Mode.PAUSE && CopyCheck.wouldSkipMostImages(run, masks)) {
+            throw new CodedException(
+                    ErrorCode.OUTSIDE_POLICY,
+                    "Most images are too empty for the copy check at the run's scale. The centre can use a finer"
+                            + " --image-spacing, or the site can set --copy-check off.");
         }
     }
 

@@ -19,7 +19,6 @@ import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.core.site.AnswerJournal;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.DpSgdSettings;
@@ -29,6 +28,7 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
+import org.asyndgan.discriminator.audit.MaskExamples;
 import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.nn.backend.Engine;
@@ -64,6 +64,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private final SitePolicy policy;
     private final SiteDecisions decisions;
     private final SiteRuns runs;
+
+    /** The images of the latest review. */
     private Optional<SiteImages> lastRead = Optional.empty();
 
     /** Heap used by the images of the open run; 0 between runs. */
@@ -98,10 +100,18 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         this.runs = new SiteRuns(this, decisions, policy.approval(), Optional.ofNullable(worker.run()), health);
         Map<String, String> effective = new TreeMap<>(SettingsLine.entries(properties, policyProperties));
         policy.rules().forEach((path, allowed) -> effective.put("policy." + path, allowed));
-        decisions
-                .log()
-                .appendOrRemember(
-                        AuditEntry.of(AuditEvent.STARTED, AuditEntry.WORKER, "").withDetails(effective));
+        recordStart(effective);
+    }
+
+    /** Skips a start that repeats the latest entry, because the centre can force any number of restarts. */
+    private void recordStart(Map<String, String> effective) {
+        List<AuditEntry> entries = decisions.log().entries();
+        if (entries.isEmpty() || !entries.get(entries.size() - 1).details().equals(effective)) {
+            decisions
+                    .log()
+                    .tryAppend(AuditEntry.of(AuditEvent.STARTED, AuditEntry.WORKER, "")
+                            .withDetails(effective));
+        }
     }
 
     @Override
@@ -125,29 +135,24 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         try {
             policy.check(run);
             run.requireNetworksFit();
-            SiteImages images = imagesFor(run);
-            policy.checkPatients(images.patientCount());
+            SiteImages images = readImages(run);
+            SharedMasks masks = SharedMasks.of(run, images.dataset(), secret);
+            policy.check(images, masks, properties.effectiveCopyCheck());
             Optional<PrivacyStatement> privacy = properties.ledger().map(folder -> plan(images, folder)
                     .statement(book(folder).epsilon(properties.privacyDelta())));
-            SharedMasks masks = SharedMasks.of(run, images.dataset(), secret);
-            // The centre chooses the scale, and must not be able to turn the copy check off with it.
-            CopyCheck.Mode mode = properties.effectiveCopyCheck();
-            if (mode == CopyCheck.Mode.PAUSE
-                    && CopyCheck.of(mode, run, masks, List.of()).orElseThrow().skipsMostImages()) {
-                throw new CodedException(
-                        ErrorCode.OUTSIDE_POLICY,
-                        "Most images are too empty for the copy check at the run's scale. The centre can use a finer"
-                                + " --image-spacing, or the site can set --copy-check off.");
-            }
             Map<String, String> terms = new TreeMap<>(SettingsLine.entries(properties));
             terms.put("data.images", Integer.toString(masks.images()));
-            terms.put("data.fingerprint", masks.fingerprint());
+            terms.put("data.patients", Long.toString(images.patientCount()));
+            terms.put(SiteRuns.DATA_FINGERPRINT, images.dataset().fingerprint());
+            // The ids change with the site's secret, which also determines the crops.
+            terms.put("masks.first-id", masks.ids().get(0));
             return new SiteRuns.Offer(
                     DryRun.disclosure(
                             properties,
                             images,
                             masks.manifest(session, Participation.JOINED, properties.initialCopyCheck(), privacy)),
-                    terms);
+                    terms,
+                    MaskExamples.select(masks.all()));
         } catch (CodedException | IllegalArgumentException e) {
             CodedException error = e instanceof CodedException coded
                     ? coded
@@ -168,10 +173,10 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     /** Most failures are only logged, because a run whose topics were deleted must not stop work on another run. */
     @Override
-    public void publish(RunSettings run, Participation participation, boolean onlyIfFirst) {
+    public void publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
         try (SiteLink topics = new SiteLink(link, run, properties.site())) {
             if (!onlyIfFirst || !topics.hasManifest()) {
-                topics.present(SiteManifest.stateOnly(properties.site(), session, participation));
+                topics.present(announcement.manifest(properties.site(), session));
             }
         } catch (TransportException e) {
             if (e.isRetriable() || e.code() == ErrorCode.WORKER_FENCED) {
@@ -188,6 +193,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             if (runs.activate(context.run())) {
                 return join(context);
             }
+        } catch (SiteRuns.JoinCancelledException e) {
+            view.state("waiting for a run");
         } catch (CodedException e) {
             runs.giveUp(context.run(), e);
             LOG.warn("Abandoned run={} because={}", context.run().name(), e.getMessage());
@@ -201,7 +208,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     private RunTask join(RunContext context) {
         RunSettings run = context.run();
         Path folder = context.state();
-        SiteImages images = imagesFor(run);
+        SiteImages images = lastRead.orElseThrow();
         heldBytes = images.heapBytes();
         context.own((AutoCloseable) () -> {
             heldBytes = 0;
@@ -258,20 +265,18 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         return account.map(LedgerAccount::state).orElseGet(() -> LedgerState.readOrEmpty(ledger));
     }
 
-    private SiteImages imagesFor(RunSettings run) {
-        if (lastRead.filter(images -> images.run().equals(run)).isEmpty()) {
-            // Frees the memory of earlier runs first.
-            lastRead = Optional.empty();
-            if (heldBytes == 0) {
-                view.clear();
-            }
-            try {
-                lastRead = Optional.of(SiteImages.read(properties, state, run, heldBytes));
-            } catch (RuntimeException e) {
-                view.refusedRun(run.name(), String.valueOf(e.getMessage()));
-                throw SiteImages.withoutFileNames(properties, e);
-            }
+    private SiteImages readImages(RunSettings run) {
+        // Frees the memory of earlier images first.
+        lastRead = Optional.empty();
+        if (heldBytes == 0) {
+            view.releaseImages();
         }
-        return lastRead.orElseThrow();
+        try {
+            lastRead = Optional.of(SiteImages.read(properties, state, run, heldBytes));
+            return lastRead.get();
+        } catch (RuntimeException e) {
+            view.refusedRun(run.name(), String.valueOf(e.getMessage()));
+            throw SiteImages.withoutFileNames(properties, e);
+        }
     }
 }

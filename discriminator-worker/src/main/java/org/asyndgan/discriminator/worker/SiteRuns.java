@@ -7,6 +7,7 @@ import static org.asyndgan.core.protocol.ParticipationState.LEFT;
 import static org.asyndgan.core.protocol.ParticipationState.PAUSED;
 
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,27 +16,38 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.Participation;
-import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
+import org.asyndgan.discriminator.audit.MaskExamples;
 import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.asyndgan.discriminator.audit.SiteHistory;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
+import org.asyndgan.discriminator.worker.RunFacts.Consent;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.worker.RunSelector;
 import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the site's {@link Participation} in every open run and selects the latest approved run to work on.
+ * Selects the latest approved run to work on, and keeps the audit log and the centre informed about all open runs.
  *
- * <p>{@link #target} derives each state from the run's review and the decisions in the audit log. Every change is
- * written to the audit log, and then published: by the site's loop for the run that it works on, otherwise by a
- * state-only manifest. Not thread-safe.
+ * <p>For each run it collects the {@link RunFacts}, lets them decide, and applies the effects. A state is published by
+ * the site's loop for the active run, and otherwise in a state-only manifest. Not thread-safe.
  */
 final class SiteRuns implements RunSelector {
+
+    /** The term of an {@link Offer} that identifies the images and labels. */
+    static final String DATA_FINGERPRINT = "data.fingerprint";
+
+    private static final Participation DATA_CHANGED =
+            new Participation(DECLINED, "withdrawn, because the site's data has changed since it joined");
 
     /** Errors that affect only one run and would recur on every restart. */
     private static final Set<ErrorCode> ERRORS_OF_ONE_RUN = EnumSet.of(
@@ -45,29 +57,36 @@ final class SiteRuns implements RunSelector {
             ErrorCode.ANSWER_LIMIT,
             ErrorCode.RUN_NAME_REUSED);
 
+    /** Maximum number of other runs to which a worker with a named run replies. */
+    private static final int MAX_OTHER_RUNS = 100;
+
     private static final Logger LOG = LoggerFactory.getLogger(SiteRuns.class);
 
     private final Site site;
-    private final SiteDecisions decisions;
     private final AuditLog log;
+    private final MaskExamples examples;
     private final Approval approval;
     private final Optional<String> onlyRun;
     private final WorkerHealth health;
     private final Optional<AuditEntry> pauseAtStart;
-    private final Map<RunSettings, OpenRun> runs = new LinkedHashMap<>();
-
-    /** The run whose task is open. The task must end as soon as the site's state in that run is no longer JOINED. */
-    private Optional<RunSettings> active = Optional.empty();
+    private final Map<RunSettings, Reviewed> reviews = new HashMap<>();
+    private final Map<RunSettings, Participation> failures = new HashMap<>();
+    private final Map<RunSettings, Announcement> announced = new LinkedHashMap<>();
+    private final Map<String, Participation> otherRuns = new HashMap<>();
+    private Optional<Active> active = Optional.empty();
 
     /** The inputs and the result of the last selection; empty if it must be recomputed. */
     private Optional<Selection> selection = Optional.empty();
+
+    /** The run whose files were read last, if the latest call of {@link #select} read them. */
+    private Optional<RunSettings> justRead = Optional.empty();
 
     private boolean isShutDown;
 
     SiteRuns(Site site, SiteDecisions decisions, Approval approval, Optional<String> onlyRun, WorkerHealth health) {
         this.site = site;
-        this.decisions = decisions;
         this.log = decisions.log();
+        this.examples = decisions.examples();
         this.approval = approval;
         this.onlyRun = onlyRun;
         this.health = health;
@@ -77,174 +96,228 @@ final class SiteRuns implements RunSelector {
     /** Selects a run. If the site cannot join the named run, notifies the centre and throws ADG-505. */
     @Override
     public Optional<RunSettings> select(List<RunSettings> open) {
-        if (active.filter(run -> state(run) != JOINED).isPresent()) {
+        justRead = Optional.empty();
+        boolean isSameList = selection.isPresent() && selection.get().open().equals(open);
+        if (!isSameList) {
+            closeAllBut(open);
+        }
+        if (active.isPresent() && mustLeave(active.get())) {
             return Optional.empty();
         }
-        int entries = log.size();
-        if (selection
-                .filter(last -> last.entries() == entries && last.open().equals(open))
-                .isEmpty()) {
-            closeAllBut(open);
-            selection = Optional.of(new Selection(open, entries, evaluate(open)));
+        if (!isSameList || selection.get().entries() != log.size()) {
+            selection = Optional.of(new Selection(List.copyOf(open), log.size(), evaluate(open)));
+            // Reading files can take minutes, and the active task is polled next.
+            if (active.isPresent()
+                    && target().is(JOINED)
+                    && !mayContinue(active.get().run())) {
+                return Optional.empty();
+            }
         }
-        return selection.orElseThrow().selected();
+        return selection.get().selected();
     }
 
     private void closeAllBut(List<RunSettings> open) {
         Set<String> hashes = open.stream().map(SiteDecisions::sha256).collect(Collectors.toSet());
-        // A run in a terminal state is missing from the worker's list, but may still be open.
-        runs.values().stream().filter(OpenRun::isTerminal).forEach(run -> hashes.add(run.sha256));
-        for (AuditEntry seen : log.entries()) {
-            if (seen.type() == AuditEvent.SEEN && !hashes.contains(seen.sha256()) && !isClosed(seen.sha256())) {
-                log.appendOrRemember(
-                        AuditEntry.of(AuditEvent.CLOSED, AuditEntry.WORKER, "").about(seen.run(), seen.sha256()));
+        for (AuditEntry seen : log.history().openRuns()) {
+            if (serves(seen.run()) && !hashes.contains(seen.sha256())) {
+                restrict(AuditEntry.of(AuditEvent.CLOSED, AuditEntry.WORKER, "").about(seen.run(), seen.sha256()));
+                examples.replace(seen.run(), List.of());
                 health.problem("run " + seen.run(), "");
             }
         }
-        runs.values().removeIf(run -> !hashes.contains(run.sha256));
+        reviews.keySet().retainAll(open);
+        failures.keySet().retainAll(open);
+        announced.keySet().retainAll(open);
     }
 
-    private boolean isClosed(String sha256) {
-        return decisions
-                .latest(sha256, AuditEvent.STATE, AuditEvent.CLOSED)
-                .filter(entry -> entry.type() == AuditEvent.CLOSED)
-                .isPresent();
+    /** The active task also ends after a pause too short to be noticed, because it holds the images from before. */
+    private boolean mustLeave(Active task) {
+        if (task.target().is(JOINED)) {
+            if (!reviews.containsKey(task.run())) {
+                setTarget(new Participation(LEFT, "the run is no longer open"));
+            } else if (isOutdated(reviews.get(task.run()))) {
+                setTarget(RunFacts.PAUSED_BY_PERSON);
+            }
+        }
+        return !target().is(JOINED);
+    }
+
+    private boolean mayContinue(RunSettings run) {
+        return !mustLeave(active.orElseThrow()) && update(run, false).is(JOINED);
     }
 
     private Optional<RunSettings> evaluate(List<RunSettings> open) {
-        Optional<AuditEntry> pause = decisions.pause();
-        isShutDown |= !pause.equals(pauseAtStart)
-                && pause.filter(entry -> entry.type() == AuditEvent.SHUT_DOWN).isPresent();
+        Optional<AuditEntry> pause = log.history().pause();
+        isShutDown |= pause.isPresent() && pause.get().type() == AuditEvent.SHUT_DOWN && !pause.equals(pauseAtStart);
+        health.problem("new runs", "");
         Optional<RunSettings> selected = Optional.empty();
-        for (RunSettings settings : open) {
-            OpenRun run = runs.computeIfAbsent(settings, OpenRun::new);
-            if (onlyRun.filter(name -> !name.equals(settings.name())).isPresent()) {
-                ignore(run);
-                continue;
-            }
-            if (run.review == null) {
-                review(run);
-            }
-            run.target = target(run, pause, selected.isPresent());
-            if (run.target.is(JOINED)) {
-                selected = Optional.of(settings);
-            } else if (!active.equals(Optional.of(settings))) {
-                announce(run, run.target);
-            }
-            if (onlyRun.isPresent() && run.review instanceof Refusal refusal) {
-                throw new CodedException(
-                        ErrorCode.RUN_MISMATCH, "Cannot join run " + settings.name() + ". " + refusal.message());
+        for (RunSettings run : open) {
+            if (!serves(run.name())) {
+                replyToOtherRun(run);
+            } else if (ensureReviewed(run)) {
+                if (update(run, selected.isPresent()).is(JOINED)) {
+                    selected = Optional.of(run);
+                }
+                if (onlyRun.isPresent() && reviews.get(run).review() instanceof Refusal refusal) {
+                    throw new CodedException(
+                            ErrorCode.RUN_MISMATCH, "Cannot join run " + run.name() + ". " + refusal.message());
+                }
             }
         }
         return selected;
     }
 
-    /** Publishes a manifest only if the run has none, to avoid fencing another worker that serves this run. */
-    private void ignore(OpenRun run) {
-        if (run.published == null) {
-            run.published = new Participation(LEFT, "the site's worker was started for another run");
-            site.publish(run.settings, run.published, true);
+    private boolean serves(String name) {
+        return onlyRun.isEmpty() || onlyRun.get().equals(name);
+    }
+
+    /** Only a decline follows an earlier manifest, because any manifest fences another worker that serves this run. */
+    private void replyToOtherRun(RunSettings run) {
+        SiteHistory history = log.history();
+        boolean isDeclined = history.isDeclined(run.name(), SiteDecisions.sha256(run));
+        Participation state = isDeclined
+                ? RunFacts.DECLINED_BY_PERSON
+                : new Participation(LEFT, "the site's worker was started for another run");
+        if (!state.equals(otherRuns.get(run.name())) && (isDeclined || otherRuns.size() < MAX_OTHER_RUNS)) {
+            site.publish(run, new Announcement(state, history.hasCopyAlarm()), !isDeclined);
+            otherRuns.put(run.name(), state);
         }
     }
 
-    private void review(OpenRun run) {
-        run.review = site.review(run.settings);
-        AuditEntry seen = run.review instanceof Offer offer
-                ? run.entry(AuditEvent.SEEN, offer.summary()).withDetails(offer.terms())
-                : run.entry(AuditEvent.SEEN, ((Refusal) run.review).message());
-        boolean isKnown = log.latest(
-                        entry -> entry.type() == AuditEvent.SEEN && entry.run().equals(seen.run()))
-                .filter(last -> last.sha256().equals(run.sha256)
-                        && last.text().equals(seen.text())
-                        && last.details().equals(seen.details()))
-                .isPresent();
-        if (!isKnown) {
-            log.appendOrRemember(seen.withRunFile(run.settings.toJson()));
-        }
-    }
-
-    /** The state that the site should have in a run. The first rule that applies decides. */
-    private Participation target(OpenRun run, Optional<AuditEntry> pause, boolean hasNewerRun) {
-        if (run.isTerminal()) {
-            return run.state;
-        }
-        if (run.review instanceof Refusal refusal) {
-            return refusal.participation();
-        }
-        if (decisions.isDeclined(run.sha256)) {
-            return new Participation(DECLINED, "declined by someone at the site");
-        }
-        if (isShutDown) {
-            return new Participation(LEFT, "shut down by someone at the site");
-        }
-        if (pause.isPresent()) {
-            // An operator's note is never published.
-            boolean isByWorker = pause.get().by().equals(AuditEntry.WORKER);
-            return new Participation(PAUSED, isByWorker ? pause.get().text() : "paused by someone at the site");
-        }
-        if (!isApproved(run, ((Offer) run.review).terms())) {
-            return new Participation(AWAITING_APPROVAL, "");
-        }
-        return hasNewerRun ? new Participation(LEFT, "works on a newer run") : Participation.JOINED;
-    }
-
-    /** An automatic approval counts only once it is on disk. */
-    private boolean isApproved(OpenRun run, Map<String, String> terms) {
-        if (decisions.isApproved(run.sha256, terms)) {
+    /** Reviews a run if necessary. Returns false for a new run that must wait, which costs neither disk nor heap. */
+    private boolean ensureReviewed(RunSettings run) {
+        Reviewed last = reviews.get(run);
+        boolean isOpen = log.history().isOpen(run.name(), SiteDecisions.sha256(run));
+        if (isActive(run) || (isOpen && last != null && !isOutdated(last))) {
             return true;
         }
-        boolean isRecorded = decisions
-                .latest(run.sha256, AuditEvent.AUTO_APPROVED)
-                .filter(entry -> entry.details().equals(terms))
-                .isPresent();
-        if (approval != Approval.MANUAL && !isRecorded) {
-            log.append(
-                    run.entry(AuditEvent.AUTO_APPROVED, "approval=" + approval).withDetails(terms));
+        if (!isOpen && log.history().undecidedRuns() >= SiteHistory.MAX_UNDECIDED_RUNS) {
+            health.problem("new runs", "new runs are ignored until someone approves or declines a run");
+            return false;
         }
-        return approval != Approval.MANUAL;
+        review(run);
+        return true;
     }
 
-    private void announce(OpenRun run, Participation next) {
-        transition(run, next);
-        if (!next.equals(run.published)) {
-            site.publish(run.settings, next, false);
-            run.published = next;
-        }
+    private boolean isOutdated(Reviewed reviewed) {
+        return reviewed.resumptions() != log.history().resumptions();
     }
 
-    private void transition(OpenRun run, Participation next) {
-        if (next.equals(run.state)) {
+    private void review(RunSettings run) {
+        SiteHistory history = log.history();
+        long resumptions = history.resumptions();
+        long approvals = history.approvals();
+        Review review = site.review(run);
+        Optional<String> shared = history.sharedData(SiteDecisions.sha256(run));
+        if (review instanceof Offer offer && shared.isPresent() && !shared.get().equals(offer.data())) {
+            review = new Refusal(
+                    DATA_CHANGED,
+                    "The site's data has changed since it joined, so it has withdrawn. Ask the centre for a run with a new name.");
+        }
+        recordReview(run, review);
+        reviews.put(run, new Reviewed(review, resumptions, approvals));
+        justRead = Optional.of(run);
+    }
+
+    /** Throws ADG-434 if a new run cannot be recorded, because it could be neither counted nor approved. */
+    private void recordReview(RunSettings run, Review review) {
+        AuditEntry seen = entry(run, AuditEvent.SEEN, review.message())
+                .withDetails(review.terms())
+                .withRunFile(run.toJson());
+        examples.replace(run.name(), review instanceof Offer offer ? offer.examples() : List.of());
+        if (!log.history().isOpen(seen.run(), seen.sha256())) {
+            log.append(seen);
             return;
         }
-        run.state = run.state == null ? next : run.state.transitionTo(next);
-        log.appendOrRemember(run.entry(AuditEvent.STATE, next.toString()));
-        String name = run.settings.name();
-        String advice = next.is(AWAITING_APPROVAL)
-                ? "; decide with `asyndgan runs show " + name + "` or on the site's page"
-                : run.review instanceof Refusal refusal && !refusal.message().equals(next.reason())
-                        ? "; " + refusal.message()
-                        : "";
-        boolean needsAttention = !next.is(JOINED) && !next.is(LEFT);
-        (needsAttention ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}{}\"", name, next, advice);
-        health.problem("run " + name, needsAttention ? "run " + name + ": " + next + advice : "");
+        AuditEntry last = log.history().seen(run.name());
+        if (!last.text().equals(seen.text()) || !last.details().equals(seen.details())) {
+            log.tryAppend(seen);
+        }
+    }
+
+    /** Decides on a run, applies the effects, and returns the state that the site should have. */
+    private Participation update(RunSettings run, boolean hasNewerRun) {
+        RunFacts.Decision decision = facts(run, hasNewerRun).decide();
+        for (RunFacts.Effect effect : decision.effects()) {
+            switch (effect) {
+                case RECORD_APPROVAL ->
+                    log.append(entry(run, AuditEvent.AUTO_APPROVED, "approval=" + approval)
+                            .withDetails(reviews.get(run).review().terms()));
+                case ANNOUNCE -> {
+                    if (isActive(run)) {
+                        setTarget(decision.state());
+                    } else {
+                        announce(run, decision.state());
+                    }
+                }
+            }
+        }
+        return decision.state();
+    }
+
+    private RunFacts facts(RunSettings run, boolean hasNewerRun) {
+        SiteHistory history = log.history();
+        String sha256 = SiteDecisions.sha256(run);
+        Review review = reviews.get(run).review();
+        boolean isAutomatic = approval != Approval.MANUAL;
+        Optional<AuditEntry> approved = history.approval(run.name(), sha256, review.terms());
+        Consent consent = Consent.MISSING;
+        if (approved.isPresent() && (isAutomatic || approved.get().type() == AuditEvent.APPROVED)) {
+            consent = Consent.RECORDED;
+        } else if (isAutomatic && history.isOpen(run.name(), sha256) && !history.isLatestDecisionADecline()) {
+            // After a decline, the centre could otherwise open the same run under another name.
+            consent = Consent.AUTOMATIC;
+        }
+        return new RunFacts(
+                history.isDeclined(run.name(), sha256),
+                review instanceof Refusal refusal
+                        ? Optional.of(refusal.participation())
+                        : Optional.ofNullable(failures.get(run)),
+                isShutDown,
+                history.pause(),
+                consent,
+                hasNewerRun);
+    }
+
+    private void announce(RunSettings run, Participation state) {
+        var next = new Announcement(state, log.history().hasCopyAlarm());
+        if (!next.equals(announced.get(run))) {
+            recordState(run, state);
+            site.publish(run, next, false);
+            announced.put(run, next);
+        }
+    }
+
+    private void recordState(RunSettings run, Participation state) {
+        String name = run.name();
+        if (!log.history().state(name).equals(state.toString())) {
+            log.tryAppend(entry(run, AuditEvent.STATE, state.toString()));
+        }
+        String text = state.toString();
+        if (state.is(AWAITING_APPROVAL)) {
+            text += "; decide with `asyndgan runs show " + name + "` or on the site's page";
+        } else if (reviews.get(run).review() instanceof Refusal refusal
+                && !refusal.message().equals(state.reason())) {
+            text += "; " + refusal.message();
+        }
+        boolean needsAttention = !state.is(JOINED) && !state.is(LEFT);
+        (needsAttention ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}\"", name, text);
+        health.problem("run " + name, needsAttention ? "run " + name + ": " + text : "");
     }
 
     /**
-     * Reviews the selected run again, because files or budget may have changed, and makes it the active one.
+     * Makes the selected run the active one, until {@link #deactivate}. Its files are read again, unless the selection
+     * has just read them. The caller must train on the data of the latest {@link Site#review}.
      *
-     * @return false if the site may no longer join it
+     * @return false if the site may no longer join the run
      */
-    boolean activate(RunSettings settings) {
-        OpenRun run = runs.get(settings);
-        active = Optional.of(settings);
-        if (onlyRun.isEmpty()) {
+    boolean activate(RunSettings run) {
+        active = Optional.of(new Active(run, Participation.JOINED));
+        if (!justRead.equals(Optional.of(run))
+                || reviews.get(run).approvals() != log.history().approvals()) {
             review(run);
         }
-        run.target = target(run, decisions.pause(), false);
-        if (!run.target.is(JOINED)) {
-            announce(run, run.target);
-        }
-        return run.target.is(JOINED);
+        return mayContinue(run);
     }
 
     /** Called when the active run's task is closed. */
@@ -253,25 +326,43 @@ final class SiteRuns implements RunSelector {
         selection = Optional.empty();
     }
 
-    /** The current state in a run that has been active; LEFT once it is closed. */
-    ParticipationState state(RunSettings settings) {
-        return runs.containsKey(settings) ? runs.get(settings).state.state() : LEFT;
+    /** The state that the site should have in the active run. The loop publishes it when it leaves. */
+    Participation target() {
+        return active.orElseThrow().target();
     }
 
-    /** The state that the loop must publish when it leaves a run that is no longer selected. */
-    Participation target(RunSettings settings) {
-        OpenRun run = runs.get(settings);
-        return run.state.is(JOINED) ? run.target : run.state;
+    private void setTarget(Participation target) {
+        active = Optional.of(new Active(active.orElseThrow().run(), target));
     }
 
-    /** Called before the loop publishes a state. An automatic pause applies to all runs until an operator resumes. */
-    void changing(RunSettings settings, Participation next) {
-        OpenRun run = runs.get(settings);
-        if (next.is(PAUSED) && !next.equals(run.target)) {
-            log.appendOrRemember(AuditEntry.of(AuditEvent.PAUSED, AuditEntry.WORKER, next.reason()));
+    private boolean isActive(RunSettings run) {
+        return active.isPresent() && active.get().run().equals(run);
+    }
+
+    /**
+     * Called before the active run's loop publishes a state. If it pauses itself, all runs wait until a person resumes.
+     *
+     * @throws JoinCancelledException if the loop is about to join, but a decision since the activation forbids it
+     */
+    void changing(RunSettings run, Participation next) {
+        if (next.is(JOINED)) {
+            if (!mayContinue(run)) {
+                throw new JoinCancelledException();
+            }
+            if (log.history().sharedData(SiteDecisions.sha256(run)).isEmpty()) {
+                log.append(
+                        entry(run, AuditEvent.SHARING, ((Offer) reviews.get(run).review()).data()));
+            }
+        } else if (next.is(PAUSED) && !next.equals(target())) {
+            restrict(entry(run, AuditEvent.PAUSED, next.reason()));
+        } else if (next.state().isTerminal()) {
+            failures.put(run, next);
         }
-        transition(run, next);
-        run.published = next;
+        setTarget(next);
+        if (reviews.containsKey(run)) {
+            recordState(run, next);
+            announced.put(run, new Announcement(next, next.equals(Participation.COPY_ALARM)));
+        }
     }
 
     /**
@@ -279,9 +370,14 @@ final class SiteRuns implements RunSelector {
      *
      * @throws CodedException the same error, if it is not specific to the run or the worker has no other run
      */
-    void giveUp(RunSettings settings, CodedException error) {
+    void giveUp(RunSettings run, CodedException error) {
         if (ERRORS_OF_ONE_RUN.contains(error.code())) {
-            announce(runs.get(settings), Participation.failed(error.code()));
+            Participation state = error.code() == ErrorCode.OTHER_MASKS_SHARED
+                    ? new Participation(DECLINED, DATA_CHANGED.reason() + " (" + error.code() + ")")
+                    : Participation.failed(error.code());
+            failures.put(run, state);
+            setTarget(state);
+            announce(run, state);
         }
         if (!ERRORS_OF_ONE_RUN.contains(error.code()) || onlyRun.isPresent()) {
             throw error;
@@ -290,18 +386,18 @@ final class SiteRuns implements RunSelector {
 
     /** Called after each reconnection, because a manifest may have been lost with the previous connection. */
     void reconnected() {
-        runs.values().forEach(run -> run.published = null);
+        announced.clear();
         selection = Optional.empty();
     }
 
     @Override
     public Optional<String> waitingFor() {
-        if (decisions.pause().isPresent()) {
+        if (log.history().pause().isPresent()) {
             return Optional.of("someone at the site to resume it, with `asyndgan runs resume` or on its page");
         }
-        return runs.values().stream()
-                .filter(run -> run.state != null && run.state.is(AWAITING_APPROVAL))
-                .map(run -> "the approval of run " + run.settings.name())
+        return announced.keySet().stream()
+                .filter(run -> announced.get(run).participation().is(AWAITING_APPROVAL))
+                .map(run -> "the approval of run " + run.name())
                 .findFirst();
     }
 
@@ -310,56 +406,72 @@ final class SiteRuns implements RunSelector {
         return isShutDown;
     }
 
+    /** The worker keeps running if the entry cannot be saved, so that the centre learns of the pause. */
+    private void restrict(AuditEntry entry) {
+        try {
+            log.appendRestriction(entry);
+        } catch (CodedException e) {
+            LOG.error("Not saved: entry={} run={} because={}", entry.type(), entry.run(), e.getMessage());
+        }
+    }
+
+    private static AuditEntry entry(RunSettings run, AuditEvent type, String text) {
+        return AuditEntry.of(type, AuditEntry.WORKER, text).about(run.name(), SiteDecisions.sha256(run));
+    }
+
     /** Access to the site's data and connection. */
     interface Site {
 
-        /** Checks a run against the site's policy, data, memory and budget. */
+        /** Reads the site's files, never from a cache, and checks a run against its policy, data, memory and budget. */
         Review review(RunSettings run);
 
         /** Publishes a state-only manifest. With {@code onlyIfFirst}, does nothing if the site has already sent one. */
-        void publish(RunSettings run, Participation participation, boolean onlyIfFirst);
+        void publish(RunSettings run, Announcement announcement, boolean onlyIfFirst);
     }
 
-    sealed interface Review {}
+    /** The content of a state-only manifest. */
+    record Announcement(Participation participation, boolean hasCopyAlarm) {
 
-    /**
-     * The review result for a run that the site can join.
-     *
-     * @param summary describes the data that would leave the site
-     * @param terms what an approval is bound to besides the run file; not empty
-     */
-    record Offer(String summary, Map<String, String> terms) implements Review {}
+        SiteManifest manifest(SiteId site, String session) {
+            return hasCopyAlarm
+                    ? new SiteManifest(site, session, participation, 0, 0, CopyCheckStatus.ALARM, Optional.empty())
+                    : SiteManifest.stateOnly(site, session, participation);
+        }
+    }
 
-    /**
-     * The review result for a run that the site cannot join.
-     *
-     * @param message for the site's own logs; contains no patient file names
-     */
+    sealed interface Review {
+
+        /** What would leave the site, or why it cannot join. For the site's own logs; contains no patient file names. */
+        String message();
+
+        /** What an approval is bound to besides the run file; empty only for a refusal. */
+        default Map<String, String> terms() {
+            return Map.of();
+        }
+    }
+
+    /** The review result for a run that the site can join, with some of the masks that it would share. */
+    record Offer(String message, Map<String, String> terms, List<LabelMap> examples) implements Review {
+
+        String data() {
+            return terms.getOrDefault(DATA_FINGERPRINT, "");
+        }
+    }
+
+    /** The review result for a run that the site cannot join. */
     record Refusal(Participation participation, String message) implements Review {}
 
-    private record Selection(List<RunSettings> open, int entries, Optional<RunSettings> selected) {}
+    /** Stops a loop before it shares its masks. The caller discards the loop and calls {@link #deactivate}. */
+    static final class JoinCancelledException extends RuntimeException {
 
-    /** The site's view of one open run. Each field is null until its value is known. */
-    private static final class OpenRun {
-
-        final RunSettings settings;
-        final String sha256;
-        Review review;
-        Participation target;
-        Participation state;
-        Participation published;
-
-        OpenRun(RunSettings settings) {
-            this.settings = settings;
-            this.sha256 = SiteDecisions.sha256(settings);
-        }
-
-        boolean isTerminal() {
-            return state != null && state.state().isTerminal();
-        }
-
-        AuditEntry entry(AuditEvent type, String text) {
-            return AuditEntry.of(type, AuditEntry.WORKER, text).about(settings.name(), sha256);
-        }
+        private static final long serialVersionUID = 1;
     }
+
+    /** A review, with the counters of the {@link SiteHistory} from before the files were read. */
+    private record Reviewed(Review review, long resumptions, long approvals) {}
+
+    /** The run whose task is open. The task must end as soon as the target is no longer JOINED. */
+    private record Active(RunSettings run, Participation target) {}
+
+    private record Selection(List<RunSettings> open, long entries, Optional<RunSettings> selected) {}
 }

@@ -22,12 +22,12 @@ record SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRun
 
     @Override
     public boolean isDone() {
-        return runs.state(run).isTerminal();
+        return runs.target().state().isTerminal();
     }
 
     @Override
     public void finish() {
-        if (runs.state(run) == ParticipationState.BUDGET_SPENT) {
+        if (runs.target().is(ParticipationState.BUDGET_SPENT)) {
             telemetry.budgetSpent();
         } else if (!isDone()) {
             loop.snapshot();
@@ -43,7 +43,7 @@ record SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRun
 
     @Override
     public void leave() {
-        loop.leave(runs.target(run));
+        loop.leave(runs.target());
         telemetry.stopped();
     }
 }

@@ -8,7 +8,7 @@ let shownEntries;
 const events = {
   STARTED: 'worker started', SEEN: 'run seen', APPROVED: 'approved', AUTO_APPROVED: 'approved automatically', DECLINED: 'declined',
   PAUSED: 'paused', SHUT_DOWN: 'shut down', RESUMED: 'resumed', STATE: 'state changed', SENT: 'sent so far', CLOSED: 'run closed',
-  UNREADABLE: 'unreadable line',
+  SHARING: 'first joined, with data', LOST: 'entry lost', UNREADABLE: 'unreadable line',
 };
 
 function collapsible(title, ...children) {
@@ -30,6 +30,13 @@ function list(lines) {
   return created;
 }
 
+function examples(review) {
+  const image = element('img');
+  image.src = `/api/runs/${review.run}/masks.png?sha256=${review.sha256}`;
+  image.alt = 'Example masks';
+  return [element('p', 'Examples of the masks that would leave the site, the most detailed first:'), image];
+}
+
 function card(review, refusal, decide) {
   const buttons = element('div', undefined, 'tools');
   if (review.isApprovable) buttons.append(button('Approve', () => decide('approve', review)));
@@ -41,9 +48,10 @@ function card(review, refusal, decide) {
     `${review.run} – ${review.state}`,
     list(review.summary.split('\n')),
     ...(refusal && refusal !== review.summary ? [element('p', refusal, 'alert')] : []),
+    ...(review.isApprovable ? examples(review) : []),
     element('p', comparison),
     list(review.differences),
-    collapsible(`Run file, SHA-256 ${review.sha256}`, element('pre', review.runFile)),
+    collapsible(`Run file, SHA-256 ${review.runFileSha256}`, element('pre', review.runFile)),
     element('p', review.decision ? `Last decision: ${review.decision}.` : 'Nobody has decided yet.', 'note'),
     buttons);
   created.className = 'run';

@@ -121,7 +121,7 @@ async function post(path, parameters, done) {
     isAccepted = failure.cause === 507;
     find('answer').textContent = {
       409: failure.message,
-      507: 'The change is in effect but could not be saved, so it would be lost on restart. Check the log and try again.',
+      507: 'The change is in effect but could not be saved, so all approvals have ended. Check the disk (ADG-434).',
     }[failure.cause] ?? 'The worker did not accept the change. Reload the page.';
   }
   refresh();

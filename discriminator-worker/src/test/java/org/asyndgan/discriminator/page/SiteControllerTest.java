@@ -10,10 +10,12 @@ import io.micronaut.http.client.annotation.Client;
 import io.micronaut.http.client.exceptions.HttpClientResponseException;
 import io.micronaut.test.extensions.junit5.annotation.MicronautTest;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Map;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 
 @MicronautTest(environments = "site")
@@ -56,7 +58,7 @@ class SiteControllerTest {
     }
 
     @Test
-    void approvesOnlyTheRunFileThatWasReviewed() {
+    void approvesOnlyWithTheHashOfTheReview() {
         Map<String, String> terms = Map.of("data.images", "12");
         decisions
                 .log()
@@ -65,12 +67,20 @@ class SiteControllerTest {
                         .withDetails(terms));
         assertThat(client.toBlocking().retrieve("/api/audit")).contains("\"isApprovable\":true");
 
-        HttpResponse<?> refused = post("/api/runs/nuclei/approve?sha256=def");
+        HttpResponse<?> refused = post("/api/runs/nuclei/approve?sha256=abc");
         assertThat(refused.code()).isEqualTo(409);
         assertThat(refused.getBody(String.class).orElseThrow()).contains("ADG-436");
 
-        assertThat(post("/api/runs/nuclei/approve?sha256=abc").code()).isEqualTo(200);
-        assertThat(decisions.isApproved("abc", terms)).isTrue();
+        String sha256 = decisions.review("nuclei").sha256();
+        decisions.examples().replace("nuclei", List.of(LabelMap.generate(2, 2, 2, p -> 1)));
+        assertThat(client.toBlocking().retrieve("/api/runs/nuclei/masks.png?sha256=" + sha256, byte[].class))
+                .isEqualTo(decisions.examples().png("nuclei").orElseThrow());
+        assertThat(send(HttpRequest.GET("/api/runs/nuclei/masks.png?sha256=abc"))
+                        .code())
+                .isEqualTo(404);
+
+        assertThat(post("/api/runs/nuclei/approve?sha256=" + sha256).code()).isEqualTo(200);
+        assertThat(decisions.log().history().approval("nuclei", "abc", terms)).isPresent();
     }
 
     private HttpResponse<?> post(String path) {

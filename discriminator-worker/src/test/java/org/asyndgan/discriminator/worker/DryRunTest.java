@@ -9,12 +9,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DryRunTest {
 
@@ -65,7 +66,35 @@ class DryRunTest {
                 .hasMessageContainingAll("--dry-run", "ADG-424");
     }
 
+    @Test
+    void appliesTheCoverageRuleOfTheCopyCheck() {
+        String summary = run(Map.of(), Map.of("image.size", 256, "image.spacing", 3.0));
+
+        assertThat(summary).contains("would decline", "too empty for the copy check");
+    }
+
+    /** The pictures have 128 pixels, so a spacing of 2 just fills the frame of 64. */
+    @ParameterizedTest
+    @CsvSource({"64..256, 2, true", "64..256, 2.1, false", "64..256, 4, false", "64/128, 4, false", "32..256, 4, true"})
+    void theMinimumImageSizeAlsoLimitsTheSpacing(String sizes, double spacing, boolean isAllowed) {
+        String summary =
+                run(Map.of("asyndgan.site-policy.allow", "image.size=" + sizes), Map.of("image.spacing", spacing));
+
+        assertThat(summary).contains(isAllowed ? "within the site's policy" : "smaller than the policy's image.size");
+    }
+
+    @Test
+    void saysThatBodyMasksOfPicturesCanShowText() {
+        assertThat(run(Map.of(), Map.of("image.body", true)))
+                .contains("bright areas of the picture", "burned-in text")
+                .doesNotContain("the patient's outline");
+    }
+
     private String run(Map<String, Object> more) {
+        return run(more, Map.of());
+    }
+
+    private String run(Map<String, Object> more, Map<String, Object> runFlags) {
         Map<String, Object> settings = new HashMap<>(Map.of(
                 "asyndgan.site.name",
                 "mercy",
@@ -75,7 +104,7 @@ class DryRunTest {
                 folder.resolve("state").toString()));
         settings.putAll(more);
         return DiscriminatorWorker.dryRun(
-                new WorkerArguments(settings, Map.of(), UnaryOperator.identity()), folder.resolve("leaves"));
+                new WorkerArguments(settings, Map.of(), run -> run.with(runFlags)), folder.resolve("leaves"));
     }
 
     private List<String> files(String under) throws IOException {

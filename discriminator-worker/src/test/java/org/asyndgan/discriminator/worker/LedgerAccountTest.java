@@ -105,7 +105,8 @@ class LedgerAccountTest {
         SiteDataset dataset = SiteDataset.load(site(patients), run.classTable(), run.dataset());
         var properties = new SiteProperties(
                 "mercy", "data", null, false, false, false, CopyCheck.Mode.PAUSE, epsilon, 1e-5, unit, 2, "ledger");
-        return LedgerAccount.plan(properties, new SiteImages(run, dataset, 0), LedgerState.readOrEmpty(folder));
+        return LedgerAccount.plan(
+                properties, new SiteImages(run, dataset, 0, run.image().size()), LedgerState.readOrEmpty(folder));
     }
 
     /** Writes a site of blank images; {@code patients} may be empty. */

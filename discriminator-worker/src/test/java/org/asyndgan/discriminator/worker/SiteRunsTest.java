@@ -8,22 +8,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
+import org.asyndgan.discriminator.audit.MaskExamples;
 import org.asyndgan.discriminator.audit.SiteDecisions;
+import org.asyndgan.discriminator.audit.SiteHistory;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.worker.telemetry.WorkerHealth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Decisions are made through another {@link AuditLog} on the same file, as the command makes them. */
 class SiteRunsTest implements SiteRuns.Site {
@@ -34,6 +44,9 @@ class SiteRunsTest implements SiteRuns.Site {
 
     private final List<String> published = new ArrayList<>();
     private Map<String, String> terms = Map.of("privacy-epsilon", "3");
+    private BooleanSupplier isDiskFull = () -> false;
+    private Runnable duringReview = () -> {};
+    private int reviews;
 
     @TempDir
     Path state;
@@ -47,22 +60,27 @@ class SiteRunsTest implements SiteRuns.Site {
         approve(NEW);
 
         assertThat(runs.select(List.of(NEW, OLD))).contains(NEW);
-        assertThat(runs.target(OLD).state()).isEqualTo(ParticipationState.LEFT);
+        assertThat(runs.target().state()).isEqualTo(ParticipationState.LEFT);
         assertThat(published).containsExactly("old awaiting approval", "new awaiting approval");
     }
 
     @Test
     void anApprovalSurvivesARestartButNoOtherRunFileOrTerms() {
         joined(OLD);
+        String shown = person().review("old").sha256();
         RunSettings sameName = OLD.with("seed", 2);
 
         assertThat(start(Approval.MANUAL).select(List.of(OLD))).contains(OLD);
-        assertThat(start(Approval.MANUAL).select(List.of(sameName))).isEmpty();
-        assertThatThrownBy(() -> approve(OLD)).hasMessageContaining("ADG-436");
 
+        Map<String, String> approved = terms;
         terms = Map.of("copy-check", "pause");
         assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
         assertThat(person().review("old").differences()).contains("privacy-epsilon: 3 -> not set");
+        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-436");
+
+        terms = approved;
+        assertThat(start(Approval.MANUAL).select(List.of(sameName))).isEmpty();
+        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-436");
     }
 
     @Test
@@ -109,7 +127,7 @@ class SiteRunsTest implements SiteRuns.Site {
 
         runs.changing(OLD, pause);
         assertThat(runs.select(List.of(OLD))).isEmpty();
-        assertThat(runs.target(OLD)).isEqualTo(pause);
+        assertThat(runs.target()).isEqualTo(pause);
 
         SiteRuns restarted = start(Approval.AUTOMATIC);
         assertThat(restarted.select(List.of(NEW, OLD))).isEmpty();
@@ -169,10 +187,217 @@ class SiteRunsTest implements SiteRuns.Site {
         new SentCounts(person(), OLD, 8, () -> 5).record(2);
         new SentCounts(person(), OLD, 8, () -> 8).record(1);
 
-        assertThat(person().latest(SiteDecisions.sha256(OLD), AuditEvent.SENT)
-                        .orElseThrow()
-                        .details())
+        assertThat(person().log().history().sent(SiteDecisions.sha256(OLD)))
                 .isEqualTo(Map.of("masks", "8", "answers", "8", "events", "3"));
+    }
+
+    @Test
+    void anApprovalAndItsHashEndWithTheRun() {
+        SiteRuns runs = joined(OLD);
+        String shown = person().review("old").sha256();
+
+        runs.select(List.of());
+        runs.changing(OLD, runs.target());
+        runs.deactivate();
+
+        assertThatThrownBy(() -> approve(OLD)).hasMessageContainingAll("closed", "ADG-437");
+        assertThat(runs.select(List.of(OLD))).isEmpty();
+        assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
+        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-436");
+        approve(OLD);
+        assertThat(runs.select(List.of(OLD))).contains(OLD);
+    }
+
+    @Test
+    void automaticApprovalDoesNotLetTheCentreReopenOrRenameADeclinedRun() {
+        SiteRuns runs = start(Approval.AUTOMATIC);
+        runs.select(List.of(OLD));
+        person().decline("old", "Ada", "");
+        runs.select(List.of());
+
+        assertThat(runs.select(List.of(OLD.with("seed", 2)))).isEmpty();
+        assertThat(runs.select(List.of(NEW, OLD))).isEmpty();
+
+        approve(NEW);
+        RunSettings third = OLD.with("name", "third");
+        assertThat(runs.select(List.of(OLD, third))).contains(third);
+    }
+
+    @Test
+    void aDeclineIsPublishedAfterAFailureAndByAWorkerOfAnotherRun() {
+        SiteRuns runs = joined(OLD);
+        runs.changing(OLD, Participation.failed(ErrorCode.ANSWER_LIMIT));
+        runs.deactivate();
+        published.clear();
+
+        person().decline("old", "Ada", "");
+        runs.select(List.of(OLD));
+        new SiteRuns(this, person(), Approval.MANUAL, Optional.of("new"), new WorkerHealth()).select(List.of(OLD));
+
+        assertThat(published).hasSize(2).containsOnly("old " + RunFacts.DECLINED_BY_PERSON);
+    }
+
+    @Test
+    void aCopyAlarmIsInEveryManifestUntilAPersonResumes() {
+        joined(OLD).changing(OLD, Participation.COPY_ALARM);
+        SiteRuns runs = start(Approval.MANUAL);
+        published.clear();
+
+        for (AuditEvent event : List.of(AuditEvent.PAUSED, AuditEvent.SHUT_DOWN)) {
+            decide(event);
+            runs.select(List.of(OLD));
+        }
+        person().decline("old", "Ada", "");
+        runs.select(List.of(OLD));
+        decide(AuditEvent.RESUMED);
+        runs.select(List.of(OLD));
+
+        assertThat(published)
+                .containsExactly(
+                        "old paused: paused by someone at the site ALARM",
+                        "old left: shut down by someone at the site ALARM",
+                        "old declined: declined by someone at the site ALARM",
+                        "old declined: declined by someone at the site");
+    }
+
+    @Test
+    void withdrawsIfTheDataChangesInAPauseBetweenTwoPolls() {
+        SiteRuns runs = joined(OLD);
+
+        decide(AuditEvent.PAUSED);
+        terms = Map.of(SiteRuns.DATA_FINGERPRINT, "other");
+        decide(AuditEvent.RESUMED);
+
+        assertThat(runs.select(List.of(OLD))).isEmpty();
+        runs.changing(OLD, runs.target());
+        runs.deactivate();
+        assertThat(runs.select(List.of(OLD))).isEmpty();
+        assertThat(published).last().asString().contains("declined", "data has changed");
+        assertThat(person().pause()).isEmpty();
+        assertThat(start(Approval.AUTOMATIC).select(List.of(OLD))).isEmpty();
+    }
+
+    @Test
+    void aDeclineWhileTheSitePreparesToJoinCancelsTheJoin() {
+        SiteRuns runs = start(Approval.AUTOMATIC);
+        runs.activate(runs.select(List.of(OLD)).orElseThrow());
+
+        person().decline("old", "Ada", "");
+
+        assertThatThrownBy(() -> runs.changing(OLD, Participation.JOINED))
+                .isInstanceOf(SiteRuns.JoinCancelledException.class);
+    }
+
+    @Test
+    void aPauseDuringTheReviewOfAnotherRunStopsTheNextAnswer() {
+        SiteRuns runs = joined(NEW);
+        duringReview = () -> decide(AuditEvent.PAUSED);
+
+        assertThat(runs.select(List.of(NEW, OLD))).isEmpty();
+    }
+
+    @Test
+    void aLoopCanPauseTheSiteBeforeItHasJoinedAndAgainAfterEachResumption() {
+        SiteRuns runs = start(Approval.AUTOMATIC);
+        for (int round = 1; round <= 2; round++) {
+            runs.activate(runs.select(List.of(OLD)).orElseThrow());
+            runs.changing(OLD, new Participation(ParticipationState.PAUSED, "a check has failed"));
+            runs.deactivate();
+
+            assertThat(runs.select(List.of(OLD))).isEmpty();
+            assertThat(person().pause()).map(AuditEntry::text).contains("a check has failed");
+            assertThat(reviews).as("one reading of the files per join").isEqualTo(round);
+            decide(AuditEvent.RESUMED);
+        }
+    }
+
+    @Test
+    void aFloodOfRunsCostsNothingBeyondTheLimitAndDoesNotDisplaceTheApprovedRun() throws IOException {
+        SiteRuns runs = joined(OLD);
+        reviews = 0;
+        flood(runs);
+        long bytes = Files.size(person().log().file());
+
+        flood(runs);
+        flood(start(Approval.MANUAL));
+
+        assertThat(person().log().file()).hasSize(bytes);
+        // The restart reviews the approved run again.
+        assertThat(reviews).isEqualTo(SiteHistory.MAX_UNDECIDED_RUNS + 1);
+        assertThat(person().examples().folder().toFile().list()).containsExactly("old.png");
+        person().decline("flood-0", "Ada", "");
+        runs.select(List.of(NEW, OLD));
+        assertThat(published).endsWith("new awaiting approval");
+    }
+
+    /** Alternates between reopening one run and opening a new one. */
+    private static void flood(SiteRuns runs) {
+        for (int i = 0; i < 50; i++) {
+            assertThat(runs.select(List.of(OLD.with("name", "flood-" + (i % 2) * i), OLD)))
+                    .contains(OLD);
+        }
+    }
+
+    @Test
+    void aDecisionOutlastsTheEntriesThatAreKeptInMemory() {
+        joined(OLD);
+        var counts = new SentCounts(person(), OLD, 8, () -> 0);
+        LongStream.range(0, 1100).forEach(counts::record);
+
+        assertThat(person().log().entries()).hasSize(1000);
+        assertThat(start(Approval.MANUAL).select(List.of(OLD))).contains(OLD);
+    }
+
+    @Test
+    void aPauseOnAFullDiskIsSavedInTheReservedSpace() {
+        SiteRuns runs = joined(OLD);
+        isDiskFull = () -> state.resolve("site-mercy.audit.reserve").toFile().length() > 0;
+
+        runs.changing(OLD, Participation.COPY_ALARM);
+
+        assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
+        assertThat(published).endsWith("old " + Participation.COPY_ALARM + " ALARM");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSED", "CLOSED", "DECLINED"})
+    void aRestrictionThatCannotBeSavedPausesTheSiteAndEndsItsApprovals(AuditEvent restriction) {
+        SiteRuns runs = joined(OLD);
+        isDiskFull = () -> true;
+        switch (restriction) {
+            case PAUSED -> runs.changing(OLD, Participation.COPY_ALARM);
+            case CLOSED -> runs.select(List.of());
+            default ->
+                assertThatThrownBy(() -> person().decline("old", "Ada", ""))
+                        .hasMessageContainingAll("paused", "ADG-434");
+        }
+        assertThat(runs.select(List.of(OLD))).isEmpty();
+        isDiskFull = () -> false;
+
+        assertThat(start(Approval.AUTOMATIC).select(List.of(OLD))).isEmpty();
+        assertThat(published).last().asString().contains("paused", "ADG-434", "ALARM");
+        decide(AuditEvent.RESUMED);
+        assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
+        approve(OLD);
+        assertThat(start(Approval.MANUAL).select(List.of(OLD))).contains(OLD);
+    }
+
+    @Test
+    void theExamplesShowEveryClassAndBeginWithTheMostDetailedMask() {
+        start(Approval.MANUAL).select(List.of(OLD));
+        var site = new SiteId("mercy");
+        LabelMap striped = LabelMap.generate(4, 4, 2, p -> p % 2);
+        var masks = new ArrayList<>(Collections.nCopies(30, new SharedMask(site, "plain", striped.mapped(k -> 1))));
+        masks.add(new SharedMask(site, "striped", striped));
+
+        assertThat(MaskExamples.select(masks)).hasSize(16).startsWith(striped);
+        assertThat(person().examples().firstAsText("old").orElseThrow().lines().distinct())
+                .containsExactly(
+                        "|" + " ".repeat(32) + "#".repeat(32) + "|", "|" + ".".repeat(32) + " ".repeat(32) + "|");
+    }
+
+    private void decide(AuditEvent event) {
+        person().log().append(AuditEntry.of(event, "Ada", ""));
     }
 
     private SiteRuns joined(RunSettings run) {
@@ -190,22 +415,29 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     private void approve(RunSettings run) {
-        person().approve(run.name(), SiteDecisions.sha256(run), "Ada");
+        person().approve(run.name(), person().review(run.name()).sha256(), "Ada");
     }
 
     private SiteDecisions person() {
-        return new SiteDecisions(new AuditLog(state, "mercy"));
+        return new SiteDecisions(new AuditLog(state, "mercy", (file, line) -> {
+            if (isDiskFull.getAsBoolean()) {
+                throw new IOException("No space left on device");
+            }
+            Files.write(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        }));
     }
 
     @Override
     public SiteRuns.Review review(RunSettings run) {
+        reviews++;
+        duringReview.run();
         return run.equals(MISFIT)
                 ? new SiteRuns.Refusal(new Participation(ParticipationState.DECLINED, ""), "It does not fit.")
-                : new SiteRuns.Offer("8 masks", terms);
+                : new SiteRuns.Offer("8 masks", terms, List.of(LabelMap.generate(2, 2, 3, p -> p % 3)));
     }
 
     @Override
-    public void publish(RunSettings run, Participation participation, boolean onlyIfFirst) {
-        published.add(run.name() + " " + participation);
+    public void publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
+        published.add(run.name() + " " + announcement.participation() + (announcement.hasCopyAlarm() ? " ALARM" : ""));
     }
 }

@@ -36,6 +36,7 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
@@ -45,6 +46,7 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
+import org.asyndgan.discriminator.audit.SiteDecisions;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
@@ -224,6 +226,7 @@ class SiteWorkerIT {
                 .hasExactlyElementsOfTypes(SiteGradient.class, SiteRefusal.class);
         assertThat(manifests(run).get(1).copyCheck()).isEqualTo(CopyCheckStatus.ALARM);
         assertThat(manifests(run).get(before).participation()).isEqualTo(Participation.COPY_ALARM);
+        assertThat(manifests(run).get(before).copyCheck()).isEqualTo(CopyCheckStatus.ALARM);
         assertThat(read(link.topics(run).events(MERCY)).toString()).doesNotContain("correlation");
         AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
         assertThat(Files.readString(audit.file())).contains("ADG-450");
@@ -282,6 +285,113 @@ class SiteWorkerIT {
         assertThat(presences(shrunk)).containsExactly(ParticipationState.DECLINED);
         assertThat(read(link.topics(shrunk).masks(MERCY))).isEmpty();
         workers.get(0).until(() -> presences(usual).contains(ParticipationState.JOINED));
+    }
+
+    @Test
+    void aFinishedRunThatIsOpenedAgainNeedsANewApproval() {
+        RunSettings run = open(RUN);
+        Started site = start(manualApproval());
+        site.until(() -> presences(run).size() == 1);
+        approve(run);
+        site.until(() -> presences(run).contains(ParticipationState.JOINED));
+        RunAdmin.finish(link, run);
+        site.exit().join();
+
+        Topic<RunStatus> runs = Topics.runs(link.federation());
+        try (var registry = new SchemaRegistry(link.registry());
+                var writer = new LogWriter(link.broker(), "test", runs.maxBytes())) {
+            writer.write(Stream.of(registry.record(runs, new RunStatus(run, false))));
+        }
+        draw(run, 0, 1);
+        start(manualApproval()).until(() -> presences(run).size() > 2);
+
+        assertThat(presences(run)).endsWith(ParticipationState.AWAITING_APPROVAL);
+        assertThat(answers(run)).isEmpty();
+    }
+
+    @Test
+    void aPatientDeletedBeforeApprovalIsNotPublishedAndOneDeletedInAPauseWithdrawsTheSite() throws IOException {
+        RunSettings run = open(RUN);
+        Started site = start(manualApproval());
+        site.until(() -> presences(run).size() == 1);
+
+        deletePatient("p0");
+        approve(run);
+        site.until(() ->
+                person().review(run.name()).isApprovable() || presences(run).size() > 1);
+        assertThat(read(link.topics(run).masks(MERCY))).isEmpty();
+        approve(run);
+        site.until(() -> presences(run).contains(ParticipationState.JOINED));
+        assertThat(read(link.topics(run).masks(MERCY))).hasSize(PAIRS - 2);
+
+        person().log().append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
+        site.until(() -> presences(run).contains(ParticipationState.PAUSED));
+        deletePatient("p1");
+        draw(run, 0, 1);
+        person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
+        await().forever().until(() -> site.exit().isDone() || presences(run).size() > 3);
+
+        assertThat(presences(run)).endsWith(ParticipationState.PAUSED, ParticipationState.DECLINED);
+        assertThat(answers(run)).isEmpty();
+    }
+
+    /** Follows "If a patient withdraws" in docs/hospital.md. */
+    @Test
+    @Tag("long")
+    void theWithdrawalProcedureLeavesTheRunAndJoinsTheNextWithoutThePatient() throws IOException {
+        RunSettings first = open(RUN.with("name", "first"));
+        Started site = answer(start(Map.of()), first, 0, 1);
+
+        person().log().appendRestriction(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
+        person().decline("first", "Ada", "");
+        site.until(() -> presences(first).contains(ParticipationState.DECLINED));
+        site.stop();
+        deletePatient("p0");
+        FolderTree.remove(folder.resolve("state/first"));
+        Started restarted = start(Map.of());
+        person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
+        RunSettings second = open(RUN.with("name", "second"));
+        restarted.until(() -> presences(second).contains(ParticipationState.AWAITING_APPROVAL));
+        approve(second);
+        answer(restarted, second, 0, 1);
+
+        assertThat(read(link.topics(second).masks(MERCY))).hasSize(PAIRS - 2);
+        assertThat(presences(first)).endsWith(ParticipationState.DECLINED);
+        assertThat(person().review("first").isApprovable()).isFalse();
+        assertThat(person().examples().file("first")).doesNotExist();
+    }
+
+    private static Map<String, Object> manualApproval() {
+        return Map.of(
+                "asyndgan.site-policy.approval",
+                "manual",
+                "asyndgan.site-policy.min-patients",
+                2,
+                "asyndgan.run",
+                RUN.name());
+    }
+
+    private SiteDecisions person() {
+        return new SiteDecisions(new AuditLog(folder.resolve("state"), "mercy"));
+    }
+
+    private void approve(RunSettings run) {
+        person().approve(run.name(), person().review(run.name()).sha256(), "Ada");
+    }
+
+    private void deletePatient(String patient) throws IOException {
+        Path manifest = folder.resolve("data/manifest.csv");
+        List<String> kept = new ArrayList<>();
+        for (String row : Files.readAllLines(manifest)) {
+            if (row.endsWith("," + patient)) {
+                String file = row.substring(0, row.indexOf(','));
+                Files.delete(folder.resolve("data/images").resolve(file));
+                Files.delete(folder.resolve("data/labels").resolve(file));
+            } else {
+                kept.add(row);
+            }
+        }
+        Files.write(manifest, kept);
     }
 
     /** Noise is planned for 10 + 64 steps; this generator sends more batches than that. */
@@ -497,7 +607,7 @@ class SiteWorkerIT {
         settings.put("asyndgan.link.federation", link.federation());
         settings.put("asyndgan.link.brokers", link.broker().bootstrapServers());
         settings.put("asyndgan.link.registry", link.registry().url());
-        settings.put("asyndgan.site-policy.approval", "dangerously-unchecked");
+        settings.putIfAbsent("asyndgan.site-policy.approval", "dangerously-unchecked");
         settings.put("asyndgan.http.port", 0);
         settings.put("asyndgan.state", folder.resolve("state").toString());
         settings.put("asyndgan.site.name", "mercy");

@@ -1,0 +1,89 @@
+package org.asyndgan.discriminator.worker;
+
+import static org.asyndgan.core.protocol.ParticipationState.AWAITING_APPROVAL;
+import static org.asyndgan.core.protocol.ParticipationState.DECLINED;
+import static org.asyndgan.core.protocol.ParticipationState.LEFT;
+import static org.asyndgan.core.protocol.ParticipationState.PAUSED;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.discriminator.audit.AuditEntry;
+
+/**
+ * Everything that determines a site's state in one open run. {@link #decide} is a pure function of it.
+ *
+ * @param isDeclined whether a person has declined the run
+ * @param obstacle the state caused by a refusal in the review, or by an error in the run
+ * @param pause the entry that has paused the site
+ * @param hasNewerRun whether the site has selected a newer run
+ */
+record RunFacts(
+        boolean isDeclined,
+        Optional<Participation> obstacle,
+        boolean isShutDown,
+        Optional<AuditEntry> pause,
+        Consent consent,
+        boolean hasNewerRun) {
+
+    static final Participation DECLINED_BY_PERSON = new Participation(DECLINED, "declined by someone at the site");
+    static final Participation PAUSED_BY_PERSON = new Participation(PAUSED, "paused by someone at the site");
+
+    /** The first rule that applies decides. A withdrawal comes first, so that nothing hides it from the centre. */
+    Decision decide() {
+        if (isDeclined) {
+            return new Decision(DECLINED_BY_PERSON);
+        }
+        if (obstacle.isPresent()) {
+            return new Decision(obstacle.get());
+        }
+        if (isShutDown) {
+            return new Decision(new Participation(LEFT, "shut down by someone at the site"));
+        }
+        if (pause.isPresent()) {
+            // A person's note is never published.
+            boolean isByWorker = pause.get().by().equals(AuditEntry.WORKER);
+            return new Decision(
+                    isByWorker ? new Participation(PAUSED, pause.get().text()) : PAUSED_BY_PERSON);
+        }
+        if (consent == Consent.MISSING) {
+            return new Decision(new Participation(AWAITING_APPROVAL, ""));
+        }
+        List<Effect> effects = new ArrayList<>();
+        if (consent == Consent.AUTOMATIC) {
+            effects.add(Effect.RECORD_APPROVAL);
+        }
+        if (hasNewerRun) {
+            effects.add(Effect.ANNOUNCE);
+            return new Decision(new Participation(LEFT, "works on a newer run"), effects);
+        }
+        return new Decision(Participation.JOINED, effects);
+    }
+
+    /** Whether the run is approved under its current terms. */
+    enum Consent {
+        /** The audit log has a valid approval. */
+        RECORDED,
+        /** It has none, but the worker may give one. */
+        AUTOMATIC,
+        /** A person must decide. */
+        MISSING
+    }
+
+    /** What the worker must do for a decision to take effect. */
+    enum Effect {
+        /** Writes an automatic approval to the audit log. */
+        RECORD_APPROVAL,
+        /** Records and publishes the state, if it is new. Only the site's loop announces JOINED, after its masks. */
+        ANNOUNCE
+    }
+
+    /** The state that the site should have, and the effects to apply in order. */
+    record Decision(Participation state, List<Effect> effects) {
+
+        Decision(Participation state) {
+            this(state, List.of(Effect.ANNOUNCE));
+        }
+    }
+}
