@@ -14,7 +14,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "No step can be taken: too many sites have declined, paused, left or failed."
-          action: "docs/troubles.md, ADG-438"
+          action: "docs/troubles.md, ADG-438 and ADG-309"
       - alert: RunNotBegun
         expr: asyndgan_generator_step == 0
         for: 10m

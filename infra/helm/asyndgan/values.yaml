@@ -7,7 +7,7 @@ imagePullSecrets: []
 kit: ""
 # Flags listed by ./asyndgan PARTY --help, such as image-size: 128. A list repeats its flag.
 flags:
-  # Also the CPU request. Do not change it during a run, because the thread count affects rounding.
+  # Also the CPU request.
   threads: 2
   # A site joins a run only after someone approves it (docs/hospital.md). To approve all runs within its policy instead:
   # approval: automatic

@@ -93,7 +93,9 @@ class DatasetCommandIT {
                                 0,
                                 0,
                                 Optional.empty(),
-                                Optional.empty())))
+                                Optional.empty(),
+                                List.of(),
+                                0)))
                 .toList();
     }
 

@@ -21,7 +21,6 @@ import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.localstack.LocalStack;
-import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.transport.link.RunAdmin;
 import org.asyndgan.transport.log.LinkSettings;
 import org.asyndgan.worker.StateFolder;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A worker whose snapshots were computed by another engine ends and leaves them as they are. */
+/** A worker whose snapshots belong to another training ends and leaves them as they are. */
 @Tag("long")
 class OtherTrainingIT {
 
@@ -90,18 +89,13 @@ class OtherTrainingIT {
 
     private void refuses(String worker, String role, String... more) throws IOException {
         Path state = StateFolder.open(folder.resolve("state/third").resolve(role), RUN);
-        TrainingIdentity then =
-                TrainingIdentity.of(RUN, role.replace('-', ' ')).with("engine", "another one, 3 threads");
+        TrainingIdentity then = TrainingIdentity.of(RUN.with("seed", 99), role.replace('-', ' '));
         new SnapshotFolder(state, then, warning -> {}).save(7, Snapshot.of(Map.of()));
         Map<Path, String> before = files(state);
 
         String said = start(worker, more);
 
-        assertThat(said)
-                .contains(
-                        state.toString(),
-                        "engine was another one, 3 threads and is now " + Engine.fingerprint(),
-                        "(ADG-306)");
+        assertThat(said).contains(state.toString(), "seed was 99 and is now " + RUN.seed(), "(ADG-306)");
         assertThat(files(state)).isEqualTo(before);
     }
 

@@ -10,6 +10,7 @@ import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.TextTable;
 import org.asyndgan.imaging.dataset.Fit;
@@ -28,8 +29,9 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
     static final String SHARES =
             "The actual share is the site's part of the summed weight of all gradients; it is lower"
                     + " than planned if the site was away. Async mode clips gradients that are larger than the other sites', which"
-                    + " lowers that site's share as well. The data set has no masks or style of a site that was"
-                    + " suspended or revoked at the last step, or had less than a tenth of its planned share.";
+                    + " lowers that site's share as well. The data set has no masks or style of a site that had"
+                    + " withdrawn, had an unresolved copy alarm, or was suspended or revoked when it was published, or that"
+                    + " had less than a tenth of its planned share.";
 
     private static final String NEW_MASKS =
             "they are new, built from deformed parts of the sites' masks. The number, largest classes and rough"
@@ -98,7 +100,7 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                                                 .toList(),
                                         origin.shares())
                                 .markdown(),
-                        SHARES,
+                        SHARES + withdrawals(origin),
                         utility(),
                         (run.generator().realMasks() ? REAL_MASKS : NEW_MASKS)
                                 + (run.image().body() ? BODY : ""),
@@ -122,6 +124,16 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
         }
         return new TextTable(
                 List.of("site", "planned share", "actual share", "after clipping", "share of the data set"), rows);
+    }
+
+    private static String withdrawals(SampleOrigin origin) {
+        StringBuilder text = new StringBuilder();
+        for (Withdrawal site : origin.withdrawals()) {
+            text.append("\n\nOne site " + (site.isCopyAlarm() ? "has an unresolved copy alarm" : "withdrew")
+                    + ". The generator was trained with it until step " + site.step()
+                    + ", and what it learnt until then may still show in the images.");
+        }
+        return text.toString();
     }
 
     private String labels() {

@@ -23,6 +23,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.DatasetJson;
@@ -177,11 +178,24 @@ class SyntheticFolderTest {
                 clear,
                 alarmed,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of(),
+                0);
 
         assertThat(card(origin))
                 .contains(told, "No site has checked the images")
                 .doesNotContain(notTold);
+    }
+
+    @Test
+    void statesUntilWhichStepAWithdrawnSiteWasTrainedWith() throws IOException {
+        var withdrawals = List.of(new Withdrawal(400, false), new Withdrawal(900, true));
+        var origin = new SampleOrigin(
+                7, TestSamples.ORIGIN.shares(), 2, 1, Optional.empty(), Optional.empty(), withdrawals, 0);
+
+        assertThat(card(origin))
+                .containsPattern("withdrew.*until step 400")
+                .containsPattern("copy alarm.*until step 900");
     }
 
     @Test
@@ -194,7 +208,9 @@ class SyntheticFolderTest {
                 0,
                 0,
                 Optional.of(weakest),
-                Optional.empty()));
+                Optional.empty(),
+                List.of(),
+                0));
 
         assertThat(card).contains("can link some of them", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
     }
@@ -206,7 +222,14 @@ class SyntheticFolderTest {
                 WeightsOrigin.ofRun(2, 900, Optional.of(new PrivacyStatement("patient", 9, 3, 1e-5, 8, 0.1, 0.5)));
 
         String card = card(new SampleOrigin(
-                7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)), 0, 0, sum, Optional.of(initial)));
+                7,
+                Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
+                0,
+                0,
+                sum,
+                Optional.of(initial),
+                List.of(),
+                0));
 
         assertThat(card)
                 .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
@@ -235,7 +258,9 @@ class SyntheticFolderTest {
                 0,
                 0,
                 Optional.empty(),
-                Optional.of(initial));
+                Optional.of(initial),
+                List.of(),
+                0);
         return card(origin);
     }
 

@@ -22,7 +22,14 @@ public final class TestSamples {
     public static final RunSettings VOLUMES = PICTURES.with(
             Map.of("image.channels", List.of("ct", "PET"), "image.plane", "CORONAL", "image.spacing", 2.5));
     static final SampleOrigin ORIGIN = new SampleOrigin(
-            7, Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)), 0, 0, Optional.empty(), Optional.empty());
+            7,
+            Collections.nCopies(3, new SiteShare(0.5, 0.25, 0.25, 0.5)),
+            0,
+            0,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            0);
 
     private TestSamples() {}
 

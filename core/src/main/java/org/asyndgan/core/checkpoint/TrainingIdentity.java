@@ -15,7 +15,7 @@ import org.asyndgan.nn.backend.Engine;
  */
 public record TrainingIdentity(RunSettings run, Map<String, String> entries) {
 
-    /** The entry that holds {@link Engine#fingerprint()}. */
+    /** The entry that holds {@link Engine#fingerprint()}. It is recorded but not compared: hardware may change. */
     public static final String ENGINE = "engine";
 
     private static final String ROLE = "role";
@@ -43,7 +43,7 @@ public record TrainingIdentity(RunSettings run, Map<String, String> entries) {
         return entries.get(ROLE);
     }
 
-    /** Describes each difference, as in "engine was a and is now b"; empty if the identities are equal. */
+    /** Describes each difference, as in "seed was a and is now b"; empty if the identities are equal. */
     List<String> differences(TrainingIdentity saved) {
         return differences(saved.all(), all());
     }
@@ -63,6 +63,7 @@ public record TrainingIdentity(RunSettings run, Map<String, String> entries) {
     private Map<String, Object> all() {
         Map<String, Object> all = new TreeMap<>(run.values());
         all.putAll(entries);
+        all.remove(ENGINE);
         return all;
     }
 }

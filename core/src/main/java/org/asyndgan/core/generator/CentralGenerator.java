@@ -33,6 +33,7 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.ResnetGenerator;
+import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.StoredVector;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
@@ -137,12 +138,20 @@ public final class CentralGenerator {
         }
         network.parameters().zeroGradients();
         byVersion.values().forEach(folds -> inPasses(folds).forEach(pass -> backpropagate(pass, step)));
-        distillation.lesson(state, step.record().folds().size()).ifPresent(this::distil);
+        step.gradients().values().forEach(distillation::observe);
+        distillation
+                .lesson(state, step.record().folds().size())
+                .filter(lesson -> staysInUse(lesson.site(), step.record()))
+                .ifPresent(this::distil);
         network.parameters().assign(versions.current());
         optimizer.step(run.rate().at(version().step(), run.steps()));
         versions.add(step.record().made().step(), network.parameters().stored());
         requireFinite(step.record());
         average.updateAverage(versions.current(), run.generator().averaging());
+    }
+
+    private boolean staysInUse(SiteId site, FoldRecord record) {
+        return state.with(record.members()).members().get(site).status().allowsUse();
     }
 
     /** Reuses the cached forward pass if there is one. Recomputing it gives bit-identical results. */
@@ -279,6 +288,12 @@ public final class CentralGenerator {
         return network.parameters().count();
     }
 
+    /** Whether this process's engine, given the same state, computes the next record bit for bit as it was recorded. */
+    boolean canReproduce(FoldRecord record) {
+        return !record.isHandover()
+                && (record.folds().isEmpty() || state.engine().equals(Engine.fingerprint()));
+    }
+
     /** Checksum of the current weights. */
     public long checksum() {
         return versions.current().checksum();
@@ -305,7 +320,13 @@ public final class CentralGenerator {
         versions.earlierSteps().forEach(step -> tensors.put(WEIGHTS + "." + step, versions.at(step)::asArray));
         distillation.teachers().forEach((site, teacher) -> tensors.put(TEACHER + site, teacher::asArray));
         return new Snapshot<>(
-                        new Saved(journalPosition, state, versions.earlierSteps(), origin().orElse(null)), tensors)
+                        new Saved(
+                                journalPosition,
+                                state,
+                                versions.earlierSteps(),
+                                distillation.channels(),
+                                origin().orElse(null)),
+                        tensors)
                 .with(optimizer.state());
     }
 
@@ -322,8 +343,11 @@ public final class CentralGenerator {
         versions.add(version().step(), parameters.store(snapshot.tensor(WEIGHTS)));
         average.close();
         average = parameters.store(snapshot.tensor(AVERAGE));
-        distillation.restore(state.away(run.weighting()).stream()
-                .collect(Collectors.toMap(site -> site, site -> parameters.store(snapshot.tensor(TEACHER + site)))));
+        distillation.restore(
+                state.away(run.weighting()).stream()
+                        .collect(Collectors.toMap(
+                                site -> site, site -> parameters.store(snapshot.tensor(TEACHER + site)))),
+                snapshot.state().channels());
         optimizer.restore(snapshot.adam(version().step()));
         return snapshot.state().journalPosition();
     }
@@ -332,7 +356,13 @@ public final class CentralGenerator {
      * The JSON part of a snapshot.
      *
      * @param earlierSteps the steps whose weights are still needed by open batches
+     * @param channels the image channels that each site has trained
      * @param originOrNull the value of {@link #origin}, needed to export weights from the snapshot
      */
-    record Saved(long journalPosition, RunState run, List<Long> earlierSteps, WeightsOrigin originOrNull) {}
+    record Saved(
+            long journalPosition,
+            RunState run,
+            List<Long> earlierSteps,
+            Map<SiteId, Set<Integer>> channels,
+            WeightsOrigin originOrNull) {}
 }

@@ -7,7 +7,7 @@ import org.asyndgan.core.protocol.SiteId;
 /** The generator's input. Records are decoded and delivered one at a time, in order within each topic. */
 public interface GeneratorInbox {
 
-    /** Delivers all existing revocations, manifests and masks. Call it once, before a replay, which needs the masks. */
+    /** Delivers all unread revocations, then manifests and masks. Call it before a replay, which needs the masks. */
     void gather(Consumer<Arrival> consumer);
 
     /**

@@ -20,6 +20,8 @@ import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.nn.backend.Engine;
 
 /**
  * The generator's duty cycle on one thread: gradients in, one training step, new synthetic images out.
@@ -36,6 +38,9 @@ public final class GeneratorLoop {
     /** Looking for a further gradient may take this long, so it is not worth it if commits are faster. */
     private static final double MIN_GROUP_SECONDS = 0.02;
 
+    /** How often to look for withdrawals while the data set is being published. */
+    private static final double REVISION_CHECK_SECONDS = 1;
+
     private final CentralGenerator generator;
     private final FoldPlanner planner;
     private final Set<SiteId> without;
@@ -50,10 +55,15 @@ public final class GeneratorLoop {
     private long replayed;
     private double waitingSince;
     private double commitSeconds;
+    private double revisionCheckedAt;
+
+    /** Whether recovery has reproduced every record so far. If not, later checksums cannot match either. */
+    private boolean isBitExact = true;
 
     /**
-     * Creates a loop that continues without the sites in {@code without}; their records are read only to replay the
-     * journal. The monotonic clock {@code nanoTime} does not affect a sync run without a deadline.
+     * Creates a loop that continues without the sites in {@code without}; their masks and answers are read only to
+     * replay the journal. Their manifests are read unless they are revoked, so that they can still withdraw.
+     * The monotonic clock {@code nanoTime} does not affect a sync run without a deadline.
      */
     public <L extends GeneratorInbox & GeneratorOutbox> GeneratorLoop(
             CentralGenerator generator,
@@ -89,6 +99,11 @@ public final class GeneratorLoop {
                 && planner.isAwaited(answered.answer().batch())) {
             timeouts.answered(arrival.site(), now());
         }
+        if (arrival instanceof Arrival.Revoked revocation
+                && revocation.isRevoked()
+                && without.contains(arrival.site())) {
+            inbox.mute(arrival.site(), Arrival.Source.MANIFESTS);
+        }
         planner.take(arrival);
     }
 
@@ -112,7 +127,8 @@ public final class GeneratorLoop {
         List<SyntheticBatch> batches = new ArrayList<>();
         Optional<FoldStep> next = Optional.of(first);
         while (next.isPresent()) {
-            FoldRecord record = generator.apply(next.get());
+            FoldRecord record = generator.apply(
+                    generator.members().isEmpty() ? withEngine(next.get().record()) : next.get());
             steps.add(new FoldStep(record, next.get().gradients()));
             batches.addAll(generator.generate(record.batches()));
             boolean hasMore = isAsync() && now() < lastStart && !isFinished() && inbox.poll(this::take) > 0;
@@ -124,6 +140,10 @@ public final class GeneratorLoop {
         committed(steps);
     }
 
+    private static FoldStep withEngine(FoldRecord withoutFolds) {
+        return new FoldStep(withoutFolds.withEngine(Engine.fingerprint()), Map.of());
+    }
+
     private void committed(List<FoldStep> steps) {
         for (FoldStep step : steps) {
             step.record().members().forEach(change -> muteIfExcluded(change.site()));
@@ -132,7 +152,9 @@ public final class GeneratorLoop {
         if (steps.stream().anyMatch(step -> SyntheticDataset.isPreviewDue(step.record(), generator.run()))) {
             observer.previewed(new SyntheticDataset(generator).previews());
         }
-        if (snapshots.isDue() || generator.isFinished()) {
+        if (generator.isFinished()) {
+            replaceSnapshot();
+        } else if (snapshots.isDue()) {
             snapshot();
         }
         // Async sites get their full timeout for new batches; a sync deadline counts from the last step.
@@ -153,30 +175,37 @@ public final class GeneratorLoop {
     }
 
     private void muteIfExcluded(SiteId site) {
-        if (without.contains(site) || generator.state().has(site, FoldRecord.Status.SUSPENDED)) {
+        if (generator.state().has(site, FoldRecord.Status.SUSPENDED)) {
             List.of(Arrival.Source.values()).forEach(source -> inbox.mute(site, source));
+        } else if (without.contains(site)) {
+            inbox.mute(site, Arrival.Source.MASKS);
+            inbox.mute(site, Arrival.Source.ANSWERS);
         }
     }
 
     /**
-     * Restores the latest snapshot and replays every journal record after it.
+     * Restores the latest snapshot and replays every journal record after it. Steps of another engine are
+     * recomputed without comparing checksums, because engines round differently.
      *
      * @throws LogLostException if retention has deleted required records and there is no snapshot to resume from
      * @throws CodedException ADG-304 if the replayed weights differ from the recorded checksum; nothing is written
      */
     public void recover() {
         without.forEach(this::muteIfExcluded);
-        inbox.gather(planner::take);
+        inbox.gather(this::take);
         Optional<Long> restored = snapshots.latest(CentralGenerator.Saved.class).map(this::restore);
         journalPosition = restored.orElse(0L);
         try {
-            journalPosition = generator.isFinished() ? journalPosition : log.replay(journalPosition, this::repeat);
+            journalPosition = log.replay(journalPosition, this::repeat);
         } catch (LogLostException e) {
             if (restored.isEmpty()) {
                 throw e;
             }
-            beginEpoch(e.getMessage());
+            if (!generator.isFinished()) {
+                beginEpoch(e.getMessage());
+            }
         }
+        handOverIfNeeded();
         inbox.startAt(generator.state().positions());
         generator.members().keySet().forEach(this::muteIfExcluded);
         waitingSince = now();
@@ -198,15 +227,17 @@ public final class GeneratorLoop {
 
     private void repeat(FoldRecord record) {
         record.members().forEach(change -> readMasksIfMuted(change.site(), change.masksEnd()));
+        isBitExact &= generator.canReproduce(record);
         long checksum =
                 generator.apply(FoldStep.read(record, generator.version(), log)).checksum();
-        if (checksum != record.checksum()) {
+        if (isBitExact && checksum != record.checksum()) {
             requireSameBeginning(generator, record);
             throw new CodedException(
                     ErrorCode.CHECKSUM_MISMATCH,
                     "Step " + record.made().step() + " of the journal led to weights with checksum "
                             + Long.toHexString(checksum) + ", but " + Long.toHexString(record.checksum())
-                            + " was recorded. Replay with the machine type, thread count and version that ran it.");
+                            + " was recorded by the same engine. Use the version that ran it, or restore the state folder"
+                            + " from a backup.");
         }
         replayed++;
         observer.replayed(record);
@@ -233,6 +264,25 @@ public final class GeneratorLoop {
         });
         journalPosition = outbox.commit(generator.apply(planner.nextEpoch(used.last() + 1, positions)), List.of());
         observer.newEpoch(generator.version(), why);
+        replaceSnapshot();
+    }
+
+    /**
+     * Records that this engine continues the run. The record comes before the snapshot, so a recovery from any earlier
+     * snapshot meets it and expects no equal checksums, while a recovery from a later one verifies them again.
+     */
+    private void handOverIfNeeded() {
+        String previous = generator.state().engine();
+        boolean isTraining = !generator.members().isEmpty() && !generator.isFinished();
+        if (!isBitExact || (isTraining && !previous.equals(Engine.fingerprint()))) {
+            var empty = new FoldRecord(generator.version(), List.of(), List.of(), List.of(), List.of(), Map.of(), 0);
+            journalPosition = outbox.commit(generator.apply(withEngine(empty)), List.of());
+            observer.handedOver(generator.version().step(), previous);
+            replaceSnapshot();
+        }
+    }
+
+    private void replaceSnapshot() {
         snapshots.replace(generator.version().step(), generator.snapshot(journalPosition));
     }
 
@@ -241,14 +291,43 @@ public final class GeneratorLoop {
         snapshots.save(generator.version().step(), generator.snapshot(journalPosition));
     }
 
-    /** Publishes the synthetic data set. Repeating the call after a crash gives the same samples. */
-    public void publishSamples() {
-        SyntheticDataset dataset = new SyntheticDataset(generator);
-        dataset.samples(samples -> {
-            outbox.publishSamples(samples);
-            observer.samplesPublished(samples.get(samples.size() - 1));
-        });
-        dataset.warnings().forEach(observer::masksDiffer);
+    /**
+     * Publishes the synthetic data set. Repeating the call after a crash gives the same samples. If a site withdraws
+     * before the last samples are written, publishing starts again with a higher revision.
+     *
+     * @return whether the data set is complete; if not, poll until {@link #canPublish} and call again
+     */
+    public boolean publishSamples() {
+        revise();
+        while (canPublish()) {
+            SyntheticDataset dataset = new SyntheticDataset(generator);
+            if (dataset.samples(this::publishUnlessRevised)) {
+                dataset.warnings().forEach(observer::masksDiffer);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean publishUnlessRevised(List<SyntheticSample> samples) {
+        SyntheticSample latest = samples.get(samples.size() - 1);
+        boolean isCheckDue =
+                latest.index() + 1 == latest.count() || now() - revisionCheckedAt >= REVISION_CHECK_SECONDS;
+        if (isCheckDue && revise()) {
+            return false;
+        }
+        outbox.publishSamples(samples);
+        observer.samplesPublished(latest);
+        return true;
+    }
+
+    /** Reads all manifests and revocations, commits what they change in the data set, and returns whether they did. */
+    private boolean revise() {
+        inbox.gather(this::take);
+        Optional<FoldStep> revision = planner.nextRevision();
+        revision.ifPresent(this::commit);
+        revisionCheckedAt = now();
+        return revision.isPresent();
     }
 
     /** The sites whose masks or answers are missing for the next step. */
@@ -261,7 +340,17 @@ public final class GeneratorLoop {
         return planner.participations();
     }
 
-    /** Whether training is blocked until a site that has declined, paused, left or failed returns. */
+    /** The sites that the run waits for because less than half of the data is present; otherwise empty. */
+    public Set<SiteId> missingSites() {
+        return planner.missingSites();
+    }
+
+    /** Whether the last step is taken and the data set waits for no site. */
+    public boolean canPublish() {
+        return isFinished() && !lacksSites() && missingSites().isEmpty();
+    }
+
+    /** Whether the run is blocked until a site that has declined, paused, left or failed returns. */
     public boolean lacksSites() {
         return planner.lacksSites();
     }

@@ -33,6 +33,9 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
     /** Called when a failed replay forces a new generator epoch. Steps after {@code version} are lost. */
     default void newEpoch(GeneratorVersion version, String why) {}
 
+    /** Called when this process's engine has taken over the run from the one with this fingerprint. */
+    default void handedOver(long step, String previousEngine) {}
+
     /** Called once all samples up to {@code latest} are published. Throwing aborts publishing; it can be retried. */
     default void samplesPublished(SyntheticSample latest) {}
 

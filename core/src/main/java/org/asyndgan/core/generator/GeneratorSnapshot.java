@@ -2,18 +2,18 @@ package org.asyndgan.core.generator;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.asyndgan.core.checkpoint.SnapshotFile;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.WeightsOrigin;
 
-/** The part of a generator's snapshot that is needed to export its weights. */
+/** The part of a generator's snapshot that is needed to export its weights; {@code sites} are those whose style may be used. */
 public record GeneratorSnapshot(long step, Set<SiteId> sites, Optional<WeightsOrigin> origin) {
 
     public static GeneratorSnapshot read(SnapshotFile file) {
         CentralGenerator.Saved saved = file.read(CentralGenerator.Saved.class).state();
-        return new GeneratorSnapshot(
-                saved.run().version().step(),
-                saved.run().members().keySet(),
-                Optional.ofNullable(saved.originOrNull()));
+        Set<SiteId> sites = new TreeSet<>(saved.run().members().keySet());
+        sites.removeIf(site -> !saved.run().members().get(site).status().allowsUse());
+        return new GeneratorSnapshot(saved.run().version().step(), sites, Optional.ofNullable(saved.originOrNull()));
     }
 }

@@ -18,6 +18,7 @@ import org.asyndgan.core.protocol.PrivacyStatement;
  * @param privacyOrNull {@link #privacy} in nullable form, for JSON
  * @param masksEnd offset after the site's last mask that is used for training
  * @param since step at which it first joined
+ * @param until if its status does not allow the use of its masks, the last step at which it did
  * @param nextSequence number of its next batch
  * @param open the site's unanswered batches, as a map from sequence number to the step that generated the batch
  * @param contribution the gradients folded so far
@@ -29,6 +30,7 @@ public record Member(
         PrivacyStatement privacyOrNull,
         long masksEnd,
         long since,
+        long until,
         long nextSequence,
         SortedMap<Long, Long> open,
         Contribution contribution) {
@@ -39,6 +41,7 @@ public record Member(
 
     /** Applies a change to the site's previous state, which is empty if the site is new. */
     static Member after(FoldRecord.MemberChange change, Optional<Member> before, long step) {
+        boolean wasOutOfUse = before.isPresent() && !before.get().status().allowsUse();
         return new Member(
                 change.status(),
                 change.images(),
@@ -46,6 +49,7 @@ public record Member(
                 change.privacy().orElse(null),
                 change.masksEnd(),
                 before.map(Member::since).orElse(step),
+                wasOutOfUse ? before.get().until() : step,
                 before.map(Member::nextSequence).orElse(0L),
                 before.map(Member::open).orElseGet(TreeMap::new),
                 before.map(Member::contribution).orElse(Contribution.NONE));
@@ -59,6 +63,14 @@ public record Member(
     /** Whether the site is neither suspended nor revoked. */
     boolean isTrusted() {
         return status != Status.SUSPENDED && status != Status.REVOKED;
+    }
+
+    /** Whether a change of this member alters the data set or its card. */
+    boolean altersDataset(FoldRecord.MemberChange change) {
+        boolean staysInUse = status.allowsUse() && change.status().allowsUse();
+        return !staysInUse
+                || change.copyCheck() != copyCheck
+                || !change.privacy().equals(privacy());
     }
 
     Member opening(BatchId batch, long step) {
@@ -78,6 +90,6 @@ public record Member(
     }
 
     private Member with(long next, SortedMap<Long, Long> batches, Contribution folded) {
-        return new Member(status, images, copyCheck, privacyOrNull, masksEnd, since, next, batches, folded);
+        return new Member(status, images, copyCheck, privacyOrNull, masksEnd, since, until, next, batches, folded);
     }
 }

@@ -15,7 +15,7 @@ import org.asyndgan.core.protocol.LogLostException;
  * Recomputes a run from its log and compares the weights of each step with the journal's checksum.
  *
  * <p>The replay starts at step 0. If the log no longer contains the first steps, or the generator epoch changed, it
- * starts at the oldest snapshot from which the log is complete.
+ * starts at the oldest snapshot from which the log is complete. It ends early at a step of another engine.
  */
 public final class RunReplay {
 
@@ -34,7 +34,8 @@ public final class RunReplay {
     /**
      * Replays the run to the end of its journal.
      *
-     * @param fromSnapshot whether to start at the oldest snapshot even if the log contains earlier steps
+     * @param fromSnapshot whether to start at the oldest snapshot from which this engine can verify the rest, even if
+     *     the log contains earlier steps
      * @throws LogLostException if the log is incomplete both from step 0 and from every snapshot
      */
     public Result replay(SnapshotFolder snapshots, boolean fromSnapshot) {
@@ -42,14 +43,23 @@ public final class RunReplay {
                 new LogLostException(ErrorCode.RECORDS_LOST, "There is no snapshot to start the replay from.");
         List<LongSupplier> starts = new ArrayList<>(fromSnapshot ? List.of() : List.of(() -> 0));
         snapshots.oldestFirst(CentralGenerator.Saved.class).forEach(snapshot -> starts.add(() -> restore(snapshot)));
+        Result incomplete = null;
         for (LongSupplier start : starts) {
             try {
-                return replayFrom(start.getAsLong());
+                replayFrom(start.getAsLong());
+                if (fromSnapshot && result.isEqual() && result.otherEngine().isPresent()) {
+                    incomplete = result;
+                } else if (incomplete == null || result.to() > result.from()) {
+                    return result;
+                }
             } catch (LogLostException e) {
                 lost = e;
             }
         }
-        throw lost;
+        if (incomplete == null) {
+            throw lost;
+        }
+        return incomplete;
     }
 
     private long restore(Snapshot<CentralGenerator.Saved> snapshot) {
@@ -59,16 +69,26 @@ public final class RunReplay {
         return generator.restore(snapshot);
     }
 
-    private Result replayFrom(long position) {
+    private void replayFrom(long position) {
         long from = generator.version().step();
-        result = new Result(from, from, 0, generator.checksum(), generator.checksum(), Optional.empty());
+        result = new Result(
+                from, from, 0, generator.checksum(), generator.checksum(), Optional.empty(), Optional.empty());
         log.replay(position, record -> {
+            if (result.otherEngine().isPresent()) {
+                return;
+            }
+            if (!generator.canReproduce(record)) {
+                result = result.endedBy(
+                        record.isHandover()
+                                ? record.engine()
+                                : generator.state().engine());
+                return;
+            }
             record.members().forEach(change -> generator.masks().readUpTo(change.site(), change.masksEnd(), log));
             FoldRecord repeated = generator.apply(FoldStep.read(record, generator.version(), log));
             result = result.after(record, repeated.checksum());
             progress.accept(record.made().step());
         });
-        return result;
     }
 
     /**
@@ -80,8 +100,16 @@ public final class RunReplay {
      * @param recorded checksum of the last weights in the journal
      * @param replayed checksum of the last weights in the replay
      * @param parted the first step at which the replayed weights differ from the journal
+     * @param otherEngine the engine that continued after step {@code to}, if the replay had to end there
      */
-    public record Result(long from, long to, long records, long recorded, long replayed, Optional<Long> parted) {
+    public record Result(
+            long from,
+            long to,
+            long records,
+            long recorded,
+            long replayed,
+            Optional<Long> parted,
+            Optional<String> otherEngine) {
 
         public boolean isEqual() {
             return parted.isEmpty();
@@ -90,7 +118,11 @@ public final class RunReplay {
         private Result after(FoldRecord record, long checksum) {
             long step = record.made().step();
             Optional<Long> first = isEqual() && checksum != record.checksum() ? Optional.of(step) : parted;
-            return new Result(from, step, records + 1, record.checksum(), checksum, first);
+            return new Result(from, step, records + 1, record.checksum(), checksum, first, otherEngine);
+        }
+
+        private Result endedBy(String engine) {
+            return new Result(from, to, records, recorded, replayed, parted, Optional.of(engine));
         }
     }
 }

@@ -28,10 +28,17 @@ import org.asyndgan.core.protocol.WeightsOrigin;
  *
  * @param members every site that has ever joined, sorted by name
  * @param positions next offset to read in each site's gradient topic
+ * @param engine fingerprint of the engine that computes the next step; empty before the first record
+ * @param revision number of records that have changed members since the latest step
  */
-record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteId, Long> positions) {
+record RunState(
+        GeneratorVersion version,
+        Map<SiteId, Member> members,
+        Map<SiteId, Long> positions,
+        String engine,
+        int revision) {
 
-    static final RunState INITIAL = new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of());
+    static final RunState INITIAL = new RunState(GeneratorVersion.INITIAL, Map.of(), Map.of(), "", 0);
 
     private static final double MIN_LEARNT = 0.1;
 
@@ -49,7 +56,13 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
         record.batches().forEach(batch -> after.compute(batch.site(), (site, member) -> member.opening(batch, step)));
         Map<SiteId, Long> read = new TreeMap<>(positions);
         read.putAll(record.positions());
-        return new RunState(record.made(), after, read);
+        int revised = record.members().isEmpty() ? revision : revision + 1;
+        return new RunState(
+                record.made(),
+                after,
+                read,
+                record.engine().isEmpty() ? engine : record.engine(),
+                record.folds().isEmpty() ? revised : 0);
     }
 
     RunState with(List<MemberChange> changes) {
@@ -58,7 +71,7 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
             after.compute(
                     change.site(), (site, before) -> Member.after(change, Optional.ofNullable(before), version.step()));
         }
-        return new RunState(version, after, positions);
+        return new RunState(version, after, positions, engine, revision);
     }
 
     /** This run's contribution to the weights, with the privacy of its weakest site; empty until a site has joined. */
@@ -87,19 +100,19 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
     }
 
     /**
-     * Returns π_j among the sites that the generator has learnt: those that are neither suspended nor revoked, and have
+     * Returns π_j among the sites that the generator has learnt: those whose status allows their use, and that have
      * had at least a tenth of their share of the gradients or of the weight.
      */
     Map<SiteId, Double> learnt(SiteWeighting weighting) {
-        Map<SiteId, Double> trusted =
-                shares(weighting, site -> members.get(site).isTrusted());
-        double gradients = sum(trusted.keySet(), Contribution::gradients);
-        double weight = sum(trusted.keySet(), Contribution::weight);
+        Map<SiteId, Double> usable =
+                shares(weighting, site -> members.get(site).status().allowsUse());
+        double gradients = sum(usable.keySet(), Contribution::gradients);
+        double weight = sum(usable.keySet(), Contribution::weight);
         return shares(weighting, site -> {
             Contribution own = members.get(site).contribution();
-            return trusted.containsKey(site)
-                    && (own.gradients() >= MIN_LEARNT * trusted.get(site) * gradients
-                            || own.weight() >= MIN_LEARNT * trusted.get(site) * weight);
+            return usable.containsKey(site)
+                    && (own.gradients() >= MIN_LEARNT * usable.get(site) * gradients
+                            || own.weight() >= MIN_LEARNT * usable.get(site) * weight);
         });
     }
 
@@ -153,6 +166,15 @@ record RunState(GeneratorVersion version, Map<SiteId, Member> members, Map<SiteI
                 .flatMap(site -> openOf(site).stream())
                 .filter(batch -> version.step() - generatedAt(batch) <= maxStaleness)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns one new batch for each joined site that has no open one, up to {@code max}. */
+    List<BatchId> batchesForIdleSites(long max) {
+        return members.keySet().stream()
+                .filter(site -> has(site, Status.JOINED) && openOf(site).isEmpty())
+                .map(site -> new BatchId(site, nextSequence(site)))
+                .limit(max)
+                .toList();
     }
 
     /** A site's next sequence number. Generator epoch n counts from (n - 1) · 2³², so numbers are never reused. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
@@ -25,6 +25,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Dihedral;
@@ -48,8 +49,12 @@ final class SyntheticDataset {
         this.masks = generator.masks();
     }
 
-    /** Generates the data set, one forward pass at a time, from the masks and styles of the learnt sites. */
-    void samples(Consumer<List<SyntheticSample>> consumer) {
+    /**
+     * Generates the data set, one forward pass at a time, from the masks and styles of the learnt sites.
+     *
+     * @return false if the consumer has ended it early, by returning false
+     */
+    boolean samples(Predicate<List<SyntheticSample>> consumer) {
         SampleOrigin origin = origin();
         Seed seed = new Seed(run.seed()).at("release");
         Map<SiteId, Integer> quotas = quotas();
@@ -75,8 +80,11 @@ final class SyntheticDataset {
                         hasBody ? BodyMask.withCleanBackground(sample.image(), sample.labels()) : sample.image();
                 samples.add(new SyntheticSample(generator.version(), id, index++, count, mask, image, origin));
             }
-            consumer.accept(samples);
+            if (!consumer.test(samples)) {
+                return false;
+            }
         }
+        return true;
     }
 
     private List<LabelMap> newMasks(MaskMixer mixer, List<SiteId> sites, Chunk chunk, int firstIndex) {
@@ -160,7 +168,17 @@ final class SyntheticDataset {
                 count(CopyCheckStatus.NO_ALARM),
                 count(CopyCheckStatus.ALARM),
                 privacy,
-                generator.initialOrigin());
+                generator.initialOrigin(),
+                withdrawals(),
+                generator.state().revision());
+    }
+
+    private List<Withdrawal> withdrawals() {
+        return generator.members().values().stream()
+                .filter(member -> member.status().lacksConsent())
+                .map(member -> new Withdrawal(member.until(), member.status() == FoldRecord.Status.QUARANTINED))
+                .sorted(Comparator.comparingLong(Withdrawal::step))
+                .toList();
     }
 
     private int count(CopyCheckStatus status) {
@@ -190,7 +208,8 @@ final class SyntheticDataset {
                 previews.add(new Preview(generator.version(), previews.size(), site, sample.labels(), sample.image()));
             }
         }
-        previews.removeIf(preview -> !generator.members().get(preview.site()).isTrusted());
+        previews.removeIf(
+                preview -> !generator.members().get(preview.site()).status().allowsUse());
         return previews;
     }
 

@@ -58,7 +58,7 @@ public final class InProcessRun {
     /**
      * Trains up to a step or the run's end. The generator polls after each site, so an async step folds one site.
      *
-     * @throws IllegalStateException if all sites have stopped answering
+     * @throws IllegalStateException if the run waits for sites that have stopped answering
      */
     public void runTo(long step) {
         while (generator.version().step() < step && !loop.isFinished()) {
@@ -71,7 +71,7 @@ public final class InProcessRun {
                 topics.answers.deleteBefore(topics.answers.end());
             }
             if (work == 0) {
-                throw new IllegalStateException("All sites have stopped answering: " + generator.members());
+                throw new IllegalStateException("Too many sites have stopped answering: " + generator.members());
             }
         }
     }
@@ -79,7 +79,9 @@ public final class InProcessRun {
     /** Generates the synthetic data set. */
     public List<SyntheticSample> publishSamples() {
         log.samples().deleteBefore(log.samples().end());
-        loop.publishSamples();
+        if (!loop.publishSamples()) {
+            throw new IllegalStateException("The run is unfinished or waits for sites: " + loop.participations());
+        }
         return log.samples().all();
     }
 }

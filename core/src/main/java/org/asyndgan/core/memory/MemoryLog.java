@@ -70,6 +70,7 @@ public final class MemoryLog {
 
     /** The topics of one site. */
     public static final class SiteTopics {
+        public final MemoryTopic<Boolean> revocations = new MemoryTopic<>();
         public final MemoryTopic<SiteManifest> manifests = new MemoryTopic<>();
         public final MemoryTopic<SharedMask> masks = new MemoryTopic<>();
         public final MemoryTopic<SyntheticBatch> batches = new MemoryTopic<>();
@@ -92,6 +93,10 @@ public final class MemoryLog {
         @Override
         public void gather(Consumer<Arrival> consumer) {
             sites.forEach((site, topics) -> {
+                readOn(
+                        topics.revocations,
+                        Integer.MAX_VALUE,
+                        (it, at) -> consumer.accept(new Arrival.Revoked(site, it)));
                 readOn(
                         topics.masks,
                         Integer.MAX_VALUE,

@@ -17,6 +17,8 @@ import java.util.TreeMap;
  * @param batches the batches generated with the new weights, in order
  * @param positions next offset to read in the gradient topic of each site for which it has changed
  * @param checksum the checksum of the weights after the step; see {@link org.asyndgan.nn.backend.StoredVector#checksum}
+ * @param engine the fingerprint of the engine that computes the following steps, in a run's first record and in a
+ *     {@linkplain #isHandover handover}; otherwise empty
  */
 public record FoldRecord(
         GeneratorVersion made,
@@ -25,7 +27,8 @@ public record FoldRecord(
         List<MemberChange> members,
         List<BatchId> batches,
         Map<SiteId, Long> positions,
-        long checksum) {
+        long checksum,
+        String engine) {
 
     public FoldRecord {
         folds = List.copyOf(folds);
@@ -35,8 +38,29 @@ public record FoldRecord(
         positions = Collections.unmodifiableMap(new TreeMap<>(positions));
     }
 
+    /** Creates a record that does not change the engine. */
+    public FoldRecord(
+            GeneratorVersion made,
+            List<Fold> folds,
+            List<Drop> drops,
+            List<MemberChange> members,
+            List<BatchId> batches,
+            Map<SiteId, Long> positions,
+            long checksum) {
+        this(made, folds, drops, members, batches, positions, checksum, "");
+    }
+
+    /** Whether another engine took over here, so that the weights may differ by rounding from those recorded before. */
+    public boolean isHandover() {
+        return !engine.isEmpty() && made.step() > 0;
+    }
+
+    public FoldRecord withEngine(String fingerprint) {
+        return new FoldRecord(made, folds, drops, members, batches, positions, checksum, fingerprint);
+    }
+
     public FoldRecord withChecksum(long weights) {
-        return new FoldRecord(made, folds, drops, members, batches, positions, weights);
+        return new FoldRecord(made, folds, drops, members, batches, positions, weights, engine);
     }
 
     /**
@@ -89,6 +113,20 @@ public record FoldRecord(
         /** The centre has revoked the site's access. It rejoins if it is admitted again. */
         REVOKED,
         /** The site sent too many faulty records and is excluded for the rest of the run. */
-        SUSPENDED
+        SUSPENDED,
+        /** The site has declined the run after joining it. It may approve the run again and rejoin. */
+        WITHDRAWN,
+        /** The site has stopped with an unresolved copy alarm. It rejoins when someone at the site resumes it. */
+        QUARANTINED;
+
+        /** Whether the site's masks and style may be used for distillation, previews and the data set. */
+        public boolean allowsUse() {
+            return this == JOINED || this == ABSENT || this == LEFT;
+        }
+
+        /** Whether the site itself has stopped the use of its masks and style. */
+        public boolean lacksConsent() {
+            return this == WITHDRAWN || this == QUARANTINED;
+        }
     }
 }

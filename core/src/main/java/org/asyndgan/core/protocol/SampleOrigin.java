@@ -12,6 +12,8 @@ import org.asyndgan.base.ErrorCode;
  * @param sitesWithAlarm number of sites whose check raised an alarm; the remaining sites had it off at some point
  * @param privacy the bound for all of the generator's training, including its initial weights; empty if absent
  * @param initialWeights provenance of the initial weights; empty if they were random
+ * @param withdrawals the sites that are left out by their own decision, earliest first
+ * @param revision rises if a site withdraws or returns after the last step; a higher revision replaces all earlier samples
  */
 public record SampleOrigin(
         long seed,
@@ -19,10 +21,13 @@ public record SampleOrigin(
         int sitesWithoutAlarm,
         int sitesWithAlarm,
         Optional<PrivacyStatement> privacy,
-        Optional<WeightsOrigin> initialWeights) {
+        Optional<WeightsOrigin> initialWeights,
+        List<Withdrawal> withdrawals,
+        int revision) {
 
     public SampleOrigin {
         shares = List.copyOf(shares);
+        withdrawals = List.copyOf(withdrawals);
         int sites = shares.size();
         if (sites < 1) {
             throw new IllegalArgumentException("Samples come from " + sites + " sites; there must be at least 1");

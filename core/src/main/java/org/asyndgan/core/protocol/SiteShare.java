@@ -6,7 +6,7 @@ package org.asyndgan.core.protocol;
  * @param planned π_j among all sites that have ever joined
  * @param actual its share of the summed weight of all folded gradients, before clipping
  * @param clipped the same after clipping
- * @param dataset its share of the synthetic data set's masks; 0 if it was suspended, revoked or never learnt
+ * @param dataset its share of the synthetic data set's masks; 0 if its status forbids their use or it was never learnt
  */
 public record SiteShare(double planned, double actual, double clipped, double dataset) {
 

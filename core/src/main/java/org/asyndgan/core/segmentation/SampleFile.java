@@ -41,12 +41,19 @@ public final class SampleFile implements AutoCloseable {
     }
 
     /**
-     * Stores a sample, unless one with its index is already stored.
+     * Stores a sample, unless one with its index is already stored. Only the highest revision is kept.
      *
      * @throws IllegalArgumentException if its shape is not the run's, or its count differs from that of earlier samples
      */
     public void add(SyntheticSample sample) {
-        if (stored.get(sample.index())) {
+        int age =
+                first == null ? 0 : first.origin().revision() - sample.origin().revision();
+        if (age < 0) {
+            stored.clear();
+            gathered = 0;
+            first = null;
+        }
+        if (age > 0 || stored.get(sample.index())) {
             return;
         }
         if (sample.image().size() != channels * side * side

@@ -181,13 +181,21 @@ class SnapshotFolderTest {
     void refusesAnotherTrainingAndNamesTheDifferences() throws IOException {
         save(1);
         byte[] before = Files.readAllBytes(file(1));
-        SnapshotFolder other = folder(IDENTITY.with("engine", "4 threads").with("epsilon", 3));
+        SnapshotFolder other = folder(
+                new TrainingIdentity(RunSettings.DEFAULT.with("seed", 8), IDENTITY.entries()).with("epsilon", 3));
 
         assertThatThrownBy(other::requireSameTraining)
-                .hasMessageContainingAll(
-                        "engine was 2 threads and is now 4 threads", "epsilon was not set and is now 3", "ADG-306");
+                .hasMessageContainingAll("seed was 7 and is now 8", "epsilon was not set and is now 3", "ADG-306");
         assertThat(file(1)).hasBinaryContent(before);
         assertThat(folder(IDENTITY).requireSameTraining()).isTrue();
+    }
+
+    @Test
+    void resumesOnAnotherEngine() {
+        save(1);
+
+        assertThat(folder(IDENTITY.with("engine", "4 threads")).requireSameTraining())
+                .isTrue();
     }
 
     @Test

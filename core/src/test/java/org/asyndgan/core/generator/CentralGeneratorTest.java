@@ -109,7 +109,7 @@ class CentralGeneratorTest {
         }
         generator.apply(joining(north, 39));
 
-        new SyntheticDataset(generator).samples(samples -> {});
+        new SyntheticDataset(generator).samples(samples -> true);
 
         assertThat(passes).allMatch(pass -> 4 * pass.dim(0) <= RUN.rowsPerPass());
         assertThat(passes.stream().mapToInt(pass -> pass.dim(0)).sum()).isEqualTo(1 + 39);

@@ -148,6 +148,21 @@ class FoldPlannerTest {
     }
 
     @Test
+    void keepsAWithdrawalAfterARestartIfCompactionHasRemovedItsManifest() {
+        start(SYNC);
+        presentStateOnly(ST_MARY, ParticipationState.DECLINED);
+        next();
+
+        planner = new FoldPlanner(
+                generator, List.of(MERCY, ST_MARY), new TopicBudgets(SYNC, link, link, GeneratorObserver.NONE));
+        presentStateOnly(ST_MARY, ParticipationState.LEFT);
+
+        assertThat(next()).isEmpty();
+        assertThat(generator.members().get(ST_MARY).status()).isEqualTo(Status.WITHDRAWN);
+        assertThat(planner.missingSites()).isEmpty();
+    }
+
+    @Test
     void spreadsLargeBatchesOverSeveralRecords() {
         // 4096 × 64 × 64 = 2²⁴ elements: one batch per record.
         FoldRecord first = start(ASYNC.with(Map.of("image.size", 64, "batchSize", 4096)));

@@ -53,12 +53,12 @@ class MedianNormClipperTest {
 
     private void add(Status status, Double... norms) {
         var folded = new Contribution(norms.length, norms.length, List.of(norms));
-        var member = new Member(status, 1, CopyCheckStatus.OFF, null, 1, 0, 0, new TreeMap<>(), folded);
+        var member = new Member(status, 1, CopyCheckStatus.OFF, null, 1, 0, 0, 0, new TreeMap<>(), folded);
         members.put(new SiteId("site-" + members.size()), member);
     }
 
     private double factor(double norm) {
-        return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of()))
+        return MedianNormClipper.of(new RunState(GeneratorVersion.INITIAL, members, Map.of(), "", 0))
                 .factor(norm);
     }
 }

@@ -36,6 +36,9 @@ class SyntheticDatasetTest {
     private static final SiteId MERCY = new SiteId("mercy");
     private static final SiteId NORTH = new SiteId("north");
 
+    /** Three records change members, and no step follows. */
+    private static final int REVISION = 3;
+
     private static final List<SiteShare> EQUAL_SHARES = Collections.nCopies(2, new SiteShare(0.5, 0, 0, 0.5));
 
     private final List<String> drawn = new ArrayList<>();
@@ -99,11 +102,12 @@ class SyntheticDatasetTest {
 
         promise(NORTH, Optional.empty());
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 0, 0, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(
+                        1, EQUAL_SHARES, 0, 0, Optional.empty(), Optional.empty(), List.of(), REVISION));
 
         promise(NORTH, weak);
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 0, 0, weak, Optional.empty()));
+                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 0, 0, weak, Optional.empty(), List.of(), REVISION));
     }
 
     @Test
@@ -112,12 +116,14 @@ class SyntheticDatasetTest {
         promises.add(new FoldRecord.MemberChange(
                 NORTH, FoldRecord.Status.JOINED, 1, CopyCheckStatus.NO_ALARM, Optional.empty(), 1));
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 1, 0, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(
+                        1, EQUAL_SHARES, 1, 0, Optional.empty(), Optional.empty(), List.of(), REVISION));
 
         promises.add(new FoldRecord.MemberChange(
                 NORTH, FoldRecord.Status.LEFT, 1, CopyCheckStatus.ALARM, Optional.empty(), 1));
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 0, 1, Optional.empty(), Optional.empty()));
+                .isEqualTo(new SampleOrigin(
+                        1, EQUAL_SHARES, 0, 1, Optional.empty(), Optional.empty(), List.of(), REVISION));
     }
 
     @Test
@@ -241,7 +247,7 @@ class SyntheticDatasetTest {
         generator.apply(CentralGeneratorTest.joining(MERCY, 10));
         SyntheticDataset dataset = new SyntheticDataset(generator);
 
-        dataset.samples(samples -> {});
+        dataset.samples(samples -> true);
 
         assertThat(dataset.warnings())
                 .singleElement()

@@ -83,6 +83,8 @@ class SampleFileTest {
                         0,
                         0,
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        List.of(),
+                        0));
     }
 }

@@ -87,7 +87,7 @@ class AbsenceSimulation {
 
     /** A null record crashes its reader, like a record that decompresses beyond the heap. */
     @Test
-    void aRunWithoutASiteReadsNoNewRecordOfItAndKeepsItsPrivacyStatement() {
+    void aRunWithoutARevokedSiteReadsNoNewRecordOfItAndKeepsItsPrivacyStatement() {
         SimulatedRun simulated = new SimulatedRun(SYNC, TinySites.in(root, "mercy", "st-mary"), 5);
         simulated
                 .siteIds()
@@ -99,6 +99,7 @@ class AbsenceSimulation {
         simulated.log.of(MERCY).answers.add(null);
         assertThatThrownBy(simulated::startGenerator).isInstanceOf(NullPointerException.class);
 
+        simulated.log.of(MERCY).revocations.add(true);
         simulated.startGenerator(SYNC, SnapshotStore.NONE, MERCY);
         simulated.runTo(10);
         simulated.startGenerator(MERCY);

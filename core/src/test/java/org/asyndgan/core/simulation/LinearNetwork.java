@@ -23,6 +23,7 @@ public final class LinearNetwork implements Network {
     private final Parameters parameters;
     private FloatTensor input;
     private long[] seeds;
+    private float gradientError;
 
     public LinearNetwork(int in, int out, float... weights) {
         this.in = in;
@@ -32,6 +33,12 @@ public final class LinearNetwork implements Network {
         this.parameters = new Parameters(
                 List.of(new Parameter("weight", 0, List.of(values.length))),
                 new HeapWeights(values, gradients, () -> {}));
+    }
+
+    /** Adds an error to the first weight's gradient in each backward pass, like an engine that rounds differently. */
+    public LinearNetwork withGradientError(float error) {
+        gradientError = error;
+        return this;
     }
 
     @Override
@@ -70,6 +77,7 @@ public final class LinearNetwork implements Network {
 
     @Override
     public void accumulateGradients(FloatTensor gradient) {
+        gradients[0] += gradientError;
         int plane = input.dim(2) * input.dim(3);
         for (int at = 0; at < gradient.size(); at++) {
             int row = at / (out * plane);

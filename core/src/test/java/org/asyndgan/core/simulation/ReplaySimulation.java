@@ -43,7 +43,8 @@ class ReplaySimulation {
     void theSameEngineComesToTheSameBits() {
         long weights = simulated.generator().checksum();
 
-        assertThat(replay()).isEqualTo(new RunReplay.Result(0, 20, 21, weights, weights, Optional.empty()));
+        assertThat(replay())
+                .isEqualTo(new RunReplay.Result(0, 20, 21, weights, weights, Optional.empty(), Optional.empty()));
         assertThat(simulated.audit()).isEqualTo(new RunAudit(20, 40, 40, 0, 0, 0, 0, weights, true));
     }
 
@@ -60,7 +61,8 @@ class ReplaySimulation {
         long weights = simulated.generator().checksum();
         simulated.log.journal().deleteBefore(6);
 
-        assertThat(replay()).isEqualTo(new RunReplay.Result(12, 20, 8, weights, weights, Optional.empty()));
+        assertThat(replay())
+                .isEqualTo(new RunReplay.Result(12, 20, 8, weights, weights, Optional.empty(), Optional.empty()));
         assertThat(simulated.audit()).isEqualTo(new RunAudit(20, 40, 30, 0, 0, 0, 0, weights, true));
     }
 

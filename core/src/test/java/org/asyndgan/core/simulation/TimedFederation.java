@@ -8,11 +8,14 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
+import org.asyndgan.core.checkpoint.SnapshotStore;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
@@ -36,8 +39,10 @@ final class TimedFederation {
     static final RunSettings ASYNC = RunSettings.DEFAULT.with(Map.of("image.size", 1, "generator.siteCode", 0));
 
     final MemoryLog log = new MemoryLog(this::write);
-    MemorySnapshots snapshots = new MemorySnapshots();
+    SnapshotStore snapshots = new MemorySnapshots();
     Supplier<Network> network = () -> new LinearNetwork(2, 1, 0.3f, -0.2f);
+    GeneratorObserver observer = GeneratorObserver.NONE;
+    Function<Site, LabelMap> masks = site -> LabelMap.of(1, 1, 2, new byte[] {1});
     double commitSeconds = 0.001;
     double now;
     int commits;
@@ -64,16 +69,20 @@ final class TimedFederation {
 
     void join(Site site) {
         for (int i = 0; i < site.images(); i++) {
-            log.of(site.id()).masks.add(new SharedMask(site.id(), "m" + i, LabelMap.of(1, 1, 2, new byte[] {1})));
+            log.of(site.id()).masks.add(new SharedMask(site.id(), "m" + i, masks.apply(site)));
         }
         present(site, Participation.JOINED);
     }
 
     void present(Site site, Participation state) {
+        present(site, state, CopyCheckStatus.OFF);
+    }
+
+    void present(Site site, Participation state, CopyCheckStatus copyCheck) {
         log.of(site.id())
                 .manifests
                 .add(new SiteManifest(
-                        site.id(), "s", state, site.images(), site.images(), CopyCheckStatus.OFF, Optional.empty()));
+                        site.id(), "s", state, site.images(), site.images(), copyCheck, Optional.empty()));
     }
 
     /** The site answers nothing more until this time. */
@@ -82,18 +91,27 @@ final class TimedFederation {
     }
 
     /** Starts the generator from its latest snapshot and the journal. */
-    void restart() {
+    void restart(SiteId... without) {
         Network initial = network.get();
         generator = new CentralGenerator(run, initial, new Momentum(initial.parameters()));
         var schedule = new SnapshotSchedule(snapshots, () -> 0, GeneratorObserver.NONE);
         var link = log.generatorEnd(() -> 1);
         loop = new GeneratorLoop(
-                generator, sites.keySet(), List.of(), link, schedule, () -> (long) (now * 1e9), GeneratorObserver.NONE);
+                generator, sites.keySet(), List.of(without), link, schedule, () -> (long) (now * 1e9), observer);
         loop.recover();
     }
 
     TimedFederation runTo(long step) {
-        while (generator.version().step() < step) {
+        return runUntil(() -> generator.version().step() >= step);
+    }
+
+    TimedFederation runFor(double seconds) {
+        double end = now + seconds;
+        return runUntil(() -> now >= end);
+    }
+
+    private TimedFederation runUntil(BooleanSupplier isOver) {
+        while (!isOver.getAsBoolean()) {
             while (!answers.isEmpty() && answers.peek().at() <= now) {
                 SiteGradient gradient = answers.remove().gradient();
                 log.of(gradient.site()).answers.add(gradient);

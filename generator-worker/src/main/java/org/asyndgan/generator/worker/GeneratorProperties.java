@@ -15,7 +15,8 @@ public record GeneratorProperties(
                         value = "Sites allowed to join. On a restart, they are added to the run's existing sites.")
                 @Nullable
                 List<String> sites,
-        @Flag(label = "SITE", value = "Sites to exclude from the run for as long as this flag is set.") @Nullable
+        @Flag(label = "SITE", value = "Sites that the run neither trains with nor waits for while this flag is set.")
+                @Nullable
                 List<String> without,
         @Flag(label = "FILE", value = "Initial weights, as written by export. Default: initialised from the seed.")
                 @Nullable

@@ -45,7 +45,7 @@ public final class GeneratorReplay {
      * @param initialWeights the run's initial weights file; null if it had none or the state folder has a copy
      * @param fromSnapshot whether to start from the oldest snapshot in the state folder instead of step 0
      * @param lines receives the report
-     * @throws CodedException ADG-320 if the weights differ, ADG-324 if a snapshot is from a different engine, ADG-326
+     * @throws CodedException ADG-320 if the weights differ, ADG-324 if another engine computed some steps, ADG-326
      *     if the log no longer allows a replay from step 0 and {@code fromSnapshot} is false
      */
     public static void run(
@@ -62,7 +62,6 @@ public final class GeneratorReplay {
             RunSettings run = catalog.require(Optional.ofNullable(worker.run())).settings();
 
             Path state = worker.stateOf(run, GeneratorWorker.NAME);
-            SnapshotFolder.latestIn(state, lines).ifPresent(snapshot -> requireSameEngine(snapshot.identity()));
             Network network = resources.add(CentralGenerator.network(run));
             InitialWeights.lookedUpIn(state, GeneratorWorker.WEIGHTS_FLAG, initialWeights)
                     .assignTo(network.parameters(), GeneratorWorker.SHAPE_FLAGS);
@@ -73,6 +72,9 @@ public final class GeneratorReplay {
             Path scratch = Files.isWritable(state) ? state : Path.of(System.getProperty("java.io.tmpdir"));
             resources.add(generator.masks().storeIn(scratch));
             RunReplay.Result result = new RunReplay(generator, journal, step -> {}).replay(snapshots, fromSnapshot);
+            if (result.isEqual() && result.otherEngine().isPresent()) {
+                throw unverifiable(run.name(), result);
+            }
             report(run.name(), result, RunAudit.of(run, journal), lines);
             if (result.from() > 0 && !fromSnapshot) {
                 throw new CodedException(
@@ -84,16 +86,17 @@ public final class GeneratorReplay {
         }
     }
 
-    private static void requireSameEngine(TrainingIdentity training) {
-        String original = training.entries().get(TrainingIdentity.ENGINE);
-        if (!Engine.fingerprint().equals(original)) {
-            throw new CodedException(
-                    ErrorCode.REPLAY_ENGINE_MISMATCH,
-                    "Run " + training.run().name() + " was trained with " + original + ", but this replay uses "
-                            + Engine.fingerprint()
-                            + ", which rounds differently. Use the same --engine and number of threads as the original"
-                            + " run, on the same type of machine.");
-        }
+    private static CodedException unverifiable(String run, RunReplay.Result result) {
+        String advice = result.to() == result.from()
+                ? "Use that --engine and number of threads, on the same type of machine."
+                : "Steps " + result.from() + " to " + result.to() + " are equal. To check the steps after a later"
+                        + " snapshot, use the run's last engine and --from-snapshot.";
+        return new CodedException(
+                ErrorCode.REPLAY_ENGINE_MISMATCH,
+                "Run " + run + " cannot be verified bit for bit after step " + result.to()
+                        + ": from there it was trained with "
+                        + result.otherEngine().orElseThrow() + ", but this replay uses " + Engine.fingerprint()
+                        + ", and engines round differently. " + advice);
     }
 
     private static void report(String run, RunReplay.Result result, RunAudit audit, Consumer<String> lines) {

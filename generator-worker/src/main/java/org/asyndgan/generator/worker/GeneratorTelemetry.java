@@ -101,6 +101,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .problem("snapshots", "{reason}");
     private static final EventType DAMAGED = warn("damaged");
     private static final EventType NEW_EPOCH = warn("newEpoch").published();
+    private static final EventType HANDOVER = info("handover").published();
     private static final EventType SHARE = info("share").published();
     private static final EventType PUBLISHING =
             debug("publishing").published().health("published {samples} of {count} samples", "publishing to end");
@@ -119,7 +120,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final Map<SiteId, Participation> participations = new HashMap<>();
     private final Bottleneck bottleneck = new Bottleneck();
     private Set<SiteId> awaited = Set.of();
-    private boolean isStalled;
+    private String stall = "";
     private long pollStartNanos;
     private long pollEndNanos;
 
@@ -160,12 +161,11 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 reportParticipation(site, participation);
             }
         });
-        if (loop.lacksSites() != isStalled) {
-            isStalled = !isStalled;
-            reportStall();
-        }
+        Set<SiteId> missing = loop.missingSites();
+        reportStall(stallOf(loop, missing));
         awaited = loop.awaited();
-        context.health().waitFor(awaited.isEmpty() ? "a participating site" : "sites " + names(awaited));
+        Set<SiteId> named = missing.isEmpty() ? awaited : missing;
+        context.health().waitFor(named.isEmpty() ? "a participating site" : "sites " + names(named));
     }
 
     /** Accounts for the time since the previous poll. A poll that did work may first have blocked for its record. */
@@ -193,16 +193,36 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .emit();
     }
 
-    private void reportStall() {
-        Telemetry.Event event = telemetry.event(isStalled ? STALLED : UNSTALLED).with("stalled", isStalled ? 1 : 0);
-        if (isStalled) {
-            event.with(
-                    "reason",
-                    "The run is stalled: too few sites are participating or about to join. Ask the sites to approve or"
-                            + " resume, add others with --sites, or create a run that their policies allow. ("
-                            + ErrorCode.RUN_STALLED + ")");
+    /** Returns why the run cannot continue, or an empty string if it can. */
+    private static String stallOf(GeneratorLoop loop, Set<SiteId> missing) {
+        if (loop.lacksSites() && loop.isFinished()) {
+            return "The data set is not published: every site has withdrawn, has an unresolved copy alarm or is"
+                    + " excluded. Ask the sites to approve or resume, or stop the generator. (" + ErrorCode.RUN_STALLED
+                    + ")";
         }
-        event.emit();
+        if (loop.lacksSites()) {
+            return "The run is stalled: too few sites are participating or about to join. Ask the sites to approve or"
+                    + " resume, add others with --sites, or create a run that their policies allow. ("
+                    + ErrorCode.RUN_STALLED + ")";
+        }
+        if (!missing.isEmpty()) {
+            return "The run waits for " + names(missing) + ", because less than half of the data is present. Ask the"
+                    + " sites to reconnect, resume or decline, or restart the generator with --without "
+                    + names(missing) + ". (" + ErrorCode.DATA_MISSING + ")";
+        }
+        return "";
+    }
+
+    private void reportStall(String reason) {
+        if (reason.equals(stall)) {
+            return;
+        }
+        stall = reason;
+        if (reason.isEmpty()) {
+            telemetry.event(UNSTALLED).with("stalled", 0).emit();
+        } else {
+            telemetry.event(STALLED).with("stalled", 1).with("reason", reason).emit();
+        }
     }
 
     @Override
@@ -369,6 +389,16 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .step(version.step())
                 .with("epoch", version.epoch())
                 .with("reason", reason)
+                .emit();
+    }
+
+    @Override
+    public void handedOver(long step, String previousEngine) {
+        telemetry
+                .event(HANDOVER)
+                .step(step)
+                .with("from", previousEngine)
+                .with("to", Engine.fingerprint())
                 .emit();
     }
 

@@ -178,12 +178,28 @@ public final class GeneratorWorker implements WorkerRole {
         }
     }
 
-    private record OpenRun(GeneratorLoop loop, GeneratorLink topics, RunContext context, GeneratorTelemetry telemetry)
-            implements RunTask {
+    private static final class OpenRun implements RunTask {
+
+        private final GeneratorLoop loop;
+        private final GeneratorLink topics;
+        private final RunContext context;
+        private final GeneratorTelemetry telemetry;
+        private boolean isPublished;
+
+        OpenRun(GeneratorLoop loop, GeneratorLink topics, RunContext context, GeneratorTelemetry telemetry) {
+            this.loop = loop;
+            this.topics = topics;
+            this.context = context;
+            this.telemetry = telemetry;
+        }
 
         @Override
         public int pollOnce() {
             telemetry.beginPoll(loop);
+            if (loop.canPublish()) {
+                isPublished = loop.publishSamples();
+                return 1;
+            }
             int work = loop.pollOnce();
             telemetry.endPoll(work, topics.blockedNanos());
             return work;
@@ -191,13 +207,12 @@ public final class GeneratorWorker implements WorkerRole {
 
         @Override
         public boolean isDone() {
-            return loop.isFinished();
+            return isPublished;
         }
 
         @Override
         public void finish() {
             telemetry.reportShares(loop.siteShares());
-            loop.publishSamples();
             RunAdmin.finish(context.link(), context.run());
             telemetry.finished();
         }

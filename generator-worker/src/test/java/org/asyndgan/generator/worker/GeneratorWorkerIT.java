@@ -129,6 +129,33 @@ class GeneratorWorkerIT {
         assertThat(String.join("\n", lines)).contains("steps 2 to 4").doesNotContain("every step");
     }
 
+    @Test
+    void aRunWaitsForMostOfItsDataUntilAGeneratorWithMoreThreadsOverrulesThat() {
+        for (String name : List.of("north", "south")) {
+            ScriptedSite silent = new ScriptedSite(name);
+            silent.holdAt = 1;
+            site(silent, Map.of(), Map.of());
+        }
+        Running site = site(mercy, Map.of(), Map.of());
+        Map<String, Object> async = new HashMap<>(TINY);
+        async.putAll(Map.of("mode", "async", "steps", 20, "deadline", 0.1));
+        Running first = generator("one", Map.of(SITES, "mercy,north,south"), async);
+        Supplier<String> health = () -> Mono.from(first.health().join().getResult())
+                .block()
+                .getDetails()
+                .toString();
+        until(() -> health.get().contains("--without north,south. (ADG-309)"), first, site);
+        until(() -> first.waitingFor().equals("sites north,south"), first);
+        first.stop();
+
+        ends(
+                generator("one", Map.of("asyndgan.generator.without", "north,south", "asyndgan.threads", 2), Map.of()),
+                Worker.DONE);
+
+        assertThatThrownBy(() -> GeneratorReplay.run(arguments(Map.of(), Map.of()), null, false, line -> {}))
+                .hasMessageContainingAll("cannot be verified bit for bit", "2 threads", "Steps 0 to", "ADG-324");
+    }
+
     /** Does what retention does to a long run. */
     private void deleteFirstGradient() {
         var topic = link().topics(RunSettings.DEFAULT.with("name", "one")).gradients(new SiteId("mercy"));
@@ -271,7 +298,7 @@ class GeneratorWorkerIT {
         flags.put("asyndgan.link.brokers", stack.broker().bootstrapServers());
         flags.put("asyndgan.link.registry", stack.registry().url());
         flags.put("asyndgan.state", state.toString());
-        flags.put("asyndgan.threads", 1);
+        flags.putIfAbsent("asyndgan.threads", 1);
         return new WorkerArguments(flags, Map.of(), run -> run.with(runFlags));
     }
 

@@ -186,7 +186,7 @@ public final class RunView {
         if (isFinished()) {
             return isPublished ? "published" : "finished";
         }
-        if (lastStep.isEmpty()) {
+        if (lastStep.isEmpty() || stall.isPresent()) {
             return "waiting for sites";
         }
         return isStalled(now) ? "no step" : "training";
@@ -195,7 +195,7 @@ public final class RunView {
     private List<String> alerts(Instant now, List<RunSummary.SiteRow> rows) {
         List<String> alerts = new ArrayList<>();
         String overdue = " for more than " + OVERDUE.toMinutes() + " minutes.";
-        stall.filter(reason -> !isFinished()).ifPresent(alerts::add);
+        stall.filter(reason -> !isPublished).ifPresent(alerts::add);
         if (isStalled(now)) {
             alerts.add("No step" + overdue + " The generator's /health shows what it is waiting for.");
         }
@@ -204,8 +204,14 @@ public final class RunView {
                 alerts.add("Site " + row.site()
                         + " was suspended for invalid records. Run \"asyndgan dead-letters\" to list them.");
             } else if (row.state().equals("absent") && !isFinished()) {
-                alerts.add("Site " + row.site() + " has stopped answering. The run continues without it until its next"
-                        + " answer. Check its /health and its log.");
+                alerts.add("Site " + row.site() + " has stopped answering."
+                        + (stall.isPresent() ? "" : " The run continues without it until its next answer.")
+                        + " Check its /health and its log.");
+            } else if (row.state().equals("withdrawn")) {
+                alerts.add("Site " + row.site() + " has withdrawn. Its masks and style are left out of the data set.");
+            } else if (row.state().equals("quarantined")) {
+                alerts.add("Site " + row.site() + " has an unresolved copy alarm. Its masks and style are left out of"
+                        + " the data set unless it resumes before that is published.");
             } else if (row.state().equals("awaiting approval") && lastStep.isEmpty()) {
                 alerts.add(
                         "Site " + row.site() + " has not approved the run yet. Ask it to approve or decline, or restart"

@@ -144,6 +144,33 @@ class RunViewTest {
         }
 
         @Test
+        void thatIsLeftOutOfTheDataSet() {
+            tell(1, FoldRecord.Status.QUARANTINED, START);
+            assertThat(view.summary(START).alerts())
+                    .singleElement()
+                    .asString()
+                    .contains("mercy", "copy alarm", "left out");
+
+            tell(1, FoldRecord.Status.WITHDRAWN, START);
+            assertThat(view.summary(START).alerts())
+                    .singleElement()
+                    .asString()
+                    .contains("mercy", "withdrawn", "left out");
+        }
+
+        @Test
+        void thatTheRunWaitsFor() {
+            view.record(record(1, List.of(fold(0, 1)), List.of()), START);
+            tell(1, FoldRecord.Status.ABSENT, START);
+            ofGenerator("stalled", Map.of("reason", "ADG-309"));
+
+            assertThat(view.summary(START).state()).isEqualTo("waiting for sites");
+            assertThat(view.summary(START).alerts())
+                    .contains("ADG-309")
+                    .noneMatch(alert -> alert.contains("continues"));
+        }
+
+        @Test
         void beforeTheFirstStepByWhatItHasToldTheGenerator() {
             ofGenerator("participation", Map.of("site", "mercy", "state", "awaiting approval", "reason", ""));
             assertThat(state(START)).isEqualTo("awaiting approval");

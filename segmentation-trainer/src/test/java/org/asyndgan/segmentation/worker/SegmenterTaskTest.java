@@ -30,6 +30,8 @@ import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.worker.telemetry.Meters;
 import org.asyndgan.worker.telemetry.Telemetry;
 import org.asyndgan.worker.telemetry.WorkerHealth;
@@ -117,6 +119,22 @@ class SegmenterTaskTest {
                         .hasSameBinaryContentAs(folder.resolve("quiet/" + network + ".safetensors"));
             }
         }
+    }
+
+    @Test
+    void resumesWithAnotherNumberOfThreads() {
+        try (SegmenterTask task = open("state", false)) {
+            IntStream.range(0, SAMPLES + 1).forEach(poll -> task.pollOnce());
+        }
+        int threads = Threads.count();
+        Engine.useThreads(threads + 1);
+        try {
+            runToEnd("state", false);
+        } finally {
+            Engine.useThreads(threads);
+        }
+
+        assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
     }
 
     @Test
@@ -252,7 +270,9 @@ class SegmenterTaskTest {
                         0,
                         0,
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        List.of(),
+                        0));
     }
 
     private Path writeSite(String name, int pairs) throws IOException {

@@ -30,7 +30,8 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 record.members().stream().map(FoldCodec::field).toList(),
                 record.batches().stream().map(FoldCodec::field).toList(),
                 positions,
-                record.checksum());
+                record.checksum(),
+                record.engine());
     }
 
     @Override
@@ -45,7 +46,8 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 message.getMembers().stream().map(FoldCodec::value).toList(),
                 message.getBatches().stream().map(FoldCodec::value).toList(),
                 positions,
-                message.getChecksum());
+                message.getChecksum(),
+                message.getEngine());
     }
 
     @Override

@@ -5,14 +5,16 @@ import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.schemas.SampleMessage;
 import org.asyndgan.schemas.ShareField;
 import org.asyndgan.schemas.WeightsOriginField;
+import org.asyndgan.schemas.WithdrawalField;
 
 record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMessage> {
 
-    /** Room for the shares of 10,000 sites. */
-    private static final int MAX_SHARES_BYTES = 10_000 * 4 * Double.BYTES;
+    /** Room for the shares and withdrawals of 10,000 sites. */
+    private static final int MAX_SHARES_BYTES = 10_000 * 6 * Double.BYTES;
 
     @Override
     public SampleMessage encode(SyntheticSample sample) {
@@ -31,7 +33,11 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
                 Fields.encode(origin.privacy()),
-                origin.initialWeights().map(SampleCodec::encodeOrigin).orElse(null));
+                origin.initialWeights().map(SampleCodec::encodeOrigin).orElse(null),
+                origin.withdrawals().stream()
+                        .map(site -> new WithdrawalField(site.step(), site.isCopyAlarm()))
+                        .toList(),
+                origin.revision());
     }
 
     private static WeightsOriginField encodeOrigin(WeightsOrigin origin) {
@@ -59,7 +65,11 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 message.getSitesWithoutAlarm(),
                 message.getSitesWithAlarm(),
                 Fields.decode(message.getPrivacy()),
-                Optional.ofNullable(message.getInitialWeights()).map(SampleCodec::decodeOrigin));
+                Optional.ofNullable(message.getInitialWeights()).map(SampleCodec::decodeOrigin),
+                message.getWithdrawals().stream()
+                        .map(site -> new Withdrawal(Fields.atLeast(0, "step", site.getStep()), site.getCopyAlarm()))
+                        .toList(),
+                (int) Fields.atLeast(0, "revision", message.getRevision()));
         return new SyntheticSample(
                 Fields.decode(message.getGeneratedBy()),
                 Fields.name("sample id", message.getId()),

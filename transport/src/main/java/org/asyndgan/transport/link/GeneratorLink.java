@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -48,6 +47,9 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
     /** The sites' topics that are not muted, by name. */
     private final Map<String, Input> inputs = new HashMap<>();
 
+    /** The offset after the last delivered record of each topic, by name. */
+    private final Map<String, Long> delivered = new HashMap<>();
+
     private final Resources resources = new Resources();
     private final SchemaRegistry registry;
     private final TopicWatch watch;
@@ -56,7 +58,8 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
     private final LogReader scanner;
     private final LogReader inbox;
     private final JournalReader journal;
-    private OptionalInt lastSampleFound = OptionalInt.empty();
+    private int revision = -1;
+    private int lastSampleFound;
 
     /** Connects to the topics of all current and former sites of the run, as passed to {@link RunAdmin#open}. */
     public GeneratorLink(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
@@ -114,8 +117,12 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
 
     private void gather(Topic<?> topic, Consumer<Arrival> consumer) {
         long end = scanner.end(topic);
-        inbox.follow(topic, end);
-        scanner.scan(topic, 0, end, record -> arrivalOf(record).ifPresent(consumer));
+        long from = delivered.getOrDefault(topic.name(), 0L);
+        if (from < end || !delivered.containsKey(topic.name())) {
+            inbox.follow(topic, end);
+            scanner.scan(topic, from, end, record -> arrivalOf(record).ifPresent(consumer));
+            delivered.put(topic.name(), end);
+        }
     }
 
     /** Starts reading answers; fails with ADG-127 if a position belongs to a site that this link was not given. */
@@ -156,6 +163,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
     }
 
     private Optional<Arrival> arrivalOf(ConsumerRecord<String, byte[]> record) {
+        delivered.put(record.topic(), record.offset() + 1);
         if (record.topic().equals(revoked.name())) {
             return sites.stream()
                     .filter(site -> site.slug().equals(record.key()))
@@ -217,10 +225,11 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
     /** Skips the lists of samples that an earlier generator completed, so a restart repeats at most one list. */
     @Override
     public void publishSamples(List<SyntheticSample> samples) {
-        if (lastSampleFound.isEmpty()) {
-            lastSampleFound = OptionalInt.of(lastSampleIndex());
+        if (samples.get(0).origin().revision() != revision) {
+            revision = samples.get(0).origin().revision();
+            lastSampleFound = lastSampleIndex();
         }
-        if (samples.stream().anyMatch(sample -> sample.index() >= lastSampleFound.getAsInt())) {
+        if (samples.stream().anyMatch(sample -> sample.index() >= lastSampleFound)) {
             writer.write(samples.stream().map(sample -> registry.record(topics.samples(), sample)));
         }
     }
@@ -230,6 +239,7 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
         return (end == 0 ? Optional.<ConsumerRecord<String, byte[]>>empty() : scanner.at(topics.samples(), end - 1))
                 .flatMap(record ->
                         registry.read(topics.samples(), record.value()).valid())
+                .filter(sample -> sample.origin().revision() == revision)
                 .map(SyntheticSample::index)
                 .orElse(0);
     }

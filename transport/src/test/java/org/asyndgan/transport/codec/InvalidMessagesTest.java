@@ -122,7 +122,9 @@ class InvalidMessagesTest {
                         0,
                         0,
                         null,
-                        null));
+                        null,
+                        List.of(),
+                        0));
 
         sample.refuses("image.shape", List.of(1, 8, 32), "requires [1, 16, 16]");
         sample.refuses("index", 4, "Sample 4 is out of range for data set size 4");

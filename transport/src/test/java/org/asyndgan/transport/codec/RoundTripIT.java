@@ -42,6 +42,7 @@ import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
@@ -283,7 +284,9 @@ class RoundTripIT {
                                 privacy,
                                 count % 3 == 0
                                         ? Optional.empty()
-                                        : Optional.of(new WeightsOrigin(true, 2, 3, 4, privacy.orElse(null))))));
+                                        : Optional.of(new WeightsOrigin(true, 2, 3, 4, privacy.orElse(null))),
+                                List.of(new Withdrawal(version.step(), count % 2 == 0)),
+                                count / 5)));
     }
 
     @Provide
@@ -312,6 +315,7 @@ class RoundTripIT {
                                 number)),
                         List.of(new BatchId(MERCY, number), new BatchId(new SiteId("a"), 1)),
                         Map.of(MERCY, number, new SiteId("st-mary"), 0L),
-                        ~number));
+                        ~number,
+                        reason));
     }
 }

@@ -109,6 +109,34 @@ class ConversationIT {
     }
 
     @Test
+    void aGeneratorPublishesANewRevisionFromItsFirstSample() {
+        run.generator().publishSamples(List.of(sample(0, 3), sample(1, 3)));
+
+        GeneratorLink restarted = run.generator();
+        restarted.publishSamples(List.of(sample(0, 3)));
+        restarted.publishSamples(List.of(sample(0, 2, 1)));
+
+        List<SyntheticSample> published = new ArrayList<>();
+        run.open(RunTail.samples(run.link, SETTINGS)).readToEnd(published::add);
+        assertThat(published).containsExactly(sample(0, 3), sample(1, 3), sample(0, 2, 1));
+    }
+
+    @Test
+    void gatheringAgainDeliversOnlyUnreadManifests() {
+        SiteLink site = run.site(MERCY);
+        GeneratorLink generator = run.generator();
+        assertThat(gathered(generator)).isEmpty();
+        site.present(manifest(MERCY, "polled"));
+        assertThat(arrivals(1, generator)).hasSize(1);
+
+        site.present(manifest(MERCY, "unread"));
+
+        assertThat(gathered(generator)).containsExactly(new Arrival.Presented(MERCY, manifest(MERCY, "unread"), 1));
+        site.present(manifest(MERCY, "later"));
+        assertThat(arrivals(1, generator)).containsExactly(new Arrival.Presented(MERCY, manifest(MERCY, "later"), 2));
+    }
+
+    @Test
     void aSiteSharesEachMaskOnceAndIsRefusedIfItHasLostOrChangedOne() {
         SharedMask first = mask(MERCY, "m1", 0);
         SharedMask second = mask(MERCY, "m2", 0);

@@ -241,6 +241,10 @@ final class TestRun implements AutoCloseable {
     }
 
     static SyntheticSample sample(int index, int count) {
+        return sample(index, count, 0);
+    }
+
+    static SyntheticSample sample(int index, int count, int revision) {
         return new SyntheticSample(
                 START,
                 "sample-" + index,
@@ -254,7 +258,9 @@ final class TestRun implements AutoCloseable {
                         0,
                         0,
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        List.of(),
+                        revision));
     }
 
     static byte[] garbage() {

@@ -1,0 +1,95 @@
+package org.asyndgan.core.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.asyndgan.core.simulation.TimedFederation.ASYNC;
+
+import java.util.List;
+import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.FoldMode;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SiteShare;
+import org.asyndgan.core.simulation.TimedFederation.Site;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The site with 90 % of the images stops answering at step 150. */
+class MissingDataSimulation {
+
+    private static final long STEPS = 2000;
+    private static final Site LARGE = Site.of("large", 90, 0.1);
+
+    private static TimedFederation atStep150(FoldMode mode) {
+        RunSettings run = ASYNC.with("steps", STEPS).with("mode", mode);
+        return new TimedFederation(run, List.of(LARGE, Site.of("small", 10, 0.1)), 1)
+                .startAll()
+                .runTo(150);
+    }
+
+    @Test
+    void waitsThroughAnOutageAndARestart() {
+        TimedFederation federation = atStep150(FoldMode.ASYNC);
+        federation.freeze(LARGE, federation.now + 300);
+
+        federation.runFor(100).restart();
+        federation.runFor(190);
+
+        assertThat(federation.generator.version().step()).isLessThanOrEqualTo(150L + ASYNC.allowedStaleness(2));
+        assertThat(federation.loop.missingSites()).containsExactly(LARGE.id());
+        assertFinishesWithItsShare(federation);
+        assertThat(federation.drops()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(FoldMode.class)
+    void waitsForACopyAlarmToBeResolved(FoldMode mode) {
+        TimedFederation federation = atStep150(mode);
+        federation.present(LARGE, Participation.COPY_ALARM, CopyCheckStatus.ALARM);
+
+        assertThat(federation.runFor(1000).generator.version().step()).isEqualTo(150);
+        assertThat(federation.loop.missingSites()).containsExactly(LARGE.id());
+
+        federation.present(LARGE, Participation.JOINED);
+        assertFinishesWithItsShare(federation);
+    }
+
+    @Test
+    void holdsTheDataSetForAnAlarmAfterTheLastStep() {
+        TimedFederation federation = atStep150(FoldMode.ASYNC).runTo(STEPS);
+        federation.present(LARGE, Participation.COPY_ALARM, CopyCheckStatus.ALARM);
+
+        assertThat(federation.loop.publishSamples()).isFalse();
+        assertThat(federation.log.samples().all()).isEmpty();
+
+        federation.present(LARGE, Participation.JOINED);
+        assertFinishesWithItsShare(federation);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"without", "revoked", "DECLINED", "BUDGET_SPENT", "FAILED"})
+    void continuesIfOverruledOrIfTheSiteWillNotReturn(String how) {
+        TimedFederation federation = atStep150(FoldMode.ASYNC);
+        federation.present(LARGE, Participation.COPY_ALARM, CopyCheckStatus.ALARM);
+        assertThat(federation.runFor(10).loop.missingSites()).containsExactly(LARGE.id());
+
+        switch (how) {
+            case "without" -> federation.restart(LARGE.id());
+            case "revoked" -> federation.log.of(LARGE.id()).revocations.add(true);
+            default -> federation.present(LARGE, new Participation(ParticipationState.valueOf(how), ""));
+        }
+
+        assertThat(federation.runTo(STEPS).loop.publishSamples()).isTrue();
+        assertThat(federation.log.samples().all()).hasSize(10);
+    }
+
+    private static void assertFinishesWithItsShare(TimedFederation federation) {
+        assertThat(federation.runTo(STEPS).loop.publishSamples()).isTrue();
+        SiteShare share = federation.loop.siteShares().get(LARGE.id());
+        assertThat(share.actual()).isCloseTo(0.9, within(0.01));
+        assertThat(share.dataset()).isEqualTo(0.9);
+    }
+}
