@@ -101,7 +101,8 @@ class RegistryProxyTest {
             for (Path kit : List.of(federation.kit("mercy"), folder.resolve("federation/operator"))) {
                 assertThat(RegistryCalls.statusOfTarget(kit, proxy.port(), target))
                         .as(target)
-                        .isEqualTo(403);
+                        // The HTTP server itself rejects a target that is not a path.
+                        .isEqualTo(target.startsWith("/") ? 403 : 400);
             }
         }
         assertThat(RegistryCalls.statusOfTarget(
