@@ -1,8 +1,11 @@
 package org.asyndgan.imaging.dataset;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,8 +16,10 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.StoredImage;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.RawImage;
@@ -33,6 +38,9 @@ public final class Scan {
 
     /** Every CT has fat or air, below this many HU. MR and z-scored volumes have no such values. */
     private static final int FAT_BELOW = -30;
+
+    /** In Hounsfield units, between air and fat. */
+    private static final int TISSUE_ABOVE = -500;
 
     private final ScanFiles files;
     private final Optional<Slices> volume;
@@ -270,6 +278,55 @@ public final class Scan {
                                 : own.get(positions[c])
                                         .normalized(z, run.channels().get(c))))
                 .toList());
+    }
+
+    /** The raw values of a channel at row-major positions in the stacked slices. */
+    float[] values(int number, int[] positions) {
+        List<IntToDoubleFunction> slices = IntStream.range(0, slices())
+                .mapToObj(channels.get(number).slices())
+                .toList();
+        int area = height() * width();
+        float[] values = new float[positions.length];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = (float) slices.get(positions[i] / area).applyAsDouble(positions[i] % area);
+        }
+        return values;
+    }
+
+    /** The raw value that separates tissue from air in a channel, whatever window a run applies. */
+    double tissueThreshold(int number) {
+        Channel channel = channels.get(number);
+        if (channel.isCt(nameOf(number))) {
+            // An export may have clipped air to a higher value.
+            return Math.max(TISSUE_ABOVE, channel.lowest());
+        }
+        IntensityWindow window = channel.window();
+        return window.low() + (BodyMask.TISSUE + 1) / 2 * (window.high() - window.low());
+    }
+
+    /** The SHA-256 of the raw values of each channel that is not constant. They never leave the site. */
+    public List<String> channelHashes() {
+        List<String> hashes = new ArrayList<>();
+        ByteBuffer bytes = ByteBuffer.allocate(Float.BYTES * height() * width());
+        for (Channel channel : channels.values()) {
+            MessageDigest digest = Sha256.newDigest();
+            double first = channel.slices().apply(0).applyAsDouble(0);
+            boolean varies = false;
+            for (int z = 0; z < slices(); z++) {
+                IntToDoubleFunction slice = channel.slices().apply(z);
+                bytes.clear();
+                for (int p = 0; bytes.hasRemaining(); p++) {
+                    double value = slice.applyAsDouble(p);
+                    varies |= Double.compare(value, first) != 0;
+                    bytes.putFloat((float) value);
+                }
+                digest.update(bytes.flip());
+            }
+            if (varies) {
+                hashes.add(HexFormat.of().formatHex(digest.digest()));
+            }
+        }
+        return hashes;
     }
 
     /** An image for statistics: the first picture, or the first channel of a volume with its slices stacked. */

@@ -46,12 +46,15 @@ final class WorkingCase {
         Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
         List<WorkingCase> slices = new ArrayList<>();
         IntFunction<FloatTensor> images = scan.normalized(settings, size);
+        ScanBody body = settings.body() ? new ScanBody(scan) : null;
         for (int z = 0; z < scan.slices(); z++) {
-            FloatTensor image = frame.around(images.apply(z));
-            LabelMap labels = frame.around(size.of(stacked.slice(z, scan.height())));
+            LabelMap labels = size.of(stacked.slice(z, scan.height()));
+            if (body != null) {
+                labels = BodyMask.added(labels, body.slice(z).resized(size));
+            }
             slices.add(new WorkingCase(
-                    image,
-                    settings.body() ? BodyMask.added(labels, image) : labels,
+                    frame.around(images.apply(z)),
+                    frame.around(labels),
                     loaded.file().name() + (scan.slices() > 1 ? ", slice " + z : ""),
                     loaded.file().patient().orElse("")));
         }

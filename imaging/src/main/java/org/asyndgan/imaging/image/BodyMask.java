@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.image;
 
-import java.util.Arrays;
 import java.util.function.IntPredicate;
 import org.asyndgan.base.FloatTensor;
 
@@ -15,33 +14,13 @@ public final class BodyMask {
     /** Pixels above this normalised value are tissue: 7.5 % of an MR window, or about -500 HU. */
     public static final float TISSUE = -0.85f;
 
-    /** Tissue components with fewer pixels are noise. */
-    private static final int MIN_AREA = 8;
-
     private static final int BODY = 1;
 
     private BodyMask() {}
 
-    /**
-     * Adds the body to a mask: all tissue in any channel, with the holes that it encloses, such as lungs.
-     *
-     * @param image [C, H, W] in [-1, 1]
-     */
-    public static LabelMap added(LabelMap labels, FloatTensor image) {
-        int width = labels.width();
-        int plane = labels.size();
-        byte[] classes = new byte[plane];
-        Arrays.fill(classes, (byte) 1);
-        for (int i = 0; i < image.size(); i++) {
-            classes[i % plane] = image.at(i) > TISSUE ? 2 : classes[i % plane];
-        }
-        ConnectedComponents parts = new ConnectedComponents(LabelMap.adopt(labels.height(), width, 3, classes));
-        boolean[] isOutside = new boolean[parts.count() + 1];
-        for (int p = 0; p < plane; p++) {
-            boolean isBorder = p < width || p >= plane - width || p % width == 0 || p % width == width - 1;
-            isOutside[parts.at(p)] |= classes[p] == 1 ? isBorder : parts.area(parts.at(p)) < MIN_AREA;
-        }
-        return shifted(labels, p -> !isOutside[parts.at(p)]);
+    /** Adds a {@linkplain BodyOutline body} to a mask of the same size. */
+    public static LabelMap added(LabelMap labels, BinaryImage body) {
+        return shifted(labels, body::at);
     }
 
     /** Renumbers a mask as {@link #added} does, but with an empty body class. */

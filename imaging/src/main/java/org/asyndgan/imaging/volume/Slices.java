@@ -144,6 +144,11 @@ public final class Slices {
         return isPlaced ? grid.plane(sliceAxis) : Plane.AXIAL;
     }
 
+    /** Returns the axis along which the scanner stacked its images: 0 for columns, 1 for rows and 2 for slices. */
+    public int acquisitionAxis() {
+        return order.inverse().axis(acquisitionAxis);
+    }
+
     /** Returns the mean distance between slices in mm. */
     public double sliceSpacing() {
         return grid.spacing(order.axis(2));

@@ -161,7 +161,7 @@ class VolumeSiteTest {
 
     @Test
     void addsTheBodyToMasksAndCanWithholdIt() throws IOException {
-        write(site, "p1", CT);
+        write(site, "p1", (x, y, z) -> CT.at(x, y, z) + (x + y) % 2);
 
         SiteDataset data =
                 load(new DatasetSettings(SIDE, Fit.CROP, 0, List.of(Modality.parse("CT")), 1, Plane.AXIAL, true));

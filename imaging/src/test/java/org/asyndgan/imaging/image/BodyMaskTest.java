@@ -2,7 +2,6 @@ package org.asyndgan.imaging.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.junit.jupiter.api.Test;
 
@@ -22,19 +21,17 @@ class BodyMaskTest {
 
     @Test
     void fillsHolesDropsSpecksAndMovesLabelsUp() {
-        assertThat(BodyMask.added(LABELS, image(0, "#x+"))).isEqualTo(mask("#o", "x"));
+        assertThat(BodyMask.added(LABELS, body("#x+"))).isEqualTo(mask("#o", "x"));
     }
 
     @Test
     void findsTissueInAnyChannel() {
-        FloatTensor channels = FloatTensor.concatRows(List.of(image(0, ""), image(0, "#x"), image(0, "")));
-
-        assertThat(BodyMask.added(LABELS, channels)).isEqualTo(mask("#o", "x"));
+        assertThat(BodyMask.added(LABELS, body("", "#x", ""))).isEqualTo(mask("#o", "x"));
     }
 
     @Test
     void removingTheBodyRestoresTheLabels() {
-        assertThat(BodyMask.removed(BodyMask.added(LABELS, image(0, "#x")))).isEqualTo(LABELS);
+        assertThat(BodyMask.removed(BodyMask.added(LABELS, body("#x")))).isEqualTo(LABELS);
         assertThat(BodyMask.withheld(LABELS)).isEqualTo(mask("", "x"));
         assertThat(BodyMask.removed(BodyMask.withheld(LABELS))).isEqualTo(LABELS);
     }
@@ -45,6 +42,20 @@ class BodyMaskTest {
 
         assertThat(BodyMask.withCleanBackground(image(-0.9f, ".#ox+"), body)).isEqualTo(image(-0.9f, "#ox"));
         assertThat(BodyMask.withCleanBackground(image(0, "+"), body)).isEqualTo(image(0, "+"));
+    }
+
+    /** The body of a slice with textured tissue at the given symbols of each channel, and 8 x 8 pixels per symbol. */
+    private static BinaryImage body(String... channels) {
+        var outline = new BodyOutline(48, 64, 1, 1);
+        for (String symbols : channels) {
+            float[] values = new float[48 * 64];
+            for (int p = 0; p < values.length; p++) {
+                char symbol = PICTURE.charAt(p / 64 / 8 * 8 + p % 64 / 8);
+                values[p] = symbols.indexOf(symbol) < 0 ? 0 : symbol == '+' ? 9 : 1 + p % 5;
+            }
+            outline.addChannel(values, 0);
+        }
+        return outline.body().resized(new Resize(6, 8));
     }
 
     /** An image with this value at the given symbols and -1 elsewhere. */

@@ -1,0 +1,57 @@
+package org.asyndgan.imaging.dataset;
+
+import java.util.BitSet;
+import org.asyndgan.imaging.image.BinaryImage;
+import org.asyndgan.imaging.image.BodyOutline;
+import org.asyndgan.imaging.volume.Slices;
+
+/**
+ * The voxels of a scan that belong to the body.
+ *
+ * <p>They are found with the scan's own grid, channels and thresholds, and in the plane of acquisition, where text is
+ * burned in. No run setting is an input, so the centre cannot choose one at which text or organs pass for the body.
+ */
+final class ScanBody {
+
+    private final Scan scan;
+    private final BitSet voxels = new BitSet();
+
+    ScanBody(Scan scan) {
+        this.scan = scan;
+        Axis slices = new Axis(scan.slices(), scan.height() * scan.width(), scan.spacing()[0]);
+        Axis rows = new Axis(scan.height(), scan.width(), scan.spacing()[1]);
+        Axis columns = new Axis(scan.width(), 1, scan.spacing()[2]);
+        switch (scan.volume().map(Slices::acquisitionAxis).orElse(2)) {
+            case 0 -> outline(columns, slices, rows);
+            case 1 -> outline(rows, slices, columns);
+            default -> outline(slices, rows, columns);
+        }
+    }
+
+    private void outline(Axis slices, Axis rows, Axis columns) {
+        int[] positions = new int[rows.size * columns.size];
+        for (int z = 0; z < slices.size; z++) {
+            for (int p = 0; p < positions.length; p++) {
+                positions[p] = z * slices.stride + p / columns.size * rows.stride + p % columns.size * columns.stride;
+            }
+            var outline = new BodyOutline(rows.size, columns.size, rows.spacing, columns.spacing);
+            for (int channel : scan.channelNumbers()) {
+                outline.addChannel(scan.values(channel, positions), scan.tissueThreshold(channel));
+            }
+            BinaryImage body = outline.body();
+            for (int p = 0; p < positions.length; p++) {
+                if (body.at(p)) {
+                    voxels.set(positions[p]);
+                }
+            }
+        }
+    }
+
+    /** The body in one of the scan's slices, at native resolution. */
+    BinaryImage slice(int z) {
+        int first = z * scan.height() * scan.width();
+        return new BinaryImage(scan.height(), scan.width(), p -> voxels.get(first + p));
+    }
+
+    private record Axis(int size, int stride, double spacing) {}
+}
