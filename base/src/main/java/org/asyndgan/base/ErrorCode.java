@@ -155,7 +155,8 @@ public enum ErrorCode {
     RUN_SETTINGS_CHANGED(709),
     DISK_TOO_SMALL(710),
     RUN_DATA_CHANGED(711),
-    DATASET_NOT_WRITTEN(712);
+    DATASET_NOT_WRITTEN(712),
+    LEDGER_CONFLICT(713);
 
     private final int number;
 

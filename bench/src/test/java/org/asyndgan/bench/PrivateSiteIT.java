@@ -54,7 +54,7 @@ class PrivateSiteIT {
         }
 
         // What the kill left of a block of 16 stays charged.
-        Path ledger = run.runs().resolve("ledgers/images-east");
+        Path ledger = run.runs().resolve("ledgers/east");
         LedgerState book = LedgerState.read(ledger);
         long charged =
                 book.charges().stream().mapToLong(LedgerState.Charge::steps).sum();

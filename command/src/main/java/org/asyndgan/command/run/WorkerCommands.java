@@ -23,7 +23,8 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         String sites = "--sites=" + String.join(",", data.siteNames());
         Map<String, List<String>> commands = new LinkedHashMap<>();
         commands.put(ManagedWorkers.GENERATOR, of("generator", List.of(sites, "--run-file=" + folder.settings())));
-        data.siteNames().forEach(site -> commands.put("site-" + site, site(site)));
+        Map<String, Path> ledgers = ledgers(data);
+        data.siteNames().forEach(site -> commands.put("site-" + site, site(site, ledgers)));
         commands.put(ManagedWorkers.SEGMENTER, segmenter(data));
         return commands;
     }
@@ -51,7 +52,15 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
         return command;
     }
 
-    private List<String> site(String site) {
+    private Map<String, Path> ledgers(LocalData data) {
+        LocalSettings local = folder.local();
+        if (!local.hasDifferentialPrivacy() || local.properties().containsKey("asyndgan.site.privacy-ledger")) {
+            return Map.of();
+        }
+        return LocalLedgers.assign(folder.path().resolveSibling("ledgers"), data.sites());
+    }
+
+    private List<String> site(String site, Map<String, Path> ledgers) {
         LocalSettings local = folder.local();
         List<String> flags = labelMap();
         // The parent command has already shown the warnings.
@@ -62,11 +71,8 @@ record WorkerCommands(LocalStack stack, RunFolder folder) {
             // Pausing on a copy alarm would protect nothing here, and no operator is present to resume the run.
             flags.add("--copy-check=REPORT");
         }
-        if (local.hasDifferentialPrivacy() && !local.properties().containsKey("asyndgan.site.privacy-ledger")) {
-            // All runs on the same images share a ledger.
-            Path ledgers = folder.path().resolveSibling("ledgers");
-            flags.add(
-                    "--privacy-ledger=" + ledgers.resolve(Path.of(local.data()).getFileName() + "-" + site));
+        if (ledgers.containsKey(site)) {
+            flags.add("--privacy-ledger=" + ledgers.get(site));
         }
         return of("site", flags);
     }

@@ -32,7 +32,7 @@ class WorkerCommandsTest {
         assertThat(commands.get("generator")).contains(runFile).doesNotContain(epsilon);
         assertThat(commands.get("segmenter")).doesNotContain(runFile, epsilon);
         assertThat(commands.get("site-tissue"))
-                .contains(epsilon, "--privacy-ledger=" + runs.resolve("ledgers/nuclei-tissue"))
+                .contains(epsilon, "--privacy-ledger=" + runs.resolve("ledgers/tissue"))
                 .doesNotContain(runFile);
         commands.values().forEach(command -> Asyndgan.commandLine().parseArgs(command.toArray(String[]::new)));
     }
