@@ -9,6 +9,7 @@ import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunDisk;
 import org.asyndgan.command.plan.RunFolder;
+import org.asyndgan.command.plan.RunLock;
 import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.command.plan.RunPlan;
 import org.asyndgan.command.progress.LogFile;
@@ -75,9 +76,11 @@ final class LocalOptions {
         page.requireConsistent();
         RunSettings requested = DEFAULTS.with(given);
         RunPlan plan = new RunPlan(given.keySet(), hours, local(data));
-        RunFolder folder =
-                resume ? RunFolder.existing(runs, requested.name()) : RunFolder.create(runs, requested.name());
-        try (Screen screen = Screen.open()) {
+        RunLock lock = RunLock.acquire(runs, requested.name());
+        try (lock;
+                Screen screen = Screen.open()) {
+            RunFolder folder =
+                    resume ? RunFolder.existing(runs, requested.name()) : RunFolder.create(runs, requested.name());
             if (resume) {
                 folder.requireUnchanged(folder.run().with(given), plan.local());
             }

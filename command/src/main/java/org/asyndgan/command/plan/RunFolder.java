@@ -3,7 +3,6 @@ package org.asyndgan.command.plan;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,23 +39,13 @@ public record RunFolder(Path path) {
             Set.of("data", "data.part", "broker", "registry", "state", "logs", "run.json", LOCAL, MARKER);
 
     /**
-     * Creates the folder of a new run, replacing a run that failed before its first step.
+     * Creates the folder of a new run, replacing a run that failed before its first step. A run that is still starting
+     * looks the same, so hold its {@link RunLock} if other commands may use the name.
      *
      * @throws CodedException ADG-702 if the run already exists
      */
     public static RunFolder create(Path runs, String name) {
-        RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
-        if (Files.exists(runs) && !Files.isDirectory(runs)) {
-            throw new CodedException(
-                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
-                    "The runs folder " + runs + " is a file. Pass a folder to --runs.");
-        }
-        if (folder.path.toString().contains(",")) {
-            throw new CodedException(
-                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
-                    "Kafka cannot keep its log in " + folder.path
-                            + " because the path contains a comma. Choose another with --runs.");
-        }
+        RunFolder folder = at(runs, name);
         try {
             if (folder.isLeftOver()) {
                 FolderTree.remove(folder.path);
@@ -75,6 +64,23 @@ public record RunFolder(Path path) {
         } catch (IOException e) {
             throw folder.notWritable(e);
         }
+    }
+
+    /** Returns the folder for a name without creating it, or fails with ADG-703 if no run can be kept there. */
+    static RunFolder at(Path runs, String name) {
+        RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
+        if (Files.exists(runs) && !Files.isDirectory(runs)) {
+            throw new CodedException(
+                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                    "The runs folder " + runs + " is a file. Pass a folder to --runs.");
+        }
+        if (folder.path.toString().contains(",")) {
+            throw new CodedException(
+                    ErrorCode.RUN_FOLDER_NOT_WRITTEN,
+                    "Kafka cannot keep its log in " + folder.path
+                            + " because the path contains a comma. Choose another with --runs.");
+        }
+        return folder;
     }
 
     /** Opens the folder of an existing run, or fails with ADG-322. */
@@ -237,9 +243,7 @@ public record RunFolder(Path path) {
             return false;
         }
         try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE)) {
-            return file.tryLock() == null;
-        } catch (OverlappingFileLockException e) {
-            return true;
+            return !RunLock.tryLock(file);
         }
     }
 }
