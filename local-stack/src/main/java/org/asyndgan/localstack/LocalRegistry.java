@@ -109,8 +109,11 @@ public final class LocalRegistry implements AutoCloseable {
 
     private Process launch() throws IOException {
         var log = log().toFile();
-        return new ProcessBuilder(command())
-                .directory(folder.path().toFile())
+        ProcessBuilder builder = new ProcessBuilder(command());
+        // The user's options are meant for the workers, and a collector among them would conflict with the registry's.
+        builder.environment().remove("JDK_JAVA_OPTIONS");
+        builder.environment().remove("JAVA_TOOL_OPTIONS");
+        return builder.directory(folder.path().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log))
                 .start();

@@ -100,9 +100,19 @@ public final class Launcher {
         command.addAll(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
         command.addAll(logging);
         command.addAll(javaOptions);
+        keepLastCollector(command);
         command.add(MAIN);
         command.addAll(arguments);
         return command;
+    }
+
+    /** A later option overrides an earlier one, except that Java refuses a second garbage collector. */
+    private static void keepLastCollector(List<String> command) {
+        List<String> collectors = command.stream()
+                .filter(option -> option.matches("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC"))
+                .toList();
+        command.removeAll(collectors);
+        command.add(collectors.get(collectors.size() - 1));
     }
 
     /** Returns the JVM options that a child inherits, omitting the agent, class archive and terminal options. */

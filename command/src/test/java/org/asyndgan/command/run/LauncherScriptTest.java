@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import org.asyndgan.command.plan.RunFolder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +95,36 @@ class LauncherScriptTest {
         assertThat(Launcher.inherited(said.lines().toList()))
                 .contains("-Duser.home=" + home)
                 .endsWith("-Xmx8g", "-Dtwo=a b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JDK_JAVA_OPTIONS,  -Xmx64m,                 Serial",
+        "JDK_JAVA_OPTIONS,  -XX:+UseGCOverheadLimit, Serial",
+        "JDK_JAVA_OPTIONS,  -XX:+UseG1GC,            G1",
+        "JAVA_TOOL_OPTIONS, -XX:+UseParallelGC,      Parallel"
+    })
+    void startsJavaWithTheUsersCollector(String variable, String option, String collector) throws Exception {
+        Files.delete(clone.resolve("pom.xml"));
+        Files.writeString(Files.createDirectory(clone.resolve("lib")).resolve("class-path"), "lib/a.jar");
+        var builder = new ProcessBuilder("bash", clone.resolve("asyndgan").toString()).redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put(variable, option + " -Xlog:gc");
+
+        assertThat(builder.start().getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("Using " + collector);
+    }
+
+    @Test
+    void startsAWorkerWithTheUsersCollector() {
+        RunFolder folder = RunFolder.create(clone, "first");
+        var launcher = new Launcher(folder, List.of("-XX:+UseG1GC", "-Xlog:gc", "-version"));
+
+        WorkerProcess worker = launcher.start("site", List.of("site"));
+        ProcessHandle.of(worker.pid()).ifPresent(process -> process.onExit().join());
+
+        assertThat(folder.log("site")).content().contains("Using G1");
     }
 
     /** The first line that {@code ./asyndgan --version} prints on such a machine. */
