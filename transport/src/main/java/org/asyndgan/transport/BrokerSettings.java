@@ -18,6 +18,12 @@ public record BrokerSettings(String bootstrapServers, Duration timeout, Map<Stri
     /** Long enough for a cluster that is electing a leader. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
 
+    /** The timeout covers a transfer of this size. With the default, a link needs about 0.6 Mbit/s. */
+    private static final int BYTES_PER_TIMEOUT = 1 << 20;
+
+    /** A transaction gets twice the timeout and a minute, and brokers refuse more than 15 minutes by default. */
+    private static final Duration MAX_SCALED_TIMEOUT = Duration.ofMinutes(7);
+
     public BrokerSettings {
         if (bootstrapServers.isBlank()) {
             throw new IllegalArgumentException("The broker's address is empty; set it to host:port");
@@ -32,6 +38,12 @@ public record BrokerSettings(String bootstrapServers, Duration timeout, Map<Stri
     /** Settings without encryption or authentication. */
     public static BrokerSettings plain(String bootstrapServers) {
         return new BrokerSettings(bootstrapServers, DEFAULT_TIMEOUT, Map.of());
+    }
+
+    /** Returns settings whose timeout is extended in proportion to the size of the largest record. */
+    public BrokerSettings forRecordsOf(int maxBytes) {
+        long scaled = Math.min(timeout.toMillis() * maxBytes / BYTES_PER_TIMEOUT, MAX_SCALED_TIMEOUT.toMillis());
+        return new BrokerSettings(bootstrapServers, Duration.ofMillis(Math.max(timeout.toMillis(), scaled)), client);
     }
 
     /** A new map with the properties shared by all Kafka clients. {@code name} appears in the broker's logs. */

@@ -80,8 +80,9 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
             watch = resources.add(new TopicWatch(broker, name + "-topics", essentialTopics(topics, sites)));
             transactions = resources.add(new Transactions(broker, name, topics.maxBytes(), written));
             writer = resources.add(new LogWriter(broker, name + "-plain", topics.maxBytes()));
-            scanner = resources.add(LogReader.scanning(broker, name + "-gather"));
-            inbox = resources.add(LogReader.tailing(broker, name + "-inbox"));
+            BrokerSettings reading = broker.forRecordsOf(topics.maxBytes());
+            scanner = resources.add(LogReader.scanning(reading, name + "-gather"));
+            inbox = resources.add(LogReader.tailing(reading, name + "-inbox"));
             journal = resources.add(new JournalReader(link, run, this::requireNamed));
         } catch (RuntimeException e) {
             resources.close();

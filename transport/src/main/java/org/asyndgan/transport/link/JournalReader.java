@@ -17,6 +17,7 @@ import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteAnswer;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.codec.PositionedAnswer;
@@ -51,8 +52,9 @@ public final class JournalReader implements RunLog, AutoCloseable {
         this.topics = link.topics(run);
         try {
             registry = resources.add(new SchemaRegistry(link.registry()));
-            journal = resources.add(LogReader.scanning(link.broker(), "journal"));
-            sites = resources.add(LogReader.scanning(link.broker(), "journal-inputs"));
+            BrokerSettings reading = link.broker().forRecordsOf(topics.maxBytes());
+            journal = resources.add(LogReader.scanning(reading, "journal"));
+            sites = resources.add(LogReader.scanning(reading, "journal-inputs"));
             journal.require(topics.journal());
         } catch (RuntimeException e) {
             resources.close();

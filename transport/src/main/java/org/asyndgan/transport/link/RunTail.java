@@ -47,8 +47,9 @@ public final class RunTail<T> implements AutoCloseable {
     private RunTail(LinkSettings link, List<? extends Topic<? extends T>> followed) {
         try {
             registry = resources.add(new SchemaRegistry(link.registry()));
-            reader = resources.add(
-                    LogReader.tailing(link.broker(), followed.get(0).name()));
+            int maxBytes = followed.stream().mapToInt(Topic::maxBytes).max().orElseThrow();
+            reader = resources.add(LogReader.tailing(
+                    link.broker().forRecordsOf(maxBytes), followed.get(0).name()));
             for (Topic<? extends T> topic : followed) {
                 topics.put(topic.name(), topic);
                 reader.require(topic);

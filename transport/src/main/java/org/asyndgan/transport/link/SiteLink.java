@@ -19,6 +19,7 @@ import org.asyndgan.core.protocol.SiteRefusal;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.site.SiteInbox;
 import org.asyndgan.core.site.SiteOutbox;
+import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.TransportException;
 import org.asyndgan.transport.codec.DeadLetter;
@@ -62,8 +63,9 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
             registry = resources.add(new SchemaRegistry(link.registry()));
             watch = resources.add(new TopicWatch(link.broker(), name + "-topics", essentialTopics(topics, site)));
             writer = resources.add(new LogWriter(link.broker(), name, topics.maxBytes()));
-            scanner = resources.add(LogReader.scanning(link.broker(), name + "-own"));
-            inbox = resources.add(LogReader.tailing(link.broker(), name + "-inbox"));
+            BrokerSettings reading = link.broker().forRecordsOf(topics.maxBytes());
+            scanner = resources.add(LogReader.scanning(reading, name + "-own"));
+            inbox = resources.add(LogReader.tailing(reading, name + "-inbox"));
             inbox.follow(topics.sites(site), 0);
         } catch (RuntimeException e) {
             resources.close();

@@ -43,8 +43,9 @@ public final class LogWriter implements AutoCloseable {
     }
 
     static Map<String, Object> properties(BrokerSettings broker, String name, int maxBytes) {
-        int timeoutMillis = Math.toIntExact(broker.timeout().toMillis());
-        Map<String, Object> properties = broker.properties(name);
+        BrokerSettings scaled = broker.forRecordsOf(maxBytes);
+        int timeoutMillis = Math.toIntExact(scaled.timeout().toMillis());
+        Map<String, Object> properties = scaled.properties(name);
         properties.put("acks", "all");
         properties.put("enable.idempotence", true);
         properties.put("max.request.size", maxBytes + REQUEST_OVERHEAD_BYTES);

@@ -9,6 +9,7 @@ import org.asyndgan.transport.BrokerSettings;
 import org.asyndgan.transport.RegistrySettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientSettingsTest {
@@ -20,6 +21,15 @@ class ClientSettingsTest {
         assertThat(transactionMillis(200, Map.of())).isEqualTo(460_000);
         assertThat(transactionMillis(15, Map.of("delivery.timeout.ms", "300000")))
                 .isEqualTo(360_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 15000, 240000", "1, 15000, 240000", "4, 60000, 240000", "16, 240000, 540000", "512, 420000, 900000"
+    })
+    void allow15SecondsPerMebibyteWithinTheBrokersLimit(int mebibytes, int requestMillis, int transactionMillis) {
+        assertThat(Transactions.properties(broker(15, Map.of()), "t", mebibytes << 20))
+                .containsEntry("request.timeout.ms", requestMillis)
+                .containsEntry("transaction.timeout.ms", transactionMillis);
     }
 
     @ParameterizedTest
