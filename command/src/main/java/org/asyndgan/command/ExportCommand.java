@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "export",
         description = {
-            "Writes the weights of a generator, a site's discriminator or a segmentation network as safetensors,",
-            "using the parameter names and layouts of the reference PyTorch implementation."
+            "Writes the weights of a generator, a site's discriminator or a segmentation network as safetensors.",
+            "It uses the parameter names and layouts of the reference PyTorch implementation."
         },
         footer = "  ./asyndgan export --state state/nuclei/generator --out generator.safetensors")
 public final class ExportCommand implements Runnable {

@@ -58,7 +58,9 @@ public final class RunFlags {
             names = "--preset",
             paramLabel = "NAME",
             description = "Predefined settings: private (small discriminators, for differential privacy), paper-brain"
-                    + " or paper-nuclei (the paper's networks, for a GPU).")
+                    + " or paper-nuclei (the paper's networks, for a GPU). By default, hospitals decline the paper's"
+                    + " presets: each site needs --allow discriminator.kind=PATCH, and for paper-brain also"
+                    + " --allow steps=1..226000.")
     private String preset;
 
     /** Creates flags for all settings except the paths in {@code withoutFlag}. */

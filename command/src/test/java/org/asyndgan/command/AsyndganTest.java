@@ -32,6 +32,18 @@ class AsyndganTest {
         assertThat(Asyndgan.commandLine("trian").getSubcommands()).containsKeys("demo", "train", "privacy");
     }
 
+    @Test
+    void everySummaryEndsWithAFullStop() {
+        assertSummaries(Asyndgan.commandLine());
+    }
+
+    private static void assertSummaries(CommandLine parent) {
+        assertThat(parent.getSubcommands().values()).allSatisfy(command -> {
+            assertThat(command.getCommandSpec().usageMessage().description()[0]).endsWith(".");
+            assertSummaries(command);
+        });
+    }
+
     private static String usage(CommandLine tree, String name) {
         return tree.getSubcommands().get(name).getUsageMessage();
     }
