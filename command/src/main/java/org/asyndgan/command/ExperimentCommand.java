@@ -57,7 +57,7 @@ public final class ExperimentCommand implements Runnable {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "Training sets to compare: real-all, real-SITE, syn-all (one GAN trained on the pooled images),"
+                    "Training sets to compare: real-all, real-SITE, syn-all (one GAN with one style for the pooled images),"
                             + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
     private List<String> trainOn = List.of("all");
 

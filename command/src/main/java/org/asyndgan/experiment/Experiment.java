@@ -21,6 +21,10 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 /** Runs a {@link Comparison} per seed, and updates {@code table.csv} and {@code report.html} incrementally. */
 public final class Experiment {
 
+    private static final String POOLED_GAN_NOTE = TrainingSet.POOLED_GAN
+            + " has one style and one discriminator, whereas AsynDGAN has one of each per site by default. Their"
+            + " difference therefore does not measure the effect of distributed training.";
+
     private final ExperimentSettings settings;
     private final List<Long> seeds;
     private final ResultFolder folder;
@@ -114,6 +118,7 @@ public final class Experiment {
                 Html.verdict(table.verdict()),
                 Html.heading("Scores on held-out real images"),
                 table.html(),
+                losses.containsKey(TrainingSet.POOLED_GAN) ? Html.note(POOLED_GAN_NOTE) : "",
                 table.claims().html(),
                 Html.heading("U-Nets of the first seed"),
                 Html.pictures(segmentations),
