@@ -50,6 +50,7 @@ final class DpSgdStep {
     private final String engine = Engine.fingerprint();
     private InputHashChain history;
     private long steps;
+    private long skippedAnswers;
 
     /** The network must still have its initial weights. */
     DpSgdStep(RunSettings run, Network network, DiscriminatorLoss loss, SharedMasks masks, PrivacyAccount account) {
@@ -105,8 +106,8 @@ final class DpSgdStep {
     /** Hashes the batch as D sees it, so a channel that the site lacks does not even change the noise. */
     private InputHashChain historyAfter(SyntheticBatch batch) {
         FloatTensor images = masks.blanked(batch.images(), -1);
-        // Another engine rounds differently, so its step must not reuse the noise.
-        return InputHashChain.beginning(history.hash(), engine)
+        // Another engine or learning rate leads to other weights, which must not meet the same noise.
+        return InputHashChain.beginning(history.hash(), engine, Long.toString(skippedAnswers))
                 .then(new SyntheticBatch(batch.id(), batch.generatedBy(), batch.masks(), images));
     }
 
@@ -211,6 +212,11 @@ final class DpSgdStep {
             }
         });
         return half;
+    }
+
+    /** Sets the site's count of answers, which determines the learning rate, after a restore or a skipped replay. */
+    void continueAfter(long answers) {
+        skippedAnswers = answers - steps;
     }
 
     PrivacyStatement statement() {

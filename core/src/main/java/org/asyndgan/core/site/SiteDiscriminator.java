@@ -166,7 +166,9 @@ public final class SiteDiscriminator {
      */
     void skipTo(long sentAnswers, long sentSteps) {
         answers = Math.max(answers, sentAnswers);
-        if (privacy.isEmpty()) {
+        if (privacy.isPresent()) {
+            privacy.get().continueAfter(answers);
+        } else {
             steps = Math.max(warmUp.steps(), Math.max(steps, sentSteps));
             optimizer.restore(snapshot().adam(steps));
             warmUp();
@@ -272,6 +274,7 @@ public final class SiteDiscriminator {
         steps = state.steps();
         lastAnswered = state.lastAnswered();
         answers = state.answers();
+        privacy.ifPresent(half -> half.continueAfter(answers));
         network.parameters().assign(snapshot.tensor(Snapshot.WEIGHTS));
         optimizer.restore(snapshot.adam(steps));
     }

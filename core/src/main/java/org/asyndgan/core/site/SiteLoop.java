@@ -34,7 +34,7 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 public final class SiteLoop {
 
     /** How often in a run retention may prevent a replay. Without a limit, the centre could force endless warm-ups. */
-    private static final int MAX_LOST_REPLAYS = 10;
+    private static final int MAX_LOST_REPLAYS = 3;
 
     private static final String LOST_IN_RESTART = "was being answered when the site restarted";
 
@@ -289,10 +289,11 @@ public final class SiteLoop {
      */
     private void skipReplay() {
         long end = Math.max(position, Math.max(logged, journal.position()));
-        discriminator.skipTo(journal.count(), journal.steps());
         if (logged != end || journal.position() != end) {
             refuseAll(end, LOST_IN_RESTART);
         }
+        // The centre can make a write fail, so none may come between the warm-up and its snapshot.
+        discriminator.skipTo(journal.count(), journal.steps());
         position = end;
         if (!save() && isJoined()) {
             transitionTo(Participation.STATE_NOT_SAVED);

@@ -300,11 +300,11 @@ class SiteLoopTest {
     }
 
     @Test
-    void pausesAtTheEleventhReplayThatRetentionPrevents() {
+    void pausesAtTheFourthReplayThatRetentionPrevents() {
         draw(2);
         drain(start());
 
-        for (int deletion = 1; deletion <= 11; deletion++) {
+        for (int deletion = 1; deletion <= 4; deletion++) {
             assertThat(log.participation).isEqualTo(Participation.JOINED);
             log.first = log.batches.size();
             log.batches.add(new SiteInbox.Received(site.batch(1), log.first));
@@ -331,6 +331,22 @@ class SiteLoopTest {
         assertThat(log.presented).containsOnly(ParticipationState.JOINED);
         assertThat(answered()).containsExactly(0L, 1L, 2L, Long.MAX_VALUE, 3L, 4L);
         assertThat(TinySite.weights(discriminator)).isEqualTo(weights);
+    }
+
+    /** Skipped answers change the learning rate, so the same batches lead to other weights and need new noise. */
+    @Test
+    void chargesAgainForBatchesThatAreDeletedAndSentAgain() {
+        account = Optional.of(new MemoryAccount(4, 3));
+        draw(3);
+        drain(start());
+        log.first = 3;
+        log.batches.add(new SiteInbox.Received(site.batch(1), 3));
+
+        drain(start());
+        drain(start());
+
+        assertThat(gradients()).hasSize(3);
+        assertThat(log.participation).isEqualTo(Participation.BUDGET_SPENT);
     }
 
     @Test
