@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.asyndgan.base.ErrorCode;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class RunCatalog implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunCatalog.class);
+    private static final int MAX_DOUBLINGS = 10;
 
     private final LinkSettings link;
     private final int maxRuns;
@@ -33,6 +35,11 @@ public final class RunCatalog implements AutoCloseable {
     private final SchemaRegistry registry;
     private final LogReader reader;
     private final List<RunStatus> latestFirst = new ArrayList<>();
+
+    /** When to read the topic again because a record was skipped; the registry may have lacked its schema only briefly. */
+    private OptionalLong retryNanos = OptionalLong.empty();
+
+    private int retries;
 
     /** Reads all existing runs. A missing topic means that there are none yet. */
     public RunCatalog(LinkSettings link) {
@@ -47,17 +54,22 @@ public final class RunCatalog implements AutoCloseable {
         try {
             registry = resources.add(new SchemaRegistry(link.registry()));
             reader = resources.add(LogReader.tailing(link.broker(), "runs"));
-            long end = reader.exists(topic) ? reader.end(topic) : 0;
-            reader.follow(topic, 0);
-            reader.readUpTo(topic, end, record -> decode(record).ifPresent(this::put));
+            readAll();
         } catch (RuntimeException e) {
             resources.close();
             throw e;
         }
     }
 
+    private void readAll() {
+        long end = reader.exists(topic) ? reader.end(topic) : 0;
+        retryNanos = OptionalLong.empty();
+        reader.follow(topic, 0);
+        reader.readUpTo(topic, end, record -> decode(record).ifPresent(this::put));
+    }
+
     /**
-     * Returns all runs, latest first. Does not block, so a change may take a few calls to appear.
+     * Returns all runs, latest first. Does not wait for new records, so a change may take a few calls to appear.
      *
      * @throws TransportException ADG-129 if a run's settings have changed since this catalog first read them
      */
@@ -68,6 +80,10 @@ public final class RunCatalog implements AutoCloseable {
                 put(status);
             });
         }
+        if (retryNanos.isPresent() && System.nanoTime() - retryNanos.getAsLong() >= 0) {
+            retries++;
+            readAll();
+        }
         return List.copyOf(latestFirst);
     }
 
@@ -75,6 +91,8 @@ public final class RunCatalog implements AutoCloseable {
     private Optional<RunStatus> decode(ConsumerRecord<String, byte[]> record) {
         return registry.read(topic, record.value()).match(Optional::of, reason -> {
             LOG.warn("Skipped a run, whose record {} offset={}", reason, record.offset());
+            Duration backoff = Duration.ofSeconds(1L << Math.min(retries, MAX_DOUBLINGS));
+            retryNanos = OptionalLong.of(System.nanoTime() + backoff.toNanos());
             return Optional.empty();
         });
     }

@@ -11,12 +11,20 @@ import static org.asyndgan.transport.link.TestRun.gathered;
 import static org.asyndgan.transport.link.TestRun.newFederation;
 import static org.asyndgan.transport.link.TestRun.until;
 
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.asyndgan.core.generator.Arrival;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.transport.RegistrySettings;
 import org.asyndgan.transport.codec.Topics;
 import org.asyndgan.transport.log.LinkSettings;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +70,35 @@ class RunCatalogIT {
         RunAdmin.open(run.link, SETTINGS, SITES);
 
         assertThat(runs()).containsExactly(SETTINGS, SECOND);
+    }
+
+    @Test
+    void aRunAppearsOnceTheRegistryFindsItsSchemaAgain() throws IOException {
+        var isFailing = new AtomicBoolean(true);
+        HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        proxy.createContext("/", exchange -> {
+            byte[] notFound = "{\"error_code\":40403,\"message\":\"\"}".getBytes(StandardCharsets.UTF_8);
+            try (exchange;
+                    var real = URI.create(run.link.registry().url() + exchange.getRequestURI())
+                            .toURL()
+                            .openStream()) {
+                byte[] body = isFailing.get() ? notFound : real.readAllBytes();
+                exchange.sendResponseHeaders(isFailing.get() ? 404 : 200, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        });
+        proxy.start();
+        var registry =
+                RegistrySettings.plain("http://localhost:" + proxy.getAddress().getPort());
+        try (var catalog = new RunCatalog(new LinkSettings(run.link.federation(), run.link.broker(), registry))) {
+            assertThat(catalog.runs()).isEmpty();
+
+            isFailing.set(false);
+
+            until(() -> catalog.latest().isPresent(), Thread::yield);
+        } finally {
+            proxy.stop(0);
+        }
     }
 
     @Test
