@@ -1,14 +1,15 @@
 package org.asyndgan.command;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.audit.AuditEntry;
 import org.asyndgan.discriminator.audit.AuditEvent;
 import org.asyndgan.discriminator.audit.AuditLog;
 import org.asyndgan.discriminator.audit.RunReview;
 import org.asyndgan.discriminator.audit.SiteDecisions;
-import org.asyndgan.discriminator.audit.SiteHistory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -64,13 +65,17 @@ public final class RunsCommand implements Runnable {
                 .ifPresent(pause -> print("The site was paused by " + pause.by() + " at " + pause.at()
                         + (pause.text().isEmpty() ? "" : ": " + pause.text())
                         + ". `asyndgan runs resume` ends the pause."));
+        if (decisions.log().history().hasCopyAlarm()) {
+            print("A copy alarm is unresolved, and resuming clears it. Investigate it first (" + ErrorCode.COPY_ALARM
+                    + ").");
+        }
         reviews.forEach(review -> print(String.format("%-24s %s", review.run(), review.state())));
         print(
                 reviews.isEmpty()
                         ? "The site has not seen any runs yet."
                         : "`asyndgan runs show RUN` prints the details of a run.");
-        if (decisions.log().history().undecidedRuns() >= SiteHistory.MAX_UNDECIDED_RUNS) {
-            print("Further runs are ignored until you approve or decline one of these.");
+        if (decisions.log().history().hasTooManyNewRuns(Instant.now())) {
+            print("The site reviews only one new run per hour until you approve or decline one of these.");
         }
         print("The audit log is " + decisions.log().file());
     }

@@ -178,7 +178,7 @@ class LeastPrivilegeIT {
             try (RunCatalog catalog = new RunCatalog(link("mercy"));
                     SiteLink site = new SiteLink(link("mercy"), run, MERCY)) {
                 assertThat(catalog.find(run.name())).contains(new RunStatus(run, false));
-                site.share(List.of());
+                site.share(List.of(), () -> {});
                 site.present(manifest(MERCY));
                 site.startAt(0);
                 site.answer(SiteRefusal.ofAll(MERCY, "is odd"), 7);

@@ -2,10 +2,14 @@ package org.asyndgan.worker;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.asyndgan.core.protocol.RunSettings;
 
 /** A custom run selection that replaces the default: the latest run that meets the worker's conditions. */
 public interface RunSelector {
+
+    /** Called before each selection with the finished runs. Any other run that is not listed as open may reappear. */
+    void finished(Set<String> names);
 
     /**
      * Selects a run. Called before every poll and while idle. The worker leaves a run that is no longer selected.

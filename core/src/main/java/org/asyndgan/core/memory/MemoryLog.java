@@ -233,7 +233,8 @@ public final class MemoryLog {
         }
 
         @Override
-        public void share(List<SharedMask> masks) {
+        public void share(List<SharedMask> masks, Runnable check) {
+            check.run();
             Set<SharedMask> there = new HashSet<>(topics.masks.all());
             masks.stream().filter(mask -> !there.contains(mask)).forEach(topics.masks::add);
         }

@@ -28,7 +28,7 @@ public enum ParticipationState {
     /** The site has abandoned the run after an error that would recur. */
     FAILED,
 
-    /** The site is working on another run, or was shut down from its web page. */
+    /** The site is working on another run, cannot load its data at the moment, or was shut down from its web page. */
     LEFT;
 
     /** Whether the site stays in this state until its worker restarts. */

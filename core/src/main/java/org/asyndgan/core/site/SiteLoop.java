@@ -323,6 +323,7 @@ public final class SiteLoop {
 
     private void send(SyntheticBatch batch, SiteGradient untimed, long startNanos) {
         SiteGradient gradient = untimed.withComputeMillis((nanoTime.getAsLong() - startNanos) / 1_000_000);
+        observer.sending();
         outbox.answer(sendsRealScores ? gradient : gradient.withoutRealImages(), position);
         logged = position;
         observer.answered(batch, gradient);
@@ -334,6 +335,9 @@ public final class SiteLoop {
     }
 
     private void refuse(long end, SiteRefusal refusal) {
+        if (isJoined()) {
+            observer.sending();
+        }
         journal.addRefusal(end, discriminator.answers(), logged);
         position = end;
         outbox.answer(refusal, position);
@@ -356,7 +360,8 @@ public final class SiteLoop {
             participation = participation.transitionTo(next);
             observer.changing(next);
             if (isJoined()) {
-                outbox.share(discriminator.masks().all());
+                outbox.share(discriminator.masks().all(), observer::sending);
+                observer.sending();
             }
             present();
         }

@@ -13,6 +13,9 @@ public interface SiteObserver extends SnapshotSchedule.Observer {
     /** Called when the site's state changes, before masks or manifest are sent, so the change can be logged first. */
     default void changing(Participation next) {}
 
+    /** Called just before a joined site sends a mask or an answer. Throws to prevent that, which ends the loop. */
+    default void sending() {}
+
     /** Called when the site is ready for new batches, after replaying {@code replayed} old ones. */
     default void started(long position, long replayed) {}
 

@@ -11,9 +11,10 @@ public interface SiteOutbox {
     /**
      * Publishes the masks that the log does not have yet.
      *
+     * @param check runs before masks are sent, and repeatedly if that takes long; it may throw to abort
      * @throws RuntimeException ADG-128 if the site has shared other masks in this run
      */
-    void share(List<SharedMask> masks);
+    void share(List<SharedMask> masks, Runnable check);
 
     /**
      * Publishes a manifest. The first manifest of a session fences the site's older sessions.

@@ -484,6 +484,6 @@ class SiteLoopTest {
         }
 
         @Override
-        public void share(List<SharedMask> masks) {}
+        public void share(List<SharedMask> masks, Runnable check) {}
     }
 }

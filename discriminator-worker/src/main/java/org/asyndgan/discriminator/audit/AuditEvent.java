@@ -26,7 +26,7 @@ public enum AuditEvent {
     SHARING,
     /** The details count the masks, answers and events that the site has sent in a run so far. */
     SENT,
-    /** The run is finished, or no longer open to this site. This ends its approval. */
+    /** The run is finished, replaced, or has been absent for a day. This ends its approval. */
     CLOSED,
     /** A restriction could not be saved. It could have been any, so this ends all approvals and acts as a copy alarm. */
     LOST,

@@ -1,6 +1,7 @@
 package org.asyndgan.discriminator.audit;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,11 +25,12 @@ import org.asyndgan.core.protocol.RunSettings;
  * The current effect of all entries of an audit log. Its size depends on the number of runs, not of entries. Thread-safe.
  *
  * <p>An approval is bound to the run file and to its <i>terms</i>: the site's settings and a fingerprint of its data. It
- * ends when the run is closed, replaced or declined. Only a person's approval ends a decline.
+ * ends when the run is closed, replaced or declined. Only a person's approval ends a decline. A decline also ends all
+ * automatic approvals, because the centre may have opened the same run under another name.
  */
 public final class SiteHistory {
 
-    /** Maximum number of new runs that a site reviews between two decisions, because anyone at the centre can open runs. */
+    /** Maximum number of new runs that a site reviews in a burst, because anyone at the centre can open runs. */
     public static final int MAX_UNDECIDED_RUNS = 20;
 
     /** By name, in the order of their latest reviews. */
@@ -42,10 +44,10 @@ public final class SiteHistory {
     /** The two latest distinct reviews that were approved, latest first. */
     private final List<AuditEntry> approvedReviews = new ArrayList<>();
 
+    private final NewRunLimit newRuns = new NewRunLimit();
     private Optional<AuditEntry> pause = Optional.empty();
     private boolean hasCopyAlarm;
     private boolean isLatestDecisionADecline;
-    private int undecidedRuns;
     private long resumptions;
     private long approvals;
 
@@ -73,7 +75,7 @@ public final class SiteHistory {
                 resumptions += pause.isPresent() ? 1 : 0;
                 pause = Optional.empty();
                 hasCopyAlarm = false;
-                undecidedRuns = 0;
+                newRuns.reset();
             }
             case STARTED, UNREADABLE -> {}
         }
@@ -86,7 +88,7 @@ public final class SiteHistory {
         run.seen = seen;
         run.reviews++;
         if (isNew) {
-            undecidedRuns++;
+            newRuns.add(seen);
             run.isOpen = true;
             run.state = "seen";
             run.approval = Optional.empty();
@@ -104,10 +106,13 @@ public final class SiteHistory {
             run.isDeclined = false;
             declinedFiles.remove(approval.sha256());
             isLatestDecisionADecline = false;
+            newRuns.reset();
+        } else if (isLatestDecisionADecline) {
+            // The decline came between the worker's check and its entry.
+            return;
         }
         run.approval = Optional.of(approval);
         run.decision = describe(approval);
-        undecidedRuns = 0;
         approvedReviews.removeIf(earlier -> hasSameTerms(earlier, run.seen));
         approvedReviews.add(0, run.seen);
         if (approvedReviews.size() > 2) {
@@ -118,7 +123,8 @@ public final class SiteHistory {
     private void applyDecline(AuditEntry decline) {
         declinedFiles.add(decline.sha256());
         isLatestDecisionADecline = true;
-        undecidedRuns = 0;
+        newRuns.reset();
+        runs.values().forEach(Run::endAutomaticApproval);
         Run run = runs.get(decline.run());
         if (run != null) {
             run.isDeclined = true;
@@ -151,9 +157,9 @@ public final class SiteHistory {
         return isLatestDecisionADecline;
     }
 
-    /** The number of runs that have been opened since the latest approval, decline or resumption. */
-    public synchronized int undecidedRuns() {
-        return undecidedRuns;
+    /** Whether new runs must wait. A person's approval, decline or resumption resets the limit. */
+    public synchronized boolean hasTooManyNewRuns(Instant now) {
+        return newRuns.isReached(now);
     }
 
     /** How often a person has ended a pause or a decline. Files may have been deleted in each. */
@@ -275,6 +281,13 @@ public final class SiteHistory {
         Optional<AuditEntry> approval = Optional.empty();
         String decision = "";
         String state = "";
+
+        void endAutomaticApproval() {
+            if (approval.isPresent() && approval.get().type() == AuditEvent.AUTO_APPROVED) {
+                approval = Optional.empty();
+                decision = "";
+            }
+        }
 
         void close() {
             isOpen = false;

@@ -145,7 +145,14 @@ final class DryRun {
                 RunEvent.sourceOf(site),
                 event -> events.add(plain(topics.events(site).encode(event), "")));
         new SiteTelemetry(
-                        properties, telemetry, new SiteView(), () -> privacy, next -> {}, published -> {}, alarm -> {})
+                        properties,
+                        telemetry,
+                        new SiteView(),
+                        () -> privacy,
+                        next -> {},
+                        () -> {},
+                        published -> {},
+                        alarm -> {})
                 .started(0, 0);
         return events;
     }
@@ -170,7 +177,12 @@ final class DryRun {
             policy.check(images, masks, properties.effectiveCopyCheck());
             return "The run is within the site's policy.";
         } catch (CodedException e) {
-            return "The site would decline the run. " + e.getMessage();
+            String verdict = "The site would decline the run. " + e.getMessage();
+            if (!policy.allowsResolution(images)) {
+                verdict += " The smallest image is " + images.smallest().name() + ", with a longer side of "
+                        + images.smallest().pixels() + " pixels at this scale.";
+            }
+            return verdict;
         }
     }
 

@@ -4,8 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.MaskLibrary;
@@ -28,9 +28,9 @@ import org.slf4j.LoggerFactory;
  * A site's images, loaded with the settings of one run.
  *
  * @param heapBytes upper bound of their heap usage
- * @param resolution the longer side of the smallest training image at the run's scale, in pixels, before padding or cropping
+ * @param smallest the training case with the lowest resolution
  */
-record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, int resolution) {
+record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
     private static final int MAX_ZOOM = 8;
@@ -94,14 +94,16 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, int reso
                 .require();
 
         AtomicLong used = new AtomicLong(heldBytes);
-        AtomicInteger resolution = new AtomicInteger(Integer.MAX_VALUE);
+        var smallest = new AtomicReference<>(new CaseSize("", Integer.MAX_VALUE));
         InspectedSite read =
                 InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), run.dataset(), loaded -> {
                     network.plusImages(used.addAndGet(resampledBytes(loaded.scan(), run)))
                             .require();
                     if (loaded.file().split() == Split.TRAIN) {
                         Resize scaled = loaded.scan().scaled(run.dataset());
-                        resolution.accumulateAndGet(Math.max(scaled.height(), scaled.width()), Math::min);
+                        smallest.accumulateAndGet(
+                                new CaseSize(loaded.file().name(), Math.max(scaled.height(), scaled.width())),
+                                CaseSize::min);
                     }
                 });
         SiteDataset dataset =
@@ -123,7 +125,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, int reso
             LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.ignoreWarnings(), "--ignore-warnings");
-        return new SiteImages(run, dataset, bytes, resolution.get());
+        return new SiteImages(run, dataset, bytes, smallest.get());
     }
 
     /** Returns the heap that a case will need at the run's scale. Refuses a scale that only magnifies its pixels. */
@@ -184,5 +186,13 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, int reso
         return patients().isEmpty()
                 ? dataset.trainSize()
                 : patients().stream().distinct().count();
+    }
+
+    /** The longer side of a case at the run's scale, before padding or cropping. The name must not leave the site. */
+    record CaseSize(String name, int pixels) {
+
+        CaseSize min(CaseSize other) {
+            return other.pixels < pixels ? other : this;
+        }
     }
 }

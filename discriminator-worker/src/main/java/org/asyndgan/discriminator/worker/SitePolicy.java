@@ -16,7 +16,6 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
-import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.worker.setting.Settings;
 
 /**
@@ -46,9 +45,6 @@ final class SitePolicy {
 
     /** Overrides for a site with differential privacy, whose guarantee does not depend on the network. */
     static final List<String> DIFFERENTIAL_PRIVACY_RULES = List.of("discriminator.kind=any");
-
-    /** In HU, below fat. The body mask's threshold follows the CT window, which the centre chooses. */
-    private static final int MAX_BODY_THRESHOLD = -200;
 
     private final Map<String, Rule> rules = new LinkedHashMap<>();
     private final PolicyProperties properties;
@@ -94,13 +90,6 @@ final class SitePolicy {
                 violations.add(path + " is " + value + ", but must be " + wanted);
             }
         });
-        if (approval() != Approval.DANGEROUSLY_UNCHECKED
-                && run.image().body()
-                && run.image().modalities().stream()
-                        .anyMatch(
-                                channel -> channel.isCt() && channel.exported(BodyMask.TISSUE) > MAX_BODY_THRESHOLD)) {
-            violations.add("with this CT window, image.body would outline bones or organs instead of the body");
-        }
         if (flagged.isEmpty()) {
             violations.add("the site's run flags contradict its other settings");
         }
@@ -116,13 +105,13 @@ final class SitePolicy {
         RunSettings run = images.run();
         check(run);
         checkPatients(images.patientCount());
-        // A small image in a large frame is as easy to attack as a small image size.
-        Rule sizes = rules.get("image.size");
-        if (sizes != null && IntStream.rangeClosed(1, images.resolution()).noneMatch(sizes.allows()::test)) {
+        if (!allowsResolution(images)) {
             throw new CodedException(
                     ErrorCode.OUTSIDE_POLICY,
-                    "At the run's scale, images are smaller than the policy's image.size of " + sizes.allowed()
-                            + ". The centre can use a finer --image-spacing.");
+                    "At the run's scale, images are smaller than the policy's image.size of "
+                            + rules.get("image.size").allowed()
+                            + ". The centre can use a finer --image-spacing, or the site can remove its smallest"
+                            + " images or lower the minimum with --allow image.size=MIN..MAX.");
         }
         // The centre chooses the scale, and must not be able to turn the copy check off with it.
         if (copyCheck == CopyCheck.Mode.PAUSE && CopyCheck.wouldSkipMostImages(run, masks)) {
@@ -131,6 +120,13 @@ final class SitePolicy {
                     "Most images are too empty for the copy check at the run's scale. The centre can use a finer"
                             + " --image-spacing, or the site can set --copy-check off.");
         }
+    }
+
+    /** A small image in a large frame is as easy to attack as a small image size. */
+    boolean allowsResolution(SiteImages images) {
+        Rule sizes = rules.get("image.size");
+        return sizes == null
+                || IntStream.rangeClosed(1, images.smallest().pixels()).anyMatch(sizes.allows()::test);
     }
 
     private Optional<Map<String, Object>> flagged(RunSettings run) {

@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.worker;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         }
         this.secret = SiteSecret.keptIn(SiteSecret.file(state, properties.site()));
         this.decisions = decisions;
-        this.runs = new SiteRuns(this, decisions, policy.approval(), Optional.ofNullable(worker.run()), health);
+        this.runs = new SiteRuns(
+                this, decisions, policy.approval(), Optional.ofNullable(worker.run()), health, InstantSource.system());
         Map<String, String> effective = new TreeMap<>(SettingsLine.entries(properties, policyProperties));
         policy.rules().forEach((path, allowed) -> effective.put("policy." + path, allowed));
         recordStart(effective);
@@ -162,13 +164,19 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                         case BUDGET_SPENT -> Participation.BUDGET_SPENT;
                         case OUTSIDE_POLICY, TOO_FEW_PATIENTS ->
                             new Participation(ParticipationState.DECLINED, error.getMessage());
-                        default ->
-                            new Participation(
-                                    ParticipationState.DECLINED,
-                                    "the run does not fit the site's data or machine (" + error.code() + ")");
+                        default -> cannotLoad(run, error.code());
                     };
             return new SiteRuns.Refusal(participation, error.getMessage());
         }
+    }
+
+    /** Once the site has joined a run, the run is known to fit, and the centre would treat a decline as a withdrawal. */
+    private Participation cannotLoad(RunSettings run, ErrorCode code) {
+        if (decisions.log().history().sharedData(SiteDecisions.sha256(run)).isPresent()) {
+            return new Participation(ParticipationState.LEFT, "cannot load its data at the moment (" + code + ")");
+        }
+        return new Participation(
+                ParticipationState.DECLINED, "the run does not fit the site's data or machine (" + code + ")");
     }
 
     /** Most failures are only logged, because a run whose topics were deleted must not stop work on another run. */
@@ -193,7 +201,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             if (runs.activate(context.run())) {
                 return join(context);
             }
-        } catch (SiteRuns.JoinCancelledException e) {
+        } catch (ConsentEndedException e) {
             view.state("waiting for a run");
         } catch (CodedException e) {
             runs.giveUp(context.run(), e);
@@ -231,6 +239,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 view,
                 site.discriminator()::privacy,
                 next -> runs.changing(run, next),
+                () -> runs.sending(run),
                 new SentCounts(decisions, run, site.masks().count(), sent::count)::record,
                 alarm -> view.refusedRun(
                         run.name(),

@@ -6,6 +6,7 @@ import static org.asyndgan.core.protocol.ParticipationState.JOINED;
 import static org.asyndgan.core.protocol.ParticipationState.LEFT;
 import static org.asyndgan.core.protocol.ParticipationState.PAUSED;
 
+import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.CopyCheckStatus;
@@ -60,6 +60,9 @@ final class SiteRuns implements RunSelector {
     /** Maximum number of other runs to which a worker with a named run replies. */
     private static final int MAX_OTHER_RUNS = 100;
 
+    /** A selection also depends on time, so it is recomputed at this interval. */
+    private static final int SELECTION_MILLIS = 5000;
+
     private static final Logger LOG = LoggerFactory.getLogger(SiteRuns.class);
 
     private final Site site;
@@ -68,6 +71,8 @@ final class SiteRuns implements RunSelector {
     private final Approval approval;
     private final Optional<String> onlyRun;
     private final WorkerHealth health;
+    private final InstantSource clock;
+    private final AbsentRuns absent = new AbsentRuns();
     private final Optional<AuditEntry> pauseAtStart;
     private final Map<RunSettings, Reviewed> reviews = new HashMap<>();
     private final Map<RunSettings, Participation> failures = new HashMap<>();
@@ -81,15 +86,25 @@ final class SiteRuns implements RunSelector {
     /** The run whose files were read last, if the latest call of {@link #select} read them. */
     private Optional<RunSettings> justRead = Optional.empty();
 
+    /** The size of the audit log when {@link #sending} last found consent. */
+    private long checkedEntries;
+
     private boolean isShutDown;
 
-    SiteRuns(Site site, SiteDecisions decisions, Approval approval, Optional<String> onlyRun, WorkerHealth health) {
+    SiteRuns(
+            Site site,
+            SiteDecisions decisions,
+            Approval approval,
+            Optional<String> onlyRun,
+            WorkerHealth health,
+            InstantSource clock) {
         this.site = site;
         this.log = decisions.log();
         this.examples = decisions.examples();
         this.approval = approval;
         this.onlyRun = onlyRun;
         this.health = health;
+        this.clock = clock;
         this.pauseAtStart = decisions.pause();
     }
 
@@ -97,15 +112,21 @@ final class SiteRuns implements RunSelector {
     @Override
     public Optional<RunSettings> select(List<RunSettings> open) {
         justRead = Optional.empty();
-        boolean isSameList = selection.isPresent() && selection.get().open().equals(open);
-        if (!isSameList) {
-            closeAllBut(open);
+        long period = clock.millis() / SELECTION_MILLIS;
+        boolean isCurrent = selection.isPresent()
+                && selection.get().period() == period
+                && selection.get().open().equals(open);
+        if (!isCurrent) {
+            absent.gone(log.history().openRuns(), open, clock.instant()).forEach(this::close);
+            reviews.keySet().retainAll(open);
+            failures.keySet().retainAll(open);
+            announced.keySet().retainAll(open);
         }
         if (active.isPresent() && mustLeave(active.get())) {
             return Optional.empty();
         }
-        if (!isSameList || selection.get().entries() != log.size()) {
-            selection = Optional.of(new Selection(List.copyOf(open), log.size(), evaluate(open)));
+        if (!isCurrent || selection.get().entries() != log.size()) {
+            selection = Optional.of(new Selection(List.copyOf(open), period, log.size(), evaluate(open)));
             // Reading files can take minutes, and the active task is polled next.
             if (active.isPresent()
                     && target().is(JOINED)
@@ -116,18 +137,19 @@ final class SiteRuns implements RunSelector {
         return selection.get().selected();
     }
 
-    private void closeAllBut(List<RunSettings> open) {
-        Set<String> hashes = open.stream().map(SiteDecisions::sha256).collect(Collectors.toSet());
-        for (AuditEntry seen : log.history().openRuns()) {
-            if (serves(seen.run()) && !hashes.contains(seen.sha256())) {
-                restrict(AuditEntry.of(AuditEvent.CLOSED, AuditEntry.WORKER, "").about(seen.run(), seen.sha256()));
-                examples.replace(seen.run(), List.of());
-                health.problem("run " + seen.run(), "");
-            }
+    @Override
+    public void finished(Set<String> names) {
+        log.history().openRuns().stream()
+                .filter(seen -> names.contains(seen.run()))
+                .forEach(this::close);
+    }
+
+    private void close(AuditEntry seen) {
+        if (serves(seen.run())) {
+            restrict(AuditEntry.of(AuditEvent.CLOSED, AuditEntry.WORKER, "").about(seen.run(), seen.sha256()));
+            examples.replace(seen.run(), List.of());
+            health.problem("run " + seen.run(), "");
         }
-        reviews.keySet().retainAll(open);
-        failures.keySet().retainAll(open);
-        announced.keySet().retainAll(open);
     }
 
     /** The active task also ends after a pause too short to be noticed, because it holds the images from before. */
@@ -188,11 +210,12 @@ final class SiteRuns implements RunSelector {
     private boolean ensureReviewed(RunSettings run) {
         Reviewed last = reviews.get(run);
         boolean isOpen = log.history().isOpen(run.name(), SiteDecisions.sha256(run));
-        if (isActive(run) || (isOpen && last != null && !isOutdated(last))) {
+        if (isActive(run) || (isOpen && last != null && !isOutdated(last) && !last.isRetryDue(clock.instant()))) {
             return true;
         }
-        if (!isOpen && log.history().undecidedRuns() >= SiteHistory.MAX_UNDECIDED_RUNS) {
-            health.problem("new runs", "new runs are ignored until someone approves or declines a run");
+        if (!isOpen && log.history().hasTooManyNewRuns(clock.instant())) {
+            health.problem(
+                    "new runs", "only one new run per hour is reviewed until someone approves or declines a run");
             return false;
         }
         review(run);
@@ -212,10 +235,11 @@ final class SiteRuns implements RunSelector {
         if (review instanceof Offer offer && shared.isPresent() && !shared.get().equals(offer.data())) {
             review = new Refusal(
                     DATA_CHANGED,
-                    "The site's data has changed since it joined, so it has withdrawn. Ask the centre for a run with a new name.");
+                    "The site's data has changed since it joined, so it has withdrawn. Restore the files and restart the worker, or ask the centre for a run with a new name.");
         }
         recordReview(run, review);
-        reviews.put(run, new Reviewed(review, resumptions, approvals));
+        int retries = reviews.containsKey(run) ? reviews.get(run).nextRetries() : 0;
+        reviews.put(run, new Reviewed(review, resumptions, approvals, clock.instant(), retries));
         justRead = Optional.of(run);
     }
 
@@ -300,7 +324,7 @@ final class SiteRuns implements RunSelector {
                 && !refusal.message().equals(state.reason())) {
             text += "; " + refusal.message();
         }
-        boolean needsAttention = !state.is(JOINED) && !state.is(LEFT);
+        boolean needsAttention = state.is(LEFT) ? reviews.get(run).isTemporary() : !state.is(JOINED);
         (needsAttention ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}\"", name, text);
         health.problem("run " + name, needsAttention ? "run " + name + ": " + text : "");
     }
@@ -342,12 +366,12 @@ final class SiteRuns implements RunSelector {
     /**
      * Called before the active run's loop publishes a state. If it pauses itself, all runs wait until a person resumes.
      *
-     * @throws JoinCancelledException if the loop is about to join, but a decision since the activation forbids it
+     * @throws ConsentEndedException if the loop is about to join, but a decision since the activation forbids it
      */
     void changing(RunSettings run, Participation next) {
         if (next.is(JOINED)) {
             if (!mayContinue(run)) {
-                throw new JoinCancelledException();
+                throw new ConsentEndedException();
             }
             if (log.history().sharedData(SiteDecisions.sha256(run)).isEmpty()) {
                 log.append(
@@ -363,6 +387,15 @@ final class SiteRuns implements RunSelector {
             recordState(run, next);
             announced.put(run, new Announcement(next, next.equals(Participation.COPY_ALARM)));
         }
+    }
+
+    /** Called before the active run's loop sends data. Throws {@link ConsentEndedException} if a decision forbids it. */
+    void sending(RunSettings run) {
+        long entries = log.size();
+        if (entries != checkedEntries && !mayContinue(run)) {
+            throw new ConsentEndedException();
+        }
+        checkedEntries = entries;
     }
 
     /**
@@ -461,17 +494,8 @@ final class SiteRuns implements RunSelector {
     /** The review result for a run that the site cannot join. */
     record Refusal(Participation participation, String message) implements Review {}
 
-    /** Stops a loop before it shares its masks. The caller discards the loop and calls {@link #deactivate}. */
-    static final class JoinCancelledException extends RuntimeException {
-
-        private static final long serialVersionUID = 1;
-    }
-
-    /** A review, with the counters of the {@link SiteHistory} from before the files were read. */
-    private record Reviewed(Review review, long resumptions, long approvals) {}
-
     /** The run whose task is open. The task must end as soon as the target is no longer JOINED. */
     private record Active(RunSettings run, Participation target) {}
 
-    private record Selection(List<RunSettings> open, long entries, Optional<RunSettings> selected) {}
+    private record Selection(List<RunSettings> open, long period, long entries, Optional<RunSettings> selected) {}
 }

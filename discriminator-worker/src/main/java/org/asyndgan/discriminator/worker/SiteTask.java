@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.worker;
 
+import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
@@ -7,12 +8,29 @@ import org.asyndgan.core.site.SiteLoop;
 import org.asyndgan.worker.RunTask;
 
 /** Runs a site's loop while the site is joined. Any other state ends the task; rejoining opens a new one. */
-record SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRuns runs) implements RunTask {
+final class SiteTask implements RunTask {
+
+    private final RunSettings run;
+    private final SiteTelemetry telemetry;
+    private final SiteRuns runs;
+
+    /** Empty once a decision has interrupted a step. {@link SiteRuns} then publishes the site's state. */
+    private Optional<SiteLoop> loop;
+
+    SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRuns runs) {
+        this.run = run;
+        this.loop = Optional.of(loop);
+        this.telemetry = telemetry;
+        this.runs = runs;
+    }
 
     @Override
     public int pollOnce() {
         try {
-            return loop.pollOnce();
+            return loop.orElseThrow().pollOnce();
+        } catch (ConsentEndedException e) {
+            loop = Optional.empty();
+            return 0;
         } catch (CodedException e) {
             runs.giveUp(run, e);
             telemetry.retired(e);
@@ -30,20 +48,20 @@ record SiteTask(RunSettings run, SiteLoop loop, SiteTelemetry telemetry, SiteRun
         if (runs.target().is(ParticipationState.BUDGET_SPENT)) {
             telemetry.budgetSpent();
         } else if (!isDone()) {
-            loop.snapshot();
+            loop.ifPresent(SiteLoop::snapshot);
             telemetry.finished();
         }
     }
 
     @Override
     public void stop() {
-        loop.snapshot();
+        loop.ifPresent(SiteLoop::snapshot);
         telemetry.stopped();
     }
 
     @Override
     public void leave() {
-        loop.leave(runs.target());
+        loop.ifPresent(open -> open.leave(runs.target()));
         telemetry.stopped();
     }
 }

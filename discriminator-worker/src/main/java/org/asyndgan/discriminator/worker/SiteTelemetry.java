@@ -64,6 +64,7 @@ final class SiteTelemetry implements SiteObserver {
     private final SiteView view;
     private final Supplier<Optional<PrivacyStatement>> privacy;
     private final Consumer<Participation> onChange;
+    private final Runnable onSending;
     private final LongConsumer onSent;
     private final Consumer<CopyCheck.Alarm> onAlarm;
     private long answers;
@@ -75,6 +76,7 @@ final class SiteTelemetry implements SiteObserver {
             SiteView view,
             Supplier<Optional<PrivacyStatement>> privacy,
             Consumer<Participation> onChange,
+            Runnable onSending,
             LongConsumer onSent,
             Consumer<CopyCheck.Alarm> onAlarm) {
         this.properties = properties;
@@ -82,6 +84,7 @@ final class SiteTelemetry implements SiteObserver {
         this.view = view;
         this.privacy = privacy;
         this.onChange = onChange;
+        this.onSending = onSending;
         this.onSent = onSent;
         this.onAlarm = onAlarm;
     }
@@ -96,6 +99,11 @@ final class SiteTelemetry implements SiteObserver {
     public void changing(Participation next) {
         onChange.accept(next);
         countSent();
+    }
+
+    @Override
+    public void sending() {
+        onSending.run();
     }
 
     @Override

@@ -84,6 +84,15 @@ class DryRunTest {
     }
 
     @Test
+    void namesTheSmallestImageAndTheRuleThatWouldAllowIt() {
+        String summary = run(Map.of(), Map.of("image.spacing", 8.0));
+
+        assertThat(summary).contains("--allow image.size=", "16 pixels");
+        String name = summary.replaceAll("(?s).*The smallest image is ([^,]+),.*", "$1");
+        assertThat(SAMPLES.resolve("images/" + name + ".png")).exists();
+    }
+
+    @Test
     void saysThatBodyMasksOfPicturesCanShowText() {
         assertThat(run(Map.of(), Map.of("image.body", true)))
                 .contains("bright areas of the picture", "burned-in text")

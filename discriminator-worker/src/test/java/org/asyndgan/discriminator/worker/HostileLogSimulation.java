@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -113,7 +115,7 @@ class HostileLogSimulation {
         System.out.println(HISTORIES + " histories: " + outcomes);
         assertThat(outcomes)
                 .containsKeys("gradients", "repeated gradients", "copy alarms", "contradictions", "lost replays")
-                .containsKeys("failed snapshots", "reopened runs");
+                .containsKeys("failed snapshots", "reopened runs", "decisions in a step", "decisions in a scan");
     }
 
     private static FloatTensor noise(long seed) {
@@ -213,7 +215,15 @@ class HostileLogSimulation {
             }
         }
 
+        private void sometimesWithdrawConsent(String outcome) {
+            if (random.nextInt(30) == 0) {
+                withdrawConsent();
+                count(outcome);
+            }
+        }
+
         private void reopen() {
+            runs.finished(Set.of(RUN.name()));
             runs.select(List.of());
             isApproved = false;
             count("reopened runs");
@@ -226,7 +236,13 @@ class HostileLogSimulation {
 
         private void restart() {
             loop = Optional.empty();
-            runs = new SiteRuns(this, openDecisions(), Approval.MANUAL, Optional.empty(), new WorkerHealth());
+            runs = new SiteRuns(
+                    this,
+                    openDecisions(),
+                    Approval.MANUAL,
+                    Optional.empty(),
+                    new WorkerHealth(),
+                    InstantSource.system());
         }
 
         private SiteDecisions openDecisions() {
@@ -257,7 +273,7 @@ class HostileLogSimulation {
                     loop.ifPresent(open -> open.leave(runs.target()));
                     disconnect();
                 }
-            } catch (ConnectionLost e) {
+            } catch (ConnectionLost | ConsentEndedException e) {
                 disconnect();
             } catch (CodedException e) {
                 requireFullDisk(e);
@@ -306,6 +322,11 @@ class HostileLogSimulation {
         @Override
         public void changing(Participation next) {
             runs.changing(RUN, next);
+        }
+
+        @Override
+        public void sending() {
+            runs.sending(RUN);
         }
 
         @Override
@@ -427,8 +448,11 @@ class HostileLogSimulation {
             }
 
             @Override
-            public void share(List<SharedMask> shared) {
+            public void share(List<SharedMask> shared, Runnable check) {
+                sometimesWithdrawConsent("decisions in a scan");
+                check.run();
                 requireConsent();
+                sometimesWithdrawConsent("decisions in a write");
             }
 
             @Override
@@ -488,6 +512,7 @@ class HostileLogSimulation {
             public void step(double learningRate) {
                 weightsBeforeStep = network.parameters().checksum();
                 adam.step(learningRate);
+                sometimesWithdrawConsent("decisions in a step");
             }
 
             @Override

@@ -106,7 +106,10 @@ class LedgerAccountTest {
         var properties = new SiteProperties(
                 "mercy", "data", null, false, false, false, CopyCheck.Mode.PAUSE, epsilon, 1e-5, unit, 2, "ledger");
         return LedgerAccount.plan(
-                properties, new SiteImages(run, dataset, 0, run.image().size()), LedgerState.readOrEmpty(folder));
+                properties,
+                new SiteImages(
+                        run, dataset, 0, new SiteImages.CaseSize("", run.image().size())),
+                LedgerState.readOrEmpty(folder));
     }
 
     /** Writes a site of blank images; {@code patients} may be empty. */

@@ -51,15 +51,8 @@ class SitePolicyTest {
     }
 
     @Test
-    void declinesACtWindowThatTurnsTheBodyMaskIntoAMaskOfBones() {
-        RunSettings run = RUN.with("image.body", true);
-        for (String usual : List.of("CT", "CT:0..80", "CT:-1000..400", "CT:-450..1050")) {
-            policy().check(run.with("image.channels", List.of(usual)));
-        }
-        policy().check(RUN.with("image.channels", List.of("CT:1000..1100")));
-
-        assertThatThrownBy(() -> policy().check(run.with("image.channels", List.of("CT:1000..1100"))))
-                .hasMessageContainingAll("image.body", "ADG-430");
+    void allowsBodyMasksWithAnyCtWindow() {
+        policy().check(RUN.with(Map.of("image.body", true, "image.channels", List.of("CT:1000..1100"))));
     }
 
     @Test

@@ -7,11 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.asyndgan.base.CodedException;
@@ -47,6 +51,9 @@ class SiteRunsTest implements SiteRuns.Site {
     private BooleanSupplier isDiskFull = () -> false;
     private Runnable duringReview = () -> {};
     private int reviews;
+    private boolean isUnreadable;
+    private Instant now = Instant.now();
+    private final InstantSource clock = () -> now;
 
     @TempDir
     Path state;
@@ -110,9 +117,11 @@ class SiteRunsTest implements SiteRuns.Site {
     void anAutomaticApprovalYieldsToAPersonAndEndsWithItsPolicy() {
         SiteRuns runs = start(Approval.AUTOMATIC);
         assertThat(runs.select(List.of(MISFIT, NEW, OLD))).contains(NEW);
+        assertThat(start(Approval.MANUAL).select(List.of(MISFIT, NEW, OLD))).isEmpty();
         person().decline("new", "Ada", "too long");
 
-        assertThat(runs.select(List.of(MISFIT, NEW, OLD))).contains(OLD);
+        assertThat(runs.select(List.of(MISFIT, NEW, OLD))).isEmpty();
+        assertThat(published).endsWith("old awaiting approval");
         assertThatThrownBy(() -> approve(MISFIT)).hasMessageContaining("ADG-437");
         assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
         assertThat(published.toString())
@@ -171,7 +180,7 @@ class SiteRunsTest implements SiteRuns.Site {
         approve(OLD);
 
         assertThat(runs.select(List.of(OLD))).contains(OLD);
-        runs.select(List.of());
+        finish(runs, OLD);
         assertThat(person().log().entries())
                 .extracting(AuditEntry::type)
                 .containsExactly(
@@ -196,7 +205,7 @@ class SiteRunsTest implements SiteRuns.Site {
         SiteRuns runs = joined(OLD);
         String shown = person().review("old").sha256();
 
-        runs.select(List.of());
+        finish(runs, OLD);
         runs.changing(OLD, runs.target());
         runs.deactivate();
 
@@ -213,7 +222,7 @@ class SiteRunsTest implements SiteRuns.Site {
         SiteRuns runs = start(Approval.AUTOMATIC);
         runs.select(List.of(OLD));
         person().decline("old", "Ada", "");
-        runs.select(List.of());
+        finish(runs, OLD);
 
         assertThat(runs.select(List.of(OLD.with("seed", 2)))).isEmpty();
         assertThat(runs.select(List.of(NEW, OLD))).isEmpty();
@@ -232,7 +241,8 @@ class SiteRunsTest implements SiteRuns.Site {
 
         person().decline("old", "Ada", "");
         runs.select(List.of(OLD));
-        new SiteRuns(this, person(), Approval.MANUAL, Optional.of("new"), new WorkerHealth()).select(List.of(OLD));
+        new SiteRuns(this, person(), Approval.MANUAL, Optional.of("new"), new WorkerHealth(), clock)
+                .select(List.of(OLD));
 
         assertThat(published).hasSize(2).containsOnly("old " + RunFacts.DECLINED_BY_PERSON);
     }
@@ -284,8 +294,7 @@ class SiteRunsTest implements SiteRuns.Site {
 
         person().decline("old", "Ada", "");
 
-        assertThatThrownBy(() -> runs.changing(OLD, Participation.JOINED))
-                .isInstanceOf(SiteRuns.JoinCancelledException.class);
+        assertThatThrownBy(() -> runs.changing(OLD, Participation.JOINED)).isInstanceOf(ConsentEndedException.class);
     }
 
     @Test
@@ -333,8 +342,9 @@ class SiteRunsTest implements SiteRuns.Site {
     /** Alternates between reopening one run and opening a new one. */
     private static void flood(SiteRuns runs) {
         for (int i = 0; i < 50; i++) {
-            assertThat(runs.select(List.of(OLD.with("name", "flood-" + (i % 2) * i), OLD)))
-                    .contains(OLD);
+            RunSettings run = OLD.with("name", "flood-" + (i % 2) * i);
+            assertThat(runs.select(List.of(run, OLD))).contains(OLD);
+            runs.finished(Set.of(run.name()));
         }
     }
 
@@ -366,7 +376,7 @@ class SiteRunsTest implements SiteRuns.Site {
         isDiskFull = () -> true;
         switch (restriction) {
             case PAUSED -> runs.changing(OLD, Participation.COPY_ALARM);
-            case CLOSED -> runs.select(List.of());
+            case CLOSED -> finish(runs, OLD);
             default ->
                 assertThatThrownBy(() -> person().decline("old", "Ada", ""))
                         .hasMessageContainingAll("paused", "ADG-434");
@@ -396,6 +406,83 @@ class SiteRunsTest implements SiteRuns.Site {
                         "|" + " ".repeat(32) + "#".repeat(32) + "|", "|" + ".".repeat(32) + " ".repeat(32) + "|");
     }
 
+    @Test
+    void anAutomaticApprovalThatRacesWithADeclineHasNoEffect() {
+        start(Approval.MANUAL).select(List.of(NEW, OLD));
+        person().decline("new", "Ada", "");
+        person().log()
+                .append(AuditEntry.of(AuditEvent.AUTO_APPROVED, AuditEntry.WORKER, "")
+                        .about("old", SiteDecisions.sha256(OLD))
+                        .withDetails(terms));
+
+        assertThat(start(Approval.AUTOMATIC).select(List.of(NEW, OLD))).isEmpty();
+    }
+
+    @Test
+    void unreadableDataIsReviewedAgainWithBackOffAndKeepsItsApproval() {
+        joined(OLD);
+        isUnreadable = true;
+        reviews = 0;
+        SiteRuns runs = start(Approval.MANUAL);
+        for (int second = 0; second < 600; second++) {
+            assertThat(runs.select(List.of(OLD))).isEmpty();
+            now = now.plusSeconds(1);
+        }
+        assertThat(reviews)
+                .as("the first, and after waits of 5, 10, ... 160 seconds")
+                .isEqualTo(7);
+        assertThat(published).containsExactly("old awaiting approval", "old left");
+
+        isUnreadable = false;
+        now = now.plusSeconds(320);
+
+        assertThat(runs.select(List.of(OLD))).contains(OLD);
+    }
+
+    @Test
+    void anAbsentRunIsLeftButKeepsItsApprovalForADay() {
+        SiteRuns runs = joined(OLD);
+        assertThat(runs.select(List.of())).isEmpty();
+        assertThat(runs.target().state()).isEqualTo(ParticipationState.LEFT);
+        runs.deactivate();
+
+        for (int absence = 0; absence < 2; absence++) {
+            hideRuns(runs, AbsentRuns.MAX_ABSENCE);
+            assertThat(runs.select(List.of(OLD))).contains(OLD);
+        }
+
+        hideRuns(runs, AbsentRuns.MAX_ABSENCE.plusSeconds(1));
+        assertThat(person().examples().file("old")).doesNotExist();
+        assertThat(runs.select(List.of(OLD))).isEmpty();
+    }
+
+    private void hideRuns(SiteRuns runs, Duration duration) {
+        runs.select(List.of());
+        now = now.plus(duration);
+        runs.select(List.of());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MANUAL", "AUTOMATIC"})
+    void afterABurstOfRunsAnUnattendedSiteReviewsOnePerHour(Approval approval) {
+        SiteRuns runs = start(approval);
+        List<RunSettings> open = LongStream.range(0, 30)
+                .mapToObj(i -> OLD.with("name", "run-" + i))
+                .toList();
+
+        runs.select(open);
+        assertThat(reviews).isEqualTo(SiteHistory.MAX_UNDECIDED_RUNS);
+
+        now = now.plus(Duration.ofMinutes(150));
+        runs.select(open);
+        assertThat(reviews).isEqualTo(SiteHistory.MAX_UNDECIDED_RUNS + 2);
+    }
+
+    private static void finish(SiteRuns runs, RunSettings run) {
+        runs.finished(Set.of(run.name()));
+        runs.select(List.of());
+    }
+
     private void decide(AuditEvent event) {
         person().log().append(AuditEntry.of(event, "Ada", ""));
     }
@@ -411,7 +498,7 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     private SiteRuns start(Approval approval) {
-        return new SiteRuns(this, person(), approval, Optional.empty(), new WorkerHealth());
+        return new SiteRuns(this, person(), approval, Optional.empty(), new WorkerHealth(), clock);
     }
 
     private void approve(RunSettings run) {
@@ -431,6 +518,9 @@ class SiteRunsTest implements SiteRuns.Site {
     public SiteRuns.Review review(RunSettings run) {
         reviews++;
         duringReview.run();
+        if (isUnreadable) {
+            return new SiteRuns.Refusal(new Participation(ParticipationState.LEFT, ""), "No data.");
+        }
         return run.equals(MISFIT)
                 ? new SiteRuns.Refusal(new Participation(ParticipationState.DECLINED, ""), "It does not fit.")
                 : new SiteRuns.Offer("8 masks", terms, List.of(LabelMap.generate(2, 2, 3, p -> p % 3)));

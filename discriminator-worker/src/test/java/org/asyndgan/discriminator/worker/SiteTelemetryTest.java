@@ -70,6 +70,7 @@ class SiteTelemetryTest {
                 new SiteView(),
                 Optional::empty,
                 next -> {},
+                () -> {},
                 published -> {},
                 alarm -> {});
     }

@@ -54,6 +54,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.transport.codec.PositionedAnswer;
 import org.asyndgan.transport.codec.SchemaRegistry;
 import org.asyndgan.transport.codec.Topic;
@@ -166,6 +167,42 @@ class SiteWorkerIT {
         assertThat(changed.stop())
                 .as("a run that it cannot go on with does not end it")
                 .isZero();
+    }
+
+    @Test
+    void resumesWithAnotherThreadCount() {
+        RunSettings run = open(RUN);
+        try {
+            answer(start(Map.of("asyndgan.threads", 1)), run, 0, 2).stop();
+            String engine = Engine.fingerprint();
+            Started site = start(Map.of("asyndgan.threads", 2));
+            site.until(() -> presences(run).size() > 1);
+            assertThat(presences(run)).containsOnly(ParticipationState.JOINED);
+            answer(site, run, 2, 3).stop();
+
+            assertThat(Engine.fingerprint()).isNotEqualTo(engine);
+            assertThat(answers(run))
+                    .extracting(sent -> ((SiteGradient) sent.answer()).report().discriminatorSteps())
+                    .containsExactly(1L, 2L, 3L);
+        } finally {
+            Engine.useThreads(1);
+        }
+    }
+
+    @Test
+    void aDataFolderThatIsMissingForAWhileDoesNotWithdrawTheSite() throws IOException {
+        RunSettings run = open(RUN);
+        Started site = answer(start(Map.of()), run, 0, 1);
+        person().log().append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
+        site.until(() -> presences(run).contains(ParticipationState.PAUSED));
+
+        Files.move(folder.resolve("data"), folder.resolve("unmounted"));
+        person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
+        site.until(() -> presences(run).size() > 2);
+        assertThat(presences(run)).endsWith(ParticipationState.LEFT);
+
+        Files.move(folder.resolve("unmounted"), folder.resolve("data"));
+        answer(site, run, 1, 2);
     }
 
     @Test

@@ -53,7 +53,8 @@ final class ScriptedSite implements WorkerRole {
         Arrays.fill(labels, 0, side, (byte) 1);
         SiteLink link = context.own(new SiteLink(context.link(), context.run(), site));
         link.share(
-                List.of(new SharedMask(site, "0123456789abcdef0123456789abcdef", LabelMap.of(side, side, 2, labels))));
+                List.of(new SharedMask(site, "0123456789abcdef0123456789abcdef", LabelMap.of(side, side, 2, labels))),
+                () -> {});
         link.present(new SiteManifest(
                 site, UUID.randomUUID().toString(), Participation.JOINED, 1, 1, CopyCheckStatus.OFF, Optional.empty()));
         link.startAt(link.answered());

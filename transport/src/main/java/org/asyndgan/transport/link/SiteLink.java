@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.RunSettings;
@@ -41,6 +41,9 @@ import org.asyndgan.transport.log.Transactions;
  */
 public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
 
+    /** Limits the masks in the producer's buffer, which a broker can still collect after a pause or a decline. */
+    static final int MASKS_PER_WRITE = 64;
+
     private final Topics topics;
     private final SiteId site;
     private final Resources resources = new Resources();
@@ -49,10 +52,7 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
     private final LogWriter writer;
     private final LogReader scanner;
     private final LogReader inbox;
-
-    /** Session ids in order of first manifest, so that an older worker's late manifest cannot fence a newer worker. */
-    private final List<String> sessions = new ArrayList<>();
-
+    private final SessionOrder sessions = new SessionOrder();
     private String ownSession = "";
 
     public SiteLink(LinkSettings link, RunSettings run, SiteId site) {
@@ -79,10 +79,11 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
     }
 
     @Override
-    public void share(List<SharedMask> masks) {
+    public void share(List<SharedMask> masks, Runnable check) {
         Set<SharedMask> own = new HashSet<>(masks);
         Set<SharedMask> unsent = new LinkedHashSet<>(masks);
-        readAll(topics.masks(site), shared -> {
+        readAll(topics.masks(site), (shared, offset) -> {
+            check.run();
             if (!own.contains(shared)) {
                 throw new TransportException(
                         ErrorCode.OTHER_MASKS_SHARED,
@@ -94,7 +95,21 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
             }
             unsent.remove(shared);
         });
-        write(topics.masks(site), unsent);
+        List<SharedMask> rest = List.copyOf(unsent);
+        for (int from = 0; from < rest.size(); from += MASKS_PER_WRITE) {
+            writeMasks(rest.subList(from, Math.min(from + MASKS_PER_WRITE, rest.size())), check);
+        }
+    }
+
+    /** Checks after encoding, which waits for the centre's registry. */
+    private void writeMasks(List<SharedMask> masks, Runnable check) {
+        Topic<SharedMask> topic = topics.masks(site);
+        var records = masks.stream().map(mask -> registry.record(topic, mask)).toList();
+        check.run();
+        writer.write(records.stream(), () -> {
+            check.run();
+            watch.check();
+        });
     }
 
     @Override
@@ -109,11 +124,9 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         return scanner.end(topics.sites(site)) > 0;
     }
 
-    private void noteSession(SiteManifest manifest) {
-        if (!sessions.contains(manifest.session())) {
-            sessions.add(manifest.session());
-        }
-        if (sessions.subList(0, sessions.size() - 1).contains(ownSession)) {
+    private void noteSession(SiteManifest manifest, long offset) {
+        sessions.add(manifest.session(), offset);
+        if (sessions.hasNewerThan(ownSession)) {
             throw new TransportException(
                     ErrorCode.WORKER_FENCED,
                     "A newer worker of site " + site + " has joined run "
@@ -158,7 +171,9 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
                 deliveries.add(registry.read(batches, record.value())
                         .match(batch -> new Received(batch, offset), reason -> new Invalid(offset, reason)));
             } else {
-                registry.read(topics.sites(site), record.value()).valid().ifPresent(this::noteSession);
+                registry.read(topics.sites(site), record.value())
+                        .valid()
+                        .ifPresent(manifest -> noteSession(manifest, offset));
             }
         });
         return deliveries;
@@ -187,10 +202,10 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         write(topics.gradients(site), List.of(new PositionedAnswer(answer, position)));
     }
 
-    private <T> void readAll(Topic<T> topic, Consumer<T> consumer) {
+    private <T> void readAll(Topic<T> topic, ObjLongConsumer<T> consumer) {
         scanner.scan(topic, 0, scanner.end(topic), record -> registry.read(topic, record.value())
                 .valid()
-                .ifPresent(consumer));
+                .ifPresent(value -> consumer.accept(value, record.offset())));
     }
 
     private <T> void write(Topic<T> topic, Collection<T> values) {

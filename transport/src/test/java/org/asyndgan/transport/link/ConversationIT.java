@@ -28,6 +28,7 @@ import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.site.SiteInbox;
+import org.asyndgan.transport.log.LogReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ class ConversationIT {
     @Test
     void goesFromTheFirstManifestToTheReleasedSamples() {
         SiteLink site = run.site(MERCY);
-        site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 1)));
+        site.share(List.of(mask(MERCY, "m1", 0), mask(MERCY, "m2", 1)), () -> {});
         site.present(manifest(MERCY, "a"));
 
         GeneratorLink generator = run.generator();
@@ -137,16 +138,40 @@ class ConversationIT {
     }
 
     @Test
+    void aFailingCheckStopsTheRemainingMasksAndTheScan() {
+        List<SharedMask> masks = IntStream.range(0, 3 * SiteLink.MASKS_PER_WRITE)
+                .mapToObj(i -> mask(MERCY, "m" + i, 0))
+                .toList();
+        SiteLink site = run.site(MERCY);
+        try (LogReader reader = LogReader.scanning(run.link.broker(), "test")) {
+            Runnable check = () -> {
+                if (reader.end(run.topics.masks(MERCY)) >= SiteLink.MASKS_PER_WRITE) {
+                    throw new IllegalStateException("declined");
+                }
+            };
+
+            assertThatThrownBy(() -> site.share(masks, check)).hasMessage("declined");
+            assertThatThrownBy(() -> site.share(masks.subList(0, SiteLink.MASKS_PER_WRITE), check))
+                    .hasMessage("declined");
+            assertThat(reader.end(run.topics.masks(MERCY))).isEqualTo(SiteLink.MASKS_PER_WRITE);
+
+            site.share(masks, () -> {});
+            assertThat(reader.end(run.topics.masks(MERCY))).isEqualTo(masks.size());
+        }
+    }
+
+    @Test
     void aSiteSharesEachMaskOnceAndIsRefusedIfItHasLostOrChangedOne() {
         SharedMask first = mask(MERCY, "m1", 0);
         SharedMask second = mask(MERCY, "m2", 0);
         SiteLink site = run.site(MERCY);
-        site.share(List.of(first));
-        site.share(List.of(first, second));
+        site.share(List.of(first), () -> {});
+        site.share(List.of(first, second), () -> {});
         site.present(manifest(MERCY, "right"));
 
         for (var other : List.of(List.of(first, mask(MERCY, "m3", 0)), List.of(first, mask(MERCY, "m2", 1)))) {
-            assertThatThrownBy(() -> run.site(MERCY).share(other)).hasMessageContainingAll("mercy", "tiny", "ADG-128");
+            assertThatThrownBy(() -> run.site(MERCY).share(other, () -> {}))
+                    .hasMessageContainingAll("mercy", "tiny", "ADG-128");
         }
 
         site.present(manifest(MERCY, "right"));

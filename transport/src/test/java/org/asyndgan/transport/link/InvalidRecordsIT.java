@@ -57,7 +57,7 @@ class InvalidRecordsIT {
         run.write(run.topics.synthetic(MERCY), null, garbage());
         run.write(run.topics.samples(), "s", garbage());
         SiteLink site = run.site(MERCY);
-        site.share(List.of(mask(MERCY, "m3", 0)));
+        site.share(List.of(mask(MERCY, "m3", 0)), () -> {});
         site.present(manifest(MERCY, "a"));
         site.answer(gradient(MERCY, 0), 1);
         site.startAt(0);
