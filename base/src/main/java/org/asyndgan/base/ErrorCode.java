@@ -156,7 +156,8 @@ public enum ErrorCode {
     DISK_TOO_SMALL(710),
     RUN_DATA_CHANGED(711),
     DATASET_NOT_WRITTEN(712),
-    LEDGER_CONFLICT(713);
+    LEDGER_CONFLICT(713),
+    SITE_UNAVAILABLE(714);
 
     private final int number;
 

@@ -46,6 +46,7 @@ public final class LocalRun {
     private final RunRecorder recorder;
     private final LocalStack stack;
     private final ManagedWorkers workers;
+    private final List<UnattendedSite> sites;
     private final Baselines baselines;
     private final StopSignal stop;
     private final Thread archiving = new Thread(() -> ClassArchive.ofWorkers().make(), "class-archive");
@@ -60,6 +61,9 @@ public final class LocalRun {
         this.recorder = new RunRecorder(run, data, screen::note);
         this.stack = LocalStack.prepare(folder.path());
         this.workers = new ManagedWorkers(stack, folder, data, new Launcher(folder));
+        this.sites = data.siteNames().stream()
+                .map(name -> new UnattendedSite(folder.state(), name))
+                .toList();
         this.baselines = new Baselines(run);
         this.stop = StopSignal.ofThisProcess();
     }
@@ -68,7 +72,7 @@ public final class LocalRun {
      * Starts or resumes the run. Call it only once.
      *
      * @return the exit code: 0 if the report was written, 130 if a signal stopped the run
-     * @throws CodedException if a worker fails or the folder cannot be written
+     * @throws CodedException if a worker fails, a site pauses itself, or the folder cannot be written
      */
     public int execute() {
         try (stop;
@@ -156,6 +160,9 @@ public final class LocalRun {
             }
             stack.broker().requireHealthy();
             workers.requireHealthy();
+            if (!workers.isDone(GENERATOR)) {
+                sites.forEach(site -> site.requireAvailable(workers.isDone(site.role())));
+            }
             page.announce(screen);
             boolean wasOver = isOver.getAsBoolean();
             if (!read.getAsBoolean()) {
