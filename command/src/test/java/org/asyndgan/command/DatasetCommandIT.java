@@ -57,6 +57,8 @@ class DatasetCommandIT {
             try (var generator = new GeneratorLink(link, run, sites)) {
                 generator.publishSamples(samples(3));
             }
+            assertThat(told(dataset)).contains("has not published", "ADG-712");
+            RunAdmin.finish(link, run);
             assertThat(told(dataset)).contains("3 synthetic images with their masks are in " + out, "nnUNetv2_train");
             assertThat(NnUNetIntegrity.verify(out)).hasSize(3);
             assertThat(out.resolve("README.md"))
@@ -70,6 +72,7 @@ class DatasetCommandIT {
             try (var generator = new GeneratorLink(link, second, sites)) {
                 generator.publishSamples(samples(3));
             }
+            RunAdmin.finish(link, second);
             assertThat(told(dataset)).contains("ADG-460", "run second");
         }
     }

@@ -6,6 +6,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.SampleFile;
+import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.transport.log.LinkSettings;
 
@@ -17,12 +18,16 @@ public final class PublishedSamples {
     /**
      * Streams all samples into a file in the temporary folder. The caller closes it.
      *
-     * @throws CodedException ADG-712 if the data set is missing or incomplete
+     * @throws CodedException ADG-712 if the data set is missing, incomplete or not final
      */
     public static SampleFile read(LinkSettings link, RunSettings run, Path temporaryFolder) {
         SampleFile file = new SampleFile(temporaryFolder, run);
-        try (RunTail<SyntheticSample> samples = RunTail.samples(link, run)) {
-            samples.readToEnd(file::add);
+        try (RunCatalog catalog = new RunCatalog(link);
+                RunTail<SyntheticSample> samples = RunTail.samples(link, run)) {
+            // Until the run is finished, a withdrawal can still replace a complete revision.
+            if (catalog.isFinished(run.name())) {
+                samples.readToEnd(file::add);
+            }
             if (!file.isWhole()) {
                 throw new CodedException(
                         ErrorCode.DATASET_NOT_WRITTEN,

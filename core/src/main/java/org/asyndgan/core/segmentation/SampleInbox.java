@@ -1,6 +1,7 @@
 package org.asyndgan.core.segmentation;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.asyndgan.core.protocol.SyntheticSample;
 
 /** Delivers published synthetic samples in topic order. */
@@ -8,4 +9,7 @@ public interface SampleInbox {
 
     /** Returns the samples received since the last call, possibly none. Unreadable records are skipped. */
     List<SyntheticSample> poll();
+
+    /** If the run is finished, so that no revision can follow, delivers all remaining samples and returns true. */
+    boolean drainIfFinished(Consumer<SyntheticSample> consumer);
 }

@@ -4,9 +4,12 @@ import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.SampleInbox;
+import org.asyndgan.transport.link.RunCatalog;
 import org.asyndgan.transport.link.RunTail;
 import org.asyndgan.worker.RunContext;
 import org.asyndgan.worker.RunTask;
@@ -61,12 +64,33 @@ public final class SegmentationTrainer implements WorkerRole {
     @Override
     public RunTask open(RunContext context) {
         RunTail<SyntheticSample> samples = context.own(RunTail.samples(context.link(), context.run()));
+        var inbox = new TopicInbox(
+                samples,
+                context.own(new RunCatalog(context.link())),
+                context.run().name());
         var telemetry = new SegmenterTelemetry(context.telemetry(), context.run());
-        SegmenterTask task = context.own(
-                new SegmenterTask(context.run(), properties, context.state(), samples::poll, telemetry, report));
+        SegmenterTask task =
+                context.own(new SegmenterTask(context.run(), properties, context.state(), inbox, telemetry, report));
         task.recover();
         return task;
     }
 
     record Report(Consumer<TrainerResult> consumer) {}
+
+    private record TopicInbox(RunTail<SyntheticSample> samples, RunCatalog catalog, String run) implements SampleInbox {
+
+        @Override
+        public List<SyntheticSample> poll() {
+            return samples.poll();
+        }
+
+        @Override
+        public boolean drainIfFinished(Consumer<SyntheticSample> consumer) {
+            if (!catalog.isFinished(run)) {
+                return false;
+            }
+            samples.readToEnd(consumer);
+            return true;
+        }
+    }
 }

@@ -35,7 +35,7 @@ import org.asyndgan.worker.InitialWeights;
 import org.asyndgan.worker.RunTask;
 
 /**
- * Collects a run's synthetic data set, then trains and evaluates U-Nets sequentially, one step per poll.
+ * Collects a run's final synthetic data set, then trains and evaluates U-Nets sequentially, one step per poll.
  *
  * <p>The first is trained on the synthetic data. If there are real training cases, a second is trained on those and a
  * third on both. Each has its own snapshots, so completed training is not repeated after a restart.
@@ -44,6 +44,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     /** Masks with fewer foreground pixels may be equal by chance. */
     private static final int MIN_TELLING_PIXELS = 50;
+
+    private static final String REVISION = "data set revision";
 
     private final RunSettings run;
     private final SegmenterProperties properties;
@@ -94,6 +96,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                         "segmentation.width, segmentation.depth, image.channels and image.labels");
         TrainingIdentity identity = TrainingIdentity.of(run, SegmentationTrainer.NAME)
                 .with("initial weights", initialWeights.orElse("random"))
+                .with(REVISION, revision())
                 .with("label map", properties.labelMap())
                 .with("validation samples", real.validation().size());
         // The folder name depends on the real cases, so changing them restarts training.
@@ -101,6 +104,16 @@ final class SegmenterTask implements RunTask, AutoCloseable {
         snapshots = new SnapshotSchedule(
                 new SnapshotFolder(folder, identity, telemetry::warn), System::nanoTime, telemetry);
         training.recover(snapshots);
+    }
+
+    /** Assumes the snapshot's revision until the data set has arrived, so that other differences are reported at once. */
+    private String revision() {
+        if (received.isWhole()) {
+            return Integer.toString(received.first().origin().revision());
+        }
+        return SnapshotFolder.latestIn(state, warning -> {})
+                .map(snapshot -> snapshot.identity().entries().get(REVISION))
+                .orElse("unknown");
     }
 
     @Override
@@ -122,8 +135,9 @@ final class SegmenterTask implements RunTask, AutoCloseable {
             received.add(sample);
             telemetry.gathered(received.gathered(), received.expected());
         }
-        if (received.isWhole()) {
+        if (received.isWhole() && inbox.drainIfFinished(received::add) && received.isWhole()) {
             synthetic = received.samples();
+            recover();
             checkForLeakage();
             training.learnFrom(synthetic);
             telemetry.training(synthetic.size(), training.steps());

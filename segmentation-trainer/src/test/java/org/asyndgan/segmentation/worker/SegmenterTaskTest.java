@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
@@ -26,6 +27,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SampleOrigin;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
+import org.asyndgan.core.segmentation.SampleInbox;
 import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.Modality;
@@ -41,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 
 /** Small U-Nets, with a queue of samples for the topic. */
-class SegmenterTaskTest {
+class SegmenterTaskTest implements SampleInbox {
 
     private static final int SIDE = 16;
     private static final int STEPS = 4;
@@ -61,6 +63,7 @@ class SegmenterTaskTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final WorkerHealth health = new WorkerHealth();
     private TrainerResult result;
+    private boolean isRunFinished = true;
 
     @BeforeEach
     void writeSite() throws IOException {
@@ -89,6 +92,30 @@ class SegmenterTaskTest {
                 .isEqualTo(score.dice());
         assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).run())
                 .contains(RUN);
+    }
+
+    @Test
+    void trainsOnlyOnTheFinalRevision() {
+        isRunFinished = false;
+        try (SegmenterTask task = open("state", false)) {
+            IntStream.range(0, SAMPLES + 2).forEach(poll -> task.pollOnce());
+            topic.addAll(List.of(sample(0, 1, 1), sample(0, 2, 2), sample(1, 2, 2)));
+            isRunFinished = true;
+            finish(task);
+        }
+
+        assertThat(result.scores().get(0).samples()).isEqualTo(2);
+    }
+
+    @Test
+    void refusesSnapshotsOfAnotherRevision() {
+        runToEnd("state", false);
+
+        try (SegmenterTask task = open("state", false)) {
+            topic.addFirst(sample(0, 1, 1));
+
+            assertThatThrownBy(() -> finish(task)).hasMessageContainingAll("revision was 0 and is now 1", "ADG-306");
+        }
     }
 
     @Test
@@ -240,19 +267,32 @@ class SegmenterTaskTest {
 
     private SegmenterTask open(String state, boolean ownCases) {
         topic.clear();
-        IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index)));
+        IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index, SAMPLES, 0)));
         var task = new SegmenterTask(
                 RUN,
                 new SegmenterProperties(List.of(folder.resolve("data").toString()), ownCases, null, null),
                 folder.resolve(state),
-                () -> Stream.ofNullable(topic.poll()).toList(),
+                this,
                 new SegmenterTelemetry(new Telemetry("segmenter", events::add, new Meters(meters), health), RUN),
                 Optional.of(found -> result = found));
         task.recover();
         return task;
     }
 
-    private static SyntheticSample sample(int index) {
+    @Override
+    public List<SyntheticSample> poll() {
+        return Stream.ofNullable(topic.poll()).toList();
+    }
+
+    @Override
+    public boolean drainIfFinished(Consumer<SyntheticSample> consumer) {
+        while (isRunFinished && !topic.isEmpty()) {
+            consumer.accept(topic.remove());
+        }
+        return isRunFinished;
+    }
+
+    private static SyntheticSample sample(int index, int count, int revision) {
         byte[] labels = new byte[SIDE * SIDE];
         float[] image = new float[SIDE * SIDE];
         Arrays.fill(labels, 0, (index + 2) * SIDE, (byte) 1);
@@ -261,7 +301,7 @@ class SegmenterTaskTest {
                 GeneratorVersion.INITIAL,
                 "sample-" + index,
                 index,
-                SAMPLES,
+                count,
                 LabelMap.of(SIDE, SIDE, 2, labels),
                 FloatTensor.of(image, 1, SIDE, SIDE),
                 new SampleOrigin(
@@ -272,7 +312,7 @@ class SegmenterTaskTest {
                         Optional.empty(),
                         Optional.empty(),
                         List.of(),
-                        0));
+                        revision));
     }
 
     private Path writeSite(String name, int pairs) throws IOException {
