@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.asyndgan.base.FloatTensor;
@@ -111,7 +112,7 @@ final class FoldPlanner {
 
     private Optional<FoldStep> plan(boolean isDeadlineOver) {
         if (generator.isFinished()) {
-            return nextRevision();
+            return nextRevision(Member::altersDataset);
         }
         List<MemberChange> changes = membership.changes();
         if (generator.members().isEmpty() && changes.size() < membership.quorum()) {
@@ -164,12 +165,12 @@ final class FoldPlanner {
         return Math.max(1, MAX_ELEMENTS / FloatTensor.elements(run.batchSize(), run.channels(), size, size));
     }
 
-    /** Plans a record with only those changes of members that alter the data set or its card, if there are any. */
-    Optional<FoldStep> nextRevision() {
+    /** Plans a record with only the accepted changes of members, if there are any. */
+    Optional<FoldStep> nextRevision(BiPredicate<Member, MemberChange> isAccepted) {
         Map<SiteId, Member> members = generator.members();
         List<MemberChange> changes = membership.changes().stream()
                 .filter(change -> members.containsKey(change.site()))
-                .filter(change -> members.get(change.site()).altersDataset(change))
+                .filter(change -> isAccepted.test(members.get(change.site()), change))
                 .toList();
         if (changes.isEmpty()) {
             return Optional.empty();

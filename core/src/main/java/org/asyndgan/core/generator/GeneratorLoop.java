@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -293,12 +294,13 @@ public final class GeneratorLoop {
 
     /**
      * Publishes the synthetic data set. Repeating the call after a crash gives the same samples. If a site withdraws
-     * before the last samples are written, publishing starts again with a higher revision.
+     * before the last samples are written, publishing starts again with a higher revision. No site returns during a
+     * call, which bounds the number of restarts.
      *
      * @return whether the data set is complete; if not, poll until {@link #canPublish} and call again
      */
     public boolean publishSamples() {
-        revise();
+        revise(Member::altersDataset);
         while (canPublish()) {
             SyntheticDataset dataset = new SyntheticDataset(generator);
             if (dataset.samples(this::publishUnlessRevised)) {
@@ -313,7 +315,7 @@ public final class GeneratorLoop {
         SyntheticSample latest = samples.get(samples.size() - 1);
         boolean isCheckDue =
                 latest.index() + 1 == latest.count() || now() - revisionCheckedAt >= REVISION_CHECK_SECONDS;
-        if (isCheckDue && revise()) {
+        if (isCheckDue && revise(Member::restartsPublishing)) {
             return false;
         }
         outbox.publishSamples(samples);
@@ -321,10 +323,10 @@ public final class GeneratorLoop {
         return true;
     }
 
-    /** Reads all manifests and revocations, commits what they change in the data set, and returns whether they did. */
-    private boolean revise() {
+    /** Reads all manifests and revocations, commits the accepted changes, and returns whether there were any. */
+    private boolean revise(BiPredicate<Member, FoldRecord.MemberChange> isAccepted) {
         inbox.gather(this::take);
-        Optional<FoldStep> revision = planner.nextRevision();
+        Optional<FoldStep> revision = planner.nextRevision(isAccepted);
         revision.ifPresent(this::commit);
         revisionCheckedAt = now();
         return revision.isPresent();

@@ -73,6 +73,11 @@ public record Member(
                 || !change.privacy().equals(privacy());
     }
 
+    /** Whether a change ends the use of this member or worsens its copy check status. A site cannot repeat either at will. */
+    boolean restartsPublishing(FoldRecord.MemberChange change) {
+        return status.allowsUse() && (!change.status().allowsUse() || change.copyCheck() != copyCheck);
+    }
+
     Member opening(BatchId batch, long step) {
         SortedMap<Long, Long> more = new TreeMap<>(open);
         more.put(batch.sequence(), step);

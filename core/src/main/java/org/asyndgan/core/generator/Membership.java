@@ -70,16 +70,17 @@ final class Membership {
             manifests.put(site, manifest);
             copyChecks.merge(site, manifest.copyCheck(), CopyCheckStatus::and);
         }
-        boolean hasAlarm =
-                manifest.copyCheck() == CopyCheckStatus.ALARM || participation.equals(Participation.COPY_ALARM);
-        if (hasAlarm) {
+        // A full manifest also carries alarms that were only reported.
+        boolean hasUnresolvedAlarm = participation.equals(Participation.COPY_ALARM)
+                || (manifest.isStateOnly() && manifest.copyCheck() == CopyCheckStatus.ALARM);
+        if (hasUnresolvedAlarm) {
             copyChecks.put(site, CopyCheckStatus.ALARM);
         }
         if (participation.is(ParticipationState.JOINED)) {
             consents.put(site, Status.JOINED);
         } else if (participation.is(ParticipationState.DECLINED)) {
             consents.put(site, Status.WITHDRAWN);
-        } else if (hasAlarm) {
+        } else if (hasUnresolvedAlarm) {
             consents.put(site, Status.QUARANTINED);
         }
     }
@@ -101,9 +102,10 @@ final class Membership {
                 .toList();
     }
 
-    /** The sites whose number of images is known. */
+    /** The members, and the sites that have backed their number of images with masks. */
     private Set<SiteId> known() {
         Set<SiteId> known = new TreeSet<>(manifests.keySet());
+        known.removeIf(site -> !hasAllMasks(site));
         known.addAll(generator.members().keySet());
         return known;
     }
@@ -113,7 +115,7 @@ final class Membership {
         long masksEnd = generator.masks().end(site);
         var change = new MemberChange(
                 site, Status.JOINED, manifest.images(), copyChecks.get(site), manifest.privacy(), masksEnd);
-        return statusOf(site) == Status.JOINED && hasAllMasks(site) ? Optional.of(change) : Optional.empty();
+        return statusOf(site) == Status.JOINED ? Optional.of(change) : Optional.empty();
     }
 
     /** A member's privacy statement can only weaken, because a later manifest cannot protect earlier gradients. */

@@ -101,24 +101,25 @@ record RunState(
 
     /**
      * Returns π_j among the sites that the generator has learnt: those whose status allows their use, and that have
-     * had at least a tenth of their share of the gradients or of the weight.
+     * had at least a tenth of their share of all members' gradients or weight. After the first step, that takes at
+     * least one gradient.
      */
     Map<SiteId, Double> learnt(SiteWeighting weighting) {
-        Map<SiteId, Double> usable =
-                shares(weighting, site -> members.get(site).status().allowsUse());
-        double gradients = sum(usable.keySet(), Contribution::gradients);
-        double weight = sum(usable.keySet(), Contribution::weight);
+        Map<SiteId, Double> planned = shares(weighting, site -> true);
+        double gradients = sum(Contribution::gradients);
+        double weight = sum(Contribution::weight);
         return shares(weighting, site -> {
             Contribution own = members.get(site).contribution();
-            return usable.containsKey(site)
-                    && (own.gradients() >= MIN_LEARNT * usable.get(site) * gradients
-                            || own.weight() >= MIN_LEARNT * usable.get(site) * weight);
+            return members.get(site).status().allowsUse()
+                    && (own.gradients() > 0 || gradients == 0)
+                    && (own.gradients() >= MIN_LEARNT * planned.get(site) * gradients
+                            || own.weight() >= MIN_LEARNT * planned.get(site) * weight);
         });
     }
 
-    private double sum(Set<SiteId> sites, ToDoubleFunction<Contribution> value) {
-        return sites.stream()
-                .map(site -> members.get(site).contribution())
+    private double sum(ToDoubleFunction<Contribution> value) {
+        return members.values().stream()
+                .map(Member::contribution)
                 .mapToDouble(value)
                 .sum();
     }
@@ -137,8 +138,8 @@ record RunState(
     /** Returns the planned and actual share of every site that has ever joined. */
     Map<SiteId, SiteShare> siteShares(RunSettings run) {
         Map<SiteId, Double> learnt = learnt(run.weighting());
-        double gradients = sum(members.keySet(), Contribution::gradients);
-        double weight = sum(members.keySet(), Contribution::weight);
+        double gradients = sum(Contribution::gradients);
+        double weight = sum(Contribution::weight);
         Map<SiteId, SiteShare> all = new TreeMap<>();
         shares(run.weighting(), site -> true).forEach((site, planned) -> {
             Contribution own = members.get(site).contribution();

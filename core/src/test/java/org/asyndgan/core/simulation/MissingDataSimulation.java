@@ -86,6 +86,41 @@ class MissingDataSimulation {
         assertThat(federation.log.samples().all()).hasSize(10);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSED", "JOINED"})
+    void ignoresTheImagesThatASiteClaimsWithoutSharingMasks(ParticipationState state) {
+        Site small = Site.of("small", 10, 0.1);
+        Site hostile = Site.of("hostile", Integer.MAX_VALUE, 0.1);
+        var federation = new TimedFederation(ASYNC, List.of(LARGE, small, hostile), 1);
+        federation.join(LARGE);
+        federation.join(small);
+        federation.present(hostile, new Participation(ParticipationState.DECLINED, ""));
+        federation.restart();
+
+        federation.runTo(20).present(hostile, new Participation(state, ""));
+        assertThat(federation.runFor(1).loop.missingSites()).isEmpty();
+
+        federation.present(LARGE, Participation.COPY_ALARM);
+        assertThat(federation.runFor(1).loop.missingSites()).containsExactly(LARGE.id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1995, 2000})
+    void publishesNothingIfTheOnlyRemainingSiteHasHardlyContributed(int joinsAfter) {
+        Site late = Site.of("late", 90, 0.1);
+        var federation = new TimedFederation(ASYNC.with("steps", STEPS + 1), List.of(LARGE, late), 1);
+        federation.join(LARGE);
+        federation.present(late, new Participation(ParticipationState.DECLINED, ""));
+        federation.restart();
+        federation.runTo(joinsAfter).join(late);
+
+        federation.runTo(STEPS + 1).present(LARGE, new Participation(ParticipationState.DECLINED, ""));
+
+        assertThat(federation.generator.members()).containsKey(late.id());
+        assertThat(federation.loop.publishSamples()).isFalse();
+        assertThat(federation.loop.lacksSites()).isTrue();
+    }
+
     private static void assertFinishesWithItsShare(TimedFederation federation) {
         assertThat(federation.runTo(STEPS).loop.publishSamples()).isTrue();
         SiteShare share = federation.loop.siteShares().get(LARGE.id());

@@ -6,6 +6,7 @@ import static org.asyndgan.core.simulation.TimedFederation.ASYNC;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.GeneratorObserver;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A site withdraws at different moments. Only its masks have class 1, so every use of them is visible. */
@@ -70,7 +72,8 @@ class WithdrawalSimulation {
     @CsvSource({"DECLINED, NO_ALARM, false", "DECLINED, ALARM, false", "PAUSED, ALARM, true", "LEFT, ALARM, true"})
     void leavesOutASiteThatDeclinesOrStopsWithAnAlarm(
             ParticipationState state, CopyCheckStatus check, boolean isAlarm) {
-        federation.present(MERCY, new Participation(state, ""), check);
+        var stateOnly = new SiteManifest(MERCY.id(), "s", new Participation(state, ""), 0, 0, check, Optional.empty());
+        federation.log.of(MERCY.id()).manifests.add(stateOnly);
 
         assertUnusedUntilTheEnd();
         assertLeftOut(new Withdrawal(80, isAlarm));
@@ -173,6 +176,33 @@ class WithdrawalSimulation {
         SITES.stream().skip(1).forEach(site -> federation.present(site, Participation.JOINED));
         federation.runTo(STEPS);
         assertLeftOut(new Withdrawal(step, false));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSED", "LEFT"})
+    void keepsASiteThatStopsAfterAnAlarmThatWasOnlyReported(ParticipationState state) {
+        federation.present(MERCY, Participation.JOINED, CopyCheckStatus.ALARM);
+        federation.runTo(100).present(MERCY, new Participation(state, ""), CopyCheckStatus.ALARM);
+
+        federation.runTo(STEPS).loop.publishSamples();
+
+        assertThat(federation.log.samples().all()).hasSize(40);
+        assertThat(federation.log.samples().all().get(0).origin().sitesWithAlarm())
+                .isOne();
+    }
+
+    @Test
+    void restartsPublishingOnlyOnceForASiteThatKeepsDecliningAndJoining() {
+        federation.runTo(STEPS);
+        afterSamples = () -> {
+            assertThat(federation.log.samples().all())
+                    .allMatch(sample -> sample.origin().revision() <= 1);
+            boolean isInUse =
+                    federation.generator.members().get(MERCY.id()).status().allowsUse();
+            federation.present(MERCY, isInUse ? DECLINED : Participation.JOINED);
+        };
+
+        assertLeftOut(new Withdrawal(STEPS, false));
     }
 
     private void assertUnusedUntilTheEnd() {

@@ -196,8 +196,9 @@ final class GeneratorTelemetry implements GeneratorObserver {
     /** Returns why the run cannot continue, or an empty string if it can. */
     private static String stallOf(GeneratorLoop loop, Set<SiteId> missing) {
         if (loop.lacksSites() && loop.isFinished()) {
-            return "The data set is not published: every site has withdrawn, has an unresolved copy alarm or is"
-                    + " excluded. Ask the sites to approve or resume, or stop the generator. (" + ErrorCode.RUN_STALLED
+            return "The data set is not published: every site that the generator has learnt has withdrawn, has an"
+                    + " unresolved copy alarm or is excluded. Ask the sites to approve or resume, or stop the"
+                    + " generator. (" + ErrorCode.RUN_STALLED
                     + ")";
         }
         if (loop.lacksSites()) {
