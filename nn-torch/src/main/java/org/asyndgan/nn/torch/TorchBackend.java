@@ -4,6 +4,7 @@ import org.asyndgan.nn.backend.Backend;
 import org.asyndgan.nn.backend.Execution;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.backend.NetworkDefinition;
+import org.asyndgan.nn.kernel.Hardware;
 import org.asyndgan.nn.kernel.Threads;
 
 /** The backend that runs networks with libtorch on one device. */
@@ -16,19 +17,21 @@ final class TorchBackend implements Backend {
     private static final int TRANSFER_COPIES = 2;
 
     private final Libtorch libtorch;
+    private final String hardware;
 
     TorchBackend(Libtorch libtorch) {
         this.libtorch = libtorch;
+        this.hardware = Hardware.processor() + (libtorch.isOnGpu() ? " and " + Hardware.gpus() : "");
     }
 
     @Override
     public String describe() {
-        return fingerprint();
+        return libtorch.describe() + ", " + Threads.describe();
     }
 
     @Override
     public String fingerprint() {
-        return libtorch.describe() + ", " + Threads.describe();
+        return libtorch.describe() + " on " + hardware + ", " + Threads.describe();
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import org.asyndgan.base.CodedException;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.kernel.Hardware;
 import org.asyndgan.nn.kernel.Threads;
 import org.bytedeco.pytorch.global.torch;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +37,9 @@ class DeviceTest {
             Engine.use("torch", "cpu");
             Engine.useThreads(1);
 
-            assertThat(Engine.fingerprint()).matches("libtorch [0-9.-]+ CPU [A-Za-z0-9]+( without oneDNN)?, 1 thread");
+            assertThat(Engine.fingerprint())
+                    .isEqualTo(Engine.describe().replace(", ", " on " + Hardware.processor() + ", "));
+            assertThat(Engine.describe()).matches("libtorch [0-9.-]+ CPU [A-Za-z0-9]+( without oneDNN)?, 1 thread");
         } finally {
             Engine.useThreads(threads);
         }

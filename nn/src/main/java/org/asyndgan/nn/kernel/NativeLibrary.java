@@ -40,15 +40,20 @@ public final class NativeLibrary {
 
     /** Returns a line for the start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx512, 2 threads}. */
     public static String describe() {
-        String engine = fingerprint();
+        String engine = library() + ", " + Threads.describe();
         return engine + (Native.OPS.isOptimalRequirementsMet() ? "" : " (not the best build)");
     }
 
-    /** Identifies what bitwise reproducibility depends on: library, build and thread count. */
+    /** Identifies what bitwise reproducibility depends on: library, build, hardware model and thread count. */
     public static String fingerprint() {
+        String gpu = Native.ON_GPU ? " and " + Native.OPS.getDeviceName(0) : "";
+        return library() + " on " + Hardware.processor() + gpu + ", " + Threads.describe();
+    }
+
+    private static String library() {
         String device = Native.ON_GPU ? "CUDA" : "CPU " + build();
         String kernels = !Native.ON_GPU && hasBlockedConvolutions() ? " and blocked oneDNN " + OneDnn.VERSION : "";
-        return "ND4J " + version() + " " + device + kernels + ", " + Threads.describe();
+        return "ND4J " + version() + " " + device + kernels;
     }
 
     /** Whether {@link BlockedConvolution} is available; loads no library. */
