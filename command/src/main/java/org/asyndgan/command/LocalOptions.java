@@ -106,7 +106,7 @@ final class LocalOptions {
             if (data.summary().images().lacksChannels()
                     || plan.given().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
                 // Loading fails if a label value or a channel does not fit the run.
-                data.folder().sites().forEach(site -> data.load(site, run));
+                data.folder().sites().forEach(site -> data.load(site, run.with("image.body", false)));
             }
             RunMemory memory = RunMemory.of(run, data.sites().size());
             screen.note(memory.describe());

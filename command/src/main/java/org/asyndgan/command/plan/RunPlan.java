@@ -12,6 +12,8 @@ import org.asyndgan.core.site.DiscriminatorAugmentation;
 import org.asyndgan.experiment.TrainingSet;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.Fit;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 
@@ -85,6 +87,13 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         }
         run = withAugmentation(run, sites, images.trainImages());
         notes.accept(DataSettings.describe(run));
+        if (run.image().body() && !local.withholdsBody()) {
+            for (SiteFolder site : data.sites()) {
+                SiteDataset.sampleBodyCoverage(site, run.dataset())
+                        .warning(site.name())
+                        .ifPresent(notes);
+            }
+        }
         notes.accept("Augmentation: " + run.image().symmetry().description() + " (--image-symmetry)"
                 + (run.discriminator().augmented()
                         ? ", with discriminator augmentation (--discriminator-augmented)"

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
+import javax.imageio.ImageIO;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.Test;
@@ -150,6 +155,33 @@ class RunPlanTest {
                 .containsEntry("learningRate", 0.001);
         // The default channel is grey.
         assertThat(withGiven.apply("image.channels")).containsEntry("generator.siteCode", 3);
+    }
+
+    @Test
+    void warnsIfTheBodyMasksMissMostOfTheImages(@TempDir Path runs) throws IOException {
+        var local = new LocalSettings(writeStripes(runs.resolve("mercy")), List.of(), true, Map.of());
+        LocalData data = LocalData.of(local, RunFolder.create(runs, "run"), Plane.NONE);
+        List<String> notes = new ArrayList<>();
+
+        new RunPlan(Set.of("image.body", "image.size", "steps", "segmentation.steps"), OptionalDouble.empty(), local)
+                .settle(SYNC.with("image.body", true), data, notes::add);
+
+        assertThat(notes).anyMatch(note -> note.contains("body masks of site mercy"));
+    }
+
+    /** Writes pictures of stripes that are as narrow as the strokes of letters. */
+    private static String writeStripes(Path site) throws IOException {
+        for (int i = 0; i < 5; i++) {
+            var picture = new BufferedImage(64, 64, BufferedImage.TYPE_BYTE_GRAY);
+            for (int p = i; p < 64 * 64; p += 8) {
+                picture.getRaster().setSample(p % 64, p / 64, 0, 255);
+            }
+            for (String kind : List.of("images", "labels")) {
+                Path file = Files.createDirectories(site.resolve(kind)).resolve(i + ".png");
+                ImageIO.write(picture, "png", file.toFile());
+            }
+        }
+        return site.toString();
     }
 
     private static boolean augments(RunPlan plan, int images) {

@@ -200,7 +200,7 @@ final class DryRun {
                                 ? "; manifest.csv does not name a patient for each. The policy therefore counts each image as one patient"
                                 : " of " + counted(images.patientCount(), "patient"))
                         + ". Each mask is " + size + " x " + size + " pixels with " + run.classes() + " classes.",
-                body(properties, run) + "It would also publish these counts of masks and images, and its state."
+                body(properties, images) + "It would also publish these counts of masks and images, and its state."
                         + (images.dataset().missingChannels().isEmpty()
                                 ? ""
                                 : " Its gradients are zero in the channels that it lacks, which reveals them: "
@@ -227,7 +227,8 @@ final class DryRun {
                 "What stays at the site: its images, the discriminator, file names, patient ids, and which mask belongs to which image.");
     }
 
-    private static String body(SiteProperties properties, RunSettings run) {
+    private static String body(SiteProperties properties, SiteImages images) {
+        RunSettings run = images.run();
         if (!run.image().body()) {
             return "";
         }
@@ -239,7 +240,12 @@ final class DryRun {
                         ? "the patient's outline in that slice."
                         : "the shape of the large bright areas of the picture, whether or not they are a body.")
                 + " It can show a face, or burned-in text that is large or touches the body, so look at the masks."
-                + " --withhold-body keeps body masks at the site.\n";
+                + " --withhold-body keeps body masks at the site.\n"
+                + images.dataset()
+                        .bodyCoverage()
+                        .warning(properties.name())
+                        .map(line -> line + "\n")
+                        .orElse("");
     }
 
     private static String privacy(SiteManifest manifest) {

@@ -11,6 +11,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -88,6 +89,8 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     private static SiteImages load(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
         SiteFolder folder = list(properties, state);
+        boolean withholdsBody = run.image().body() && !properties.sharesBody();
+        DatasetSettings settings = (withholdsBody ? run.with("image.body", false) : run).dataset();
         int size = run.image().size();
         MemoryEstimate network = run.discriminatorNetwork().memory(run.batchSize(), size, size);
         network.plusImages(CaseMemory.of(folder, run.dataset()).loading() + heldBytes)
@@ -96,7 +99,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
         AtomicLong used = new AtomicLong(heldBytes);
         var smallest = new AtomicReference<>(new CaseSize("", Integer.MAX_VALUE));
         InspectedSite read =
-                InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), run.dataset(), loaded -> {
+                InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, loaded -> {
                     network.plusImages(used.addAndGet(resampledBytes(loaded.scan(), run)))
                             .require();
                     if (loaded.file().split() == Split.TRAIN) {
@@ -106,8 +109,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
                                 CaseSize::min);
                     }
                 });
-        SiteDataset dataset =
-                properties.sharesBody() ? read.dataset() : read.dataset().withoutBody();
+        SiteDataset dataset = withholdsBody ? read.dataset().withEmptyBody() : read.dataset();
         long masks = (long) dataset.trainSize() * run.image().views();
         if (masks > MaskLibrary.maxMasksPerSite(run)) {
             throw SettingsException.refused("The site would share " + masks + " masks, but the generator accepts"

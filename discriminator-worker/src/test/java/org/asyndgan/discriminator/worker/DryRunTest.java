@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.Test;
@@ -97,6 +99,33 @@ class DryRunTest {
         assertThat(run(Map.of(), Map.of("image.body", true)))
                 .contains("bright areas of the picture", "burned-in text")
                 .doesNotContain("the patient's outline");
+    }
+
+    @Test
+    void warnsIfTheBodyMasksMissMostOfTheBrightAreaUnlessTheyAreWithheld() throws IOException {
+        Map<String, Object> site = new HashMap<>(Map.of(
+                "asyndgan.site.data", writeStripes(folder.resolve("data")), "asyndgan.site.ignore-warnings", true));
+        Map<String, Object> body = Map.of("image.body", true);
+
+        assertThat(run(site, body)).contains("less than half of the bright area", "--image-body=false");
+        folder = folder.resolve("withheld");
+        site.put("asyndgan.site.withhold-body", true);
+        assertThat(run(site, body)).doesNotContain("bright area");
+    }
+
+    /** Writes pictures of stripes that are as narrow as the strokes of letters. */
+    private static String writeStripes(Path site) throws IOException {
+        for (int i = 0; i < 5; i++) {
+            var picture = new BufferedImage(64, 64, BufferedImage.TYPE_BYTE_GRAY);
+            for (int p = i; p < 64 * 64; p += 8) {
+                picture.getRaster().setSample(p % 64, p / 64, 0, 255);
+            }
+            for (String kind : List.of("images", "labels")) {
+                Path file = Files.createDirectories(site.resolve(kind)).resolve(i + ".png");
+                ImageIO.write(picture, "png", file.toFile());
+            }
+        }
+        return site.toString();
     }
 
     private String run(Map<String, Object> more) {

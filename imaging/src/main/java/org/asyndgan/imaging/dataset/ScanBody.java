@@ -2,6 +2,7 @@ package org.asyndgan.imaging.dataset;
 
 import java.util.BitSet;
 import org.asyndgan.imaging.image.BinaryImage;
+import org.asyndgan.imaging.image.BodyCoverage;
 import org.asyndgan.imaging.image.BodyOutline;
 import org.asyndgan.imaging.volume.Slices;
 
@@ -15,6 +16,7 @@ final class ScanBody {
 
     private final Scan scan;
     private final BitSet voxels = new BitSet();
+    private BodyCoverage coverage = BodyCoverage.NONE;
 
     ScanBody(Scan scan) {
         this.scan = scan;
@@ -39,6 +41,7 @@ final class ScanBody {
                 outline.addChannel(scan.values(channel, positions), scan.tissueThreshold(channel));
             }
             BinaryImage body = outline.body();
+            coverage = coverage.plus(outline.coverage(body));
             for (int p = 0; p < positions.length; p++) {
                 if (body.at(p)) {
                     voxels.set(positions[p]);
@@ -51,6 +54,10 @@ final class ScanBody {
     BinaryImage slice(int z) {
         int first = z * scan.height() * scan.width();
         return new BinaryImage(scan.height(), scan.width(), p -> voxels.get(first + p));
+    }
+
+    BodyCoverage coverage() {
+        return coverage;
     }
 
     private record Axis(int size, int stride, double spacing) {}

@@ -4,22 +4,26 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.imaging.image.BodyCoverage;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
@@ -31,9 +35,12 @@ import org.asyndgan.imaging.image.LabelMap;
  */
 public final class SiteDataset {
 
+    private static final int SAMPLED_SLICES = 300;
+
     private final String site;
     private final DatasetSettings settings;
     private final Set<Integer> missingChannels;
+    private final BodyCoverage bodyCoverage;
     private final Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
     private final List<WorkingCase> train;
 
@@ -41,9 +48,11 @@ public final class SiteDataset {
             String site,
             DatasetSettings settings,
             Set<Integer> missingChannels,
+            BodyCoverage bodyCoverage,
             Function<Split, List<WorkingCase>> of) {
         this.site = site;
         this.settings = settings;
+        this.bodyCoverage = bodyCoverage;
         this.missingChannels = Set.copyOf(missingChannels);
         EnumSet.allOf(Split.class).forEach(split -> cases.put(split, List.copyOf(of.apply(split))));
         this.train = cases.get(Split.TRAIN);
@@ -65,6 +74,7 @@ public final class SiteDataset {
         LabelReader reading = LabelReader.of(folder);
         Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
         Map<Set<Integer>, Path> missing = new LinkedHashMap<>();
+        BodyCoverage coverage = BodyCoverage.NONE;
         for (CaseFiles file : folder.cases()) {
             // Only one case at a time is in memory at native resolution.
             LoadedCase loaded = LoadedCase.read(folder, file, reading, settings.plane());
@@ -78,8 +88,12 @@ public final class SiteDataset {
                                 .collect(Collectors.toSet()),
                         file.image());
             }
+            ScanBody body = settings.body() ? new ScanBody(loaded.scan()) : null;
+            if (body != null && file.split() == Split.TRAIN) {
+                coverage = coverage.plus(body.coverage());
+            }
             cases.computeIfAbsent(file.split(), split -> new ArrayList<>())
-                    .addAll(WorkingCase.of(loaded, classes, settings));
+                    .addAll(WorkingCase.of(loaded, classes, settings, body));
         }
         if (missing.size() > 1) {
             throw new DatasetException(
@@ -91,6 +105,7 @@ public final class SiteDataset {
                 folder.name(),
                 settings,
                 missing.keySet().stream().findFirst().orElse(Set.of()),
+                coverage,
                 split -> cases.getOrDefault(split, List.of()));
     }
 
@@ -110,7 +125,8 @@ public final class SiteDataset {
         List<WorkingCase> cases = train.stream()
                 .map(sample -> new WorkingCase(sample.image(), sample.labels(), "", ""))
                 .toList();
-        return new SiteDataset(name, settings, Set.of(), split -> split == Split.TRAIN ? cases : List.of());
+        return new SiteDataset(
+                name, settings, Set.of(), BodyCoverage.NONE, split -> split == Split.TRAIN ? cases : List.of());
     }
 
     /**
@@ -119,18 +135,42 @@ public final class SiteDataset {
      * @param sites one or more sites, all loaded with the same classes and settings
      */
     public static SiteDataset pooled(String name, List<SiteDataset> sites) {
-        return new SiteDataset(name, sites.get(0).settings, Set.of(), split -> sites.stream()
+        return new SiteDataset(name, sites.get(0).settings, Set.of(), BodyCoverage.NONE, split -> sites.stream()
                 .flatMap(site -> site.cases.get(split).stream())
                 .toList());
     }
 
     /** Returns the same images with an empty body class in their masks, if the run has that class. */
     public SiteDataset withoutBody() {
-        return !settings.body()
-                ? this
-                : new SiteDataset(site, settings, missingChannels, split -> cases.get(split).stream()
-                        .map(working -> working.with(BodyMask.withheld(BodyMask.removed(working.labels()))))
-                        .toList());
+        return settings.body() ? relabelled(mask -> BodyMask.withheld(BodyMask.removed(mask))) : this;
+    }
+
+    /** Adds an empty body class to images that were loaded without that class. Cheaper than {@link #withoutBody}. */
+    public SiteDataset withEmptyBody() {
+        return relabelled(BodyMask::withheld);
+    }
+
+    private SiteDataset relabelled(UnaryOperator<LabelMap> change) {
+        return new SiteDataset(site, settings, missingChannels, BodyCoverage.NONE, split -> cases.get(split).stream()
+                .map(working -> working.with(change.apply(working.labels())))
+                .toList());
+    }
+
+    /** How well the body masks cover the training images. */
+    public BodyCoverage bodyCoverage() {
+        return bodyCoverage;
+    }
+
+    /** Estimates the {@link #bodyCoverage} from a fixed random sample of the training cases, without loading the site. */
+    public static BodyCoverage sampleBodyCoverage(SiteFolder folder, DatasetSettings settings) {
+        List<CaseFiles> files = new ArrayList<>(folder.cases(Split.TRAIN));
+        Collections.shuffle(files, new Random(0));
+        BodyCoverage coverage = BodyCoverage.NONE;
+        for (int i = 0; i < files.size() && coverage.slices() < SAMPLED_SLICES; i++) {
+            Scan scan = Scan.read(files.get(i).scan(), settings.plane());
+            coverage = coverage.plus(new ScanBody(scan).coverage());
+        }
+        return coverage;
     }
 
     public String site() {

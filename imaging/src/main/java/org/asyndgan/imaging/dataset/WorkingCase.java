@@ -39,18 +39,17 @@ final class WorkingCase {
     }
 
     /** Returns every slice of a case, with or without labels. */
-    static List<WorkingCase> of(LoadedCase loaded, ClassTable classes, DatasetSettings settings) {
+    static List<WorkingCase> of(LoadedCase loaded, ClassTable classes, DatasetSettings settings, ScanBody bodyOrNull) {
         Scan scan = loaded.scan();
         LabelMap stacked = loaded.classes(classes);
         Resize size = scan.scaled(settings);
         Frame frame = new Frame(size.height(), size.width(), settings.imageSize());
         List<WorkingCase> slices = new ArrayList<>();
         IntFunction<FloatTensor> images = scan.normalized(settings, size);
-        ScanBody body = settings.body() ? new ScanBody(scan) : null;
         for (int z = 0; z < scan.slices(); z++) {
             LabelMap labels = size.of(stacked.slice(z, scan.height()));
-            if (body != null) {
-                labels = BodyMask.added(labels, body.slice(z).resized(size));
+            if (bodyOrNull != null) {
+                labels = BodyMask.added(labels, bodyOrNull.slice(z).resized(size));
             }
             slices.add(new WorkingCase(
                     frame.around(images.apply(z)),

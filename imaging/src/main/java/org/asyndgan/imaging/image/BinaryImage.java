@@ -19,7 +19,8 @@ public final class BinaryImage {
         }
     }
 
-    private BinaryImage(int height, int width, boolean[] pixels) {
+    /** Wraps the array, which must not change while the image is in use. */
+    BinaryImage(int height, int width, boolean[] pixels) {
         this.height = height;
         this.width = width;
         this.pixels = pixels;
@@ -38,6 +39,15 @@ public final class BinaryImage {
         return new BinaryImage(size.height(), size.width(), p -> covered.at(p) > 0.5f);
     }
 
+    /** The number of set pixels. */
+    int area() {
+        int area = 0;
+        for (boolean isSet : pixels) {
+            area += isSet ? 1 : 0;
+        }
+        return area;
+    }
+
     BinaryImage and(BinaryImage other) {
         return new BinaryImage(height, width, p -> pixels[p] && other.pixels[p]);
     }
@@ -49,6 +59,11 @@ public final class BinaryImage {
     /** Removes the parts into which the disc does not fit. The disc may extend beyond the border. */
     BinaryImage opened(double radius) {
         return grown(false, radius).grown(true, radius);
+    }
+
+    /** Removes the parts into which the disc does not fit without crossing the border. */
+    BinaryImage openedInside(double radius) {
+        return padded(1).opened(radius).padded(-1);
     }
 
     /** Fills the gaps into which the disc does not fit. Everything beyond the border counts as a gap. */

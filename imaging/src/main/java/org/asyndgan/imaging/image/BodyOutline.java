@@ -4,7 +4,8 @@ package org.asyndgan.imaging.image;
  * Finds the body in one slice as acquired, leaving out burned-in text. The result leaves the site.
  *
  * <p>Two independent rules remove text. Rendered graphics are uniform, whereas measured tissue has texture, so a bright
- * area of any size counts only if it has texture or lies between areas that do. And gaps and strokes narrower
+ * area counts only if it has texture, lies between areas that do, or is much wider than a letter.
+ * And gaps and strokes narrower
  * than 6 % of the slice are smoothed away, which also removes text that lossy compression has given a texture.
  */
 public final class BodyOutline {
@@ -20,6 +21,9 @@ public final class BodyOutline {
 
     /** A disc of 3 x 3 pixels, which does not fit into the anti-aliased edge of a letter. */
     private static final double EDGE_RADIUS = 1.5;
+
+    /** A slice with a smaller fraction of bright pixels is not expected to show a body. */
+    private static final double MIN_BRIGHT = 0.02;
 
     private final int height;
     private final int width;
@@ -72,16 +76,33 @@ public final class BodyOutline {
     public BinaryImage body() {
         double side = Math.sqrt((double) grid.height() * grid.width());
         double detail = Math.max(EDGE_RADIUS, DETAIL_RADIUS * side);
-        BinaryImage solid = reduced(isBright).filled();
-        BinaryImage textured = reduced(isTextured);
+        BinaryImage bright = new BinaryImage(height, width, isBright).resized(grid);
+        BinaryImage solid = bright.filled();
+        BinaryImage large = solid.opened(LARGE_RADIUS * side);
+        BinaryImage nativeTextured = new BinaryImage(height, width, isTextured);
+        BinaryImage textured = nativeTextured.resized(grid);
         // Thin tissue counts only as part of a large area: a chest wall does, the letter O does not.
-        BinaryImage walls = textured.and(solid.opened(LARGE_RADIUS * side)).opened(EDGE_RADIUS);
-        BinaryImage tissue = textured.opened(detail).or(walls);
+        BinaryImage walls = textured.and(large).opened(EDGE_RADIUS);
+        BinaryImage thinWalls = nativeTextured.opened(EDGE_RADIUS).resized(grid).and(large);
+        BinaryImage tissue = textured.opened(detail).or(walls).or(thinWalls);
         BinaryImage body = solid.and(tissue.closed(LARGE_RADIUS * side).filled());
+        body = withUniformAreas(body, solid.openedInside(LARGE_RADIUS * side), bright);
         return body.closed(detail).filled().opened(detail).resized(new Resize(height, width));
     }
 
-    private BinaryImage reduced(boolean[] pixels) {
-        return new BinaryImage(height, width, p -> pixels[p]).resized(grid);
+    /** Adds the compact areas if they are mostly bright and yet not in the body, as in a phantom or an upscaled image. */
+    private static BinaryImage withUniformAreas(BinaryImage body, BinaryImage compact, BinaryImage bright) {
+        BinaryImage expected = compact.and(bright);
+        int missed = expected.area() - expected.and(body).area();
+        return 2 * missed > compact.area() ? body.or(compact) : body;
+    }
+
+    /** Compares the result of {@link #body} with the slice's bright area. */
+    public BodyCoverage coverage(BinaryImage body) {
+        var bright = new BinaryImage(height, width, isBright);
+        if (bright.area() < MIN_BRIGHT * isBright.length) {
+            return BodyCoverage.NONE;
+        }
+        return new BodyCoverage(1, 2 * bright.and(body).area() < bright.area() ? 1 : 0);
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
+import org.asyndgan.imaging.image.BodyCoverage;
 import org.asyndgan.imaging.image.ConnectedComponents;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.Plane;
@@ -35,6 +36,8 @@ class BurnedInTextTest {
 
     /** A head from row 60 down in slice 0, its top in slice 1, and nothing in slice 2. */
     private static final Region HEAD = (x, y, z) -> Math.hypot(x - 80, y - 105) < (z == 0 ? 45 : z == 1 ? 8 : 0);
+
+    private BodyCoverage coverage;
 
     @TempDir
     Path folder;
@@ -90,6 +93,15 @@ class BurnedInTextTest {
         assertThat(expected).anyMatch(mask -> mask.histogram()[1] > 0);
         assertThat(volumeMasks(everySlice, size, spacing, channel, plane)).isEqualTo(expected);
         assertThat(volumeMasks(oneSlice, size, spacing, channel, plane)).isEqualTo(expected);
+    }
+
+    @Test
+    void warnsOfLostFingersButNotOfRemovedText() throws IOException {
+        pictureMask(tissue((x, y, z) -> y > 30 && y < 130 && x > 30 && x % 20 < 8), "png");
+        assertThat(coverage.warning("mercy")).isPresent();
+
+        pictureMask(Overlay.BOLD.on(tissue(HEAD)), "png");
+        assertThat(coverage.warning("mercy")).isEmpty();
     }
 
     @Test
@@ -162,9 +174,10 @@ class BurnedInTextTest {
         return site;
     }
 
-    private static List<LabelMap> masks(Path site, int size, double spacing, String channel, Plane plane) {
+    private List<LabelMap> masks(Path site, int size, double spacing, String channel, Plane plane) {
         var settings = new DatasetSettings(size, Fit.RESIZE, 0, List.of(Modality.parse(channel)), spacing, plane, true);
         SiteDataset data = SiteDataset.load(SiteFolder.open(site), new ClassTable(List.of(0, 1)), settings);
+        coverage = data.bodyCoverage();
         return IntStream.range(0, data.trainSize())
                 .mapToObj(i -> data.mask(i, 0))
                 .toList();
