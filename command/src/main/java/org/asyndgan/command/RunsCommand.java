@@ -145,8 +145,10 @@ public final class RunsCommand implements Runnable {
                             paramLabel = "TEXT",
                             description = "Reason; it is not sent to the centre.")
                     String note) {
-        decisions().decline(run, by(), note);
-        print("Run " + run + " is declined.");
+        SiteDecisions decisions = decisions();
+        decisions.decline(run, by(), note);
+        print("Run " + run + " is declined at this site.");
+        decisions.log().history().undeliveredDecline(run).ifPresent(this::print);
     }
 
     @Command(

@@ -15,6 +15,8 @@ public enum AuditEvent {
     AUTO_APPROVED,
     /** A person has declined a run, or withdrawn its approval. */
     DECLINED,
+    /** The brokers have stored the decline of a run that the site had joined. The text is the reported state. */
+    WITHDRAWN,
     /** The site takes part in no run until {@link #RESUMED}. */
     PAUSED,
     /** Has the same effect as {@link #PAUSED}, and also makes the running worker exit. */

@@ -6,7 +6,7 @@ import java.util.List;
  * The information for deciding on a run, shown by both the site's page and {@code asyndgan runs}.
  *
  * @param sha256 the hash that an approval must quote. It covers the run file, the summary, and the site's settings and data
- * @param state the site's latest state in the run with its reason, or {@code closed}
+ * @param state the site's latest state in the run with its reason, {@code closed}, or advice on an undelivered decline
  * @param decision the latest decision, with its author and time; empty if there is none
  * @param isApprovable whether the run is open, within the policy, fits the site and is not approved under the current
  *     terms

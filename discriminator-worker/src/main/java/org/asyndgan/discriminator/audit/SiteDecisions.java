@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.RunSettings;
 
 /** A person's decisions on a site's runs, written to its audit log. {@link SiteHistory} defines their effect. Thread-safe. */
@@ -57,6 +59,14 @@ public record SiteDecisions(AuditLog log) {
     public void decline(String run, String by, String note) {
         log.appendRestriction(AuditEntry.of(AuditEvent.DECLINED, by, note)
                 .about(run, log.history().seen(run).sha256()));
+    }
+
+    /** Called once the brokers have stored a state. Records it if it withdraws the site from a run that it had joined. */
+    public void published(RunSettings run, Participation state) {
+        if (state.is(ParticipationState.DECLINED) && log.history().isInUse(run.name())) {
+            log.tryAppend(AuditEntry.of(AuditEvent.WITHDRAWN, AuditEntry.WORKER, state.toString())
+                    .about(run.name(), sha256(run)));
+        }
     }
 
     /** Returns the entry that paused or shut down the site; empty if the site has been resumed since. */

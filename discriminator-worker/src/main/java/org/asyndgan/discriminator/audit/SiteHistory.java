@@ -57,9 +57,12 @@ public final class SiteHistory {
             case APPROVED, AUTO_APPROVED ->
                 openRun(entry.run(), entry.sha256()).ifPresent(run -> applyApproval(run, entry));
             case DECLINED -> applyDecline(entry);
-            case STATE -> openRun(entry.run(), entry.sha256()).ifPresent(run -> run.state = entry.text());
+            case STATE, WITHDRAWN -> openRun(entry.run(), entry.sha256()).ifPresent(run -> run.applyState(entry));
             case CLOSED -> openRun(entry.run(), entry.sha256()).ifPresent(Run::close);
-            case SHARING -> sharedData.putIfAbsent(entry.sha256(), entry.text());
+            case SHARING -> {
+                sharedData.putIfAbsent(entry.sha256(), entry.text());
+                openRun(entry.run(), entry.sha256()).ifPresent(run -> run.isInUse = true);
+            }
             case SENT -> sent.put(entry.sha256(), entry.details());
             case PAUSED, SHUT_DOWN -> {
                 pause = Optional.of(entry);
@@ -188,6 +191,16 @@ public final class SiteHistory {
                 .equals(terms));
     }
 
+    /** Whether the site has joined a run and has published no decline since. */
+    synchronized boolean isInUse(String name) {
+        return runs.containsKey(name) && runs.get(name).isInUse;
+    }
+
+    /** If a person has declined a run in which the centre still uses the site, says so and what to do. */
+    public synchronized Optional<String> undeliveredDecline(String name) {
+        return runs.containsKey(name) ? runs.get(name).undeliveredDecline() : Optional.empty();
+    }
+
     /** The latest recorded state in a run; empty if there is none. */
     public synchronized String state(String name) {
         return runs.containsKey(name) ? runs.get(name).state : "";
@@ -240,7 +253,7 @@ public final class SiteHistory {
         return new RunReview(
                 name,
                 run.reviewHash(),
-                run.state,
+                run.undeliveredDecline().map(advice -> "declined. " + advice).orElse(run.state),
                 run.decision,
                 isJoinable && !isApproved,
                 !isDeclined(name, seen.sha256()),
@@ -278,6 +291,7 @@ public final class SiteHistory {
         long reviews;
         boolean isOpen;
         boolean isDeclined;
+        boolean isInUse;
         Optional<AuditEntry> approval = Optional.empty();
         String decision = "";
         String state = "";
@@ -292,6 +306,27 @@ public final class SiteHistory {
         void close() {
             isOpen = false;
             state = "closed";
+        }
+
+        void applyState(AuditEntry entry) {
+            state = entry.text();
+            if (entry.type() == AuditEvent.WITHDRAWN) {
+                isInUse = false;
+            } else if (state.equals(Participation.JOINED.toString())) {
+                isInUse = true;
+            }
+        }
+
+        Optional<String> undeliveredDecline() {
+            if (!isDeclined || !isInUse) {
+                return Optional.empty();
+            }
+            if (!isOpen) {
+                return Optional.of("The centre was not told before the run closed, so its data set may include the"
+                        + " site. Contact the centre.");
+            }
+            return Optional.of("The centre has not been told yet, so the site is still in the data set. Keep the site's"
+                    + " worker running and connected until `asyndgan runs` no longer says so, or contact the centre.");
         }
 
         /** Includes the number of reviews, so that a hash cannot be used again for a reopened run. */

@@ -185,6 +185,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         try (SiteLink topics = new SiteLink(link, run, properties.site())) {
             if (!onlyIfFirst || !topics.hasManifest()) {
                 topics.present(announcement.manifest(properties.site(), session));
+                decisions.published(run, announcement.participation());
             }
         } catch (TransportException e) {
             if (e.isRetriable() || e.code() == ErrorCode.WORKER_FENCED) {

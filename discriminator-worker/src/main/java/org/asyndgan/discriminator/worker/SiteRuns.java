@@ -383,7 +383,8 @@ final class SiteRuns implements RunSelector {
             failures.put(run, next);
         }
         setTarget(next);
-        if (reviews.containsKey(run)) {
+        // A decline is announced again by the next selection, because Site.publish records its delivery.
+        if (reviews.containsKey(run) && !next.is(DECLINED)) {
             recordState(run, next);
             announced.put(run, new Announcement(next, next.equals(Participation.COPY_ALARM)));
         }

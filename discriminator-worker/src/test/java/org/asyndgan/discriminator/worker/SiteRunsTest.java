@@ -91,6 +91,39 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     @Test
+    void aDeclineOfAJoinedRunSaysThatTheCentreDoesNotKnowIt() {
+        SiteRuns runs = joined(OLD);
+        runs.select(List.of(NEW, OLD));
+
+        person().decline("old", "Ada", "");
+        person().decline("new", "Ada", "");
+
+        assertThat(person().review("old").state()).contains("not been told yet", "worker");
+        assertThat(person().review("new").state()).doesNotContain("told");
+        runs.changing(OLD, RunFacts.DECLINED_BY_PERSON);
+        assertThat(person().review("old").state()).contains("not been told yet");
+        finish(runs, OLD);
+        assertThat(person().review("old").state()).contains("closed", "was not told", "Contact the centre");
+    }
+
+    @Test
+    void everyDeclineAfterJoiningIsUndeliveredUntilItIsPublished() {
+        SiteRuns runs = joined(OLD);
+        person().decline("old", "Ada", "");
+        runs.select(List.of(OLD));
+        runs.changing(OLD, runs.target());
+        runs.deactivate();
+        runs.select(List.of(OLD));
+        assertThat(person().review("old").state()).isEqualTo(RunFacts.DECLINED_BY_PERSON.toString());
+
+        joined(OLD);
+        person().decline("old", "Ada", "");
+        assertThat(person().review("old").state()).contains("not been told yet");
+        start(Approval.MANUAL).select(List.of(OLD));
+        assertThat(person().review("old").state()).isEqualTo(RunFacts.DECLINED_BY_PERSON.toString());
+    }
+
+    @Test
     void aDeclineAlsoHoldsIfTheCentreSwapsTheRunFileMeanwhile() {
         joined(OLD);
         start(Approval.MANUAL).select(List.of(OLD.with("seed", 2)));
@@ -529,5 +562,6 @@ class SiteRunsTest implements SiteRuns.Site {
     @Override
     public void publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
         published.add(run.name() + " " + announcement.participation() + (announcement.hasCopyAlarm() ? " ALARM" : ""));
+        person().published(run, announcement.participation());
     }
 }

@@ -382,6 +382,7 @@ class SiteWorkerIT {
         person().log().appendRestriction(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
         person().decline("first", "Ada", "");
         site.until(() -> presences(first).contains(ParticipationState.DECLINED));
+        site.until(() -> person().log().history().undeliveredDecline("first").isEmpty());
         site.stop();
         deletePatient("p0");
         FolderTree.remove(folder.resolve("state/first"));
