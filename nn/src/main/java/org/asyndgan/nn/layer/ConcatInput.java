@@ -17,7 +17,7 @@ public record ConcatInput(Layer inner) implements Layer {
 
     @Override
     public Stage bind(Workspace workspace, Signal input) {
-        Stage stage = inner.bind(workspace, input);
+        Stage stage = InPlace.bindPreserving(inner, workspace, input);
         FeatureMaps x = input.value();
         FeatureMaps f = stage.output().value();
         int factor = x.height() / f.height();

@@ -1,20 +1,24 @@
 package org.asyndgan.nn.layer;
 
+import java.util.List;
 import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * A residual connection, y = x + f(x), added in place to f's output.
+ * A residual connection, y = x + f(x).
  *
- * @param inner the shape-preserving layer f. The backward pass of its last layer must neither read its own output nor
- *     modify the output gradient; an {@link InstanceNorm} without activation meets this requirement
+ * @param inner the shape-preserving layer f
  */
 public record Residual(Layer inner) implements Layer {
 
     @Override
     public Stage bind(Workspace workspace, Signal input) {
-        return new Bound(inner.bind(workspace, input), input);
+        Stage branch = InPlace.bindPreserving(inner, workspace, input);
+        if (!InPlace.isSafe(inner, this)) {
+            branch = new Sequential.Bound(List.of(branch, InPlace.copy(workspace, branch.output())));
+        }
+        return new Bound(branch, input);
     }
 
     private record Bound(Stage inner, Signal input) implements Stage {

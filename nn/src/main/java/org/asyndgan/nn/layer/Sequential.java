@@ -20,14 +20,16 @@ public record Sequential(List<Layer> layers) implements Layer {
         var stages = new ArrayList<Stage>();
         Signal signal = input;
         for (Layer layer : layers) {
-            Stage stage = layer.bind(workspace, signal);
+            boolean mayOverwrite = !stages.isEmpty() && InPlace.isSafe(layers.get(stages.size() - 1), layer);
+            Stage stage =
+                    mayOverwrite ? layer.bind(workspace, signal) : InPlace.bindPreserving(layer, workspace, signal);
             stages.add(stage);
             signal = stage.output();
         }
         return new Bound(List.copyOf(stages));
     }
 
-    private record Bound(List<Stage> stages) implements Stage {
+    record Bound(List<Stage> stages) implements Stage {
 
         @Override
         public Signal output() {

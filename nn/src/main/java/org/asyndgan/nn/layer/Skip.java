@@ -13,7 +13,7 @@ public record Skip(Layer inner) implements Layer {
 
     @Override
     public Stage bind(Workspace workspace, Signal input) {
-        Stage stage = inner.bind(workspace, input);
+        Stage stage = InPlace.bindPreserving(inner, workspace, input);
         FeatureMaps x = input.value();
         FeatureMaps f = stage.output().value();
         if (f.plane() != x.plane()) {
