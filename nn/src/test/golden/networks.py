@@ -40,7 +40,7 @@ class SpectralConv(nn.Conv2d):
 
 
 class Generator(nn.Module):
-    """decoder: TRANSPOSED or NEAREST_MASK, as in ResnetSettings.Decoder."""
+    """decoder: TRANSPOSED or NEAREST_MASK, as in GeneratorKind."""
 
     def __init__(self, inputs, outputs, ngf, blocks, dropout=False, decoder="TRANSPOSED"):
         super().__init__()

@@ -1,16 +1,19 @@
 package org.asyndgan.bench;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.bench.Setting.Size;
 import org.asyndgan.nn.architecture.AdversarialLoss;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
@@ -34,16 +37,10 @@ public class EngineSteps {
         System.out.println(Engine.describe());
         Size size = chosen.setting.of(chosen.network);
         step = switch (chosen.network) {
-            case GENERATOR -> {
-                var settings = new ResnetSettings(size.channels(), size.channels(), size.width(), size.depth(), 0.5);
-                yield trainOn(new ResnetGenerator(settings, 1), AdamSettings.GAN, size, size.channels());
-            }
+            case GENERATOR -> generator(size, GeneratorKind.TRANSPOSED);
             case DISCRIMINATOR -> discriminator(size, DiscriminatorKind.CLASSWISE_PATCH);
             case PATCH_GAN -> discriminator(size, DiscriminatorKind.PATCH);
-            case UNET -> {
-                var settings = new UNetSettings(size.channels(), CLASSES, size.width(), size.depth());
-                yield trainOn(new UNet(settings, 1), AdamSettings.SUPERVISED, size, CLASSES);
-            }
+            case UNET -> uNet(size);
         };
     }
 
@@ -51,12 +48,30 @@ public class EngineSteps {
         step.run();
     }
 
-    /** Returns a training step that backpropagates a fixed gradient with this many channels. */
-    private static Runnable trainOn(Network network, AdamSettings settings, Size size, int outputs) {
+    private static Runnable generator(Size size, GeneratorKind kind) {
+        GeneratorArchitecture architecture =
+                kind.architecture(size.channels(), 0, size.channels(), size.width(), size.depth(), 0.5);
+        FloatTensor masks = randomTensor(1, size, size.channels());
+        FloatTensor noSiteCode = FloatTensor.zeros(1, 0, 1, 1);
+        List<NamedTensors> rows = IntStream.range(0, size.batch())
+                .mapToObj(row -> new GeneratorArchitecture.Condition(masks.rows(row, row + 1), noSiteCode, row))
+                .map(architecture::inputs)
+                .toList();
+        var gradient = NamedTensors.of(GeneratorArchitecture.IMAGE, randomTensor(2, size, size.channels()));
+        return trainOn(architecture.open(1), AdamSettings.GAN, NamedTensors.concatRows(rows), gradient);
+    }
+
+    private static Runnable uNet(Size size) {
+        Network network = new UNet(size.channels(), CLASSES, size.width(), size.depth()).open(1);
+        var input = NamedTensors.generate(network.inputNames(), name -> randomTensor(1, size, size.channels()));
+        var gradient = NamedTensors.generate(network.outputNames(), name -> randomTensor(2, size, CLASSES));
+        return trainOn(network, AdamSettings.SUPERVISED, input, gradient);
+    }
+
+    /** Returns a training step that backpropagates a fixed gradient. */
+    private static Runnable trainOn(Network network, AdamSettings settings, NamedTensors input, NamedTensors gradient) {
         Adam adam = new Adam(network.parameters(), settings);
-        FloatTensor input = randomTensor(1, size, size.channels());
-        FloatTensor gradient = randomTensor(2, size, outputs);
-        long[] seeds = new long[size.batch()];
+        long[] seeds = new long[input.batch()];
         return () -> {
             Arrays.setAll(seeds, i -> seeds[i] + 1);
             network.parameters().zeroGradients();
@@ -67,14 +82,14 @@ public class EngineSteps {
     }
 
     private static Runnable discriminator(Size size, DiscriminatorKind kind) {
-        Network network = kind.network(CLASSES, size.channels(), size.width(), size.depth())
-                .open(1);
-        DiscriminatorLoss loss = kind.loss(AdversarialLoss.LEAST_SQUARES, new long[] {1, 1});
+        DiscriminatorArchitecture architecture =
+                kind.architecture(CLASSES, size.channels(), size.width(), size.depth());
+        Network network = architecture.open(1);
+        DiscriminatorLoss loss = architecture.loss(AdversarialLoss.LEAST_SQUARES, new long[] {1, 1});
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
-        int channels = size.channels() + (kind.segments() ? 0 : CLASSES);
-        FloatTensor real = randomTensor(1, size, channels);
-        FloatTensor synthetic = randomTensor(2, size, channels);
         FloatTensor masks = randomTensor(3, size, CLASSES);
+        NamedTensors real = architecture.inputs(masks, randomTensor(1, size, size.channels()));
+        NamedTensors synthetic = architecture.inputs(masks, randomTensor(2, size, size.channels()));
         return () -> {
             network.parameters().zeroGradients();
             network.accumulateGradients(loss.ofDiscriminator(network.forward(real), masks, true)
@@ -84,8 +99,8 @@ public class EngineSteps {
                     .gradient()
                     .times(0.5));
             adam.step(RATE);
-            network.inputGradient(
-                    loss.ofGenerator(network.forward(synthetic), masks).gradient());
+            architecture.imageGradient(
+                    network, loss.ofGenerator(network.forward(synthetic), masks).gradient());
         };
     }
 

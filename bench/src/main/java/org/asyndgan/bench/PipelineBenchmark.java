@@ -70,7 +70,7 @@ public class PipelineBenchmark {
         }
         return demo.with(Map.of("batchSize", 8, "learningRate", 0.0002, "discriminator.learningRate", 0.0002))
                 .with(Map.of("generator.width", 32, "generator.blocks", 6))
-                .with(Map.of("generator.dropout", 0.5, "generator.decoder", "transposed", "generator.siteCode", 0))
+                .with(Map.of("generator.dropout", 0.5, "generator.kind", "transposed", "generator.siteCode", 0))
                 .with(Map.of("discriminator.kind", "patch", "discriminator.width", 32, "discriminator.layers", 3));
     }
 

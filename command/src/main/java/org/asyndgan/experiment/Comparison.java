@@ -35,7 +35,6 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.metric.KernelDistance;
 import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.imaging.metric.SegmentationScore;
-import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.backend.MemoryEstimate;
 
 /**
@@ -208,7 +207,7 @@ public final class Comparison {
             int samples = run.generator().samples();
             bytes += (samples > 0 ? samples : settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
             int rows = run.batchSize() * settings.sites().size();
-            MemoryEstimate gan = ResnetGenerator.memory(run.generatorNetwork(), rows, side, side);
+            MemoryEstimate gan = run.generatorNetwork().memory(rows, side, side);
             for (SiteFolder site : settings.siteFolders()) {
                 gan = gan.plus(run.discriminatorNetwork().memory(run.batchSize(), side, side))
                         .plusImages(CaseMemory.of(site, run.dataset()).kept());

@@ -19,8 +19,12 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.PatchDiscriminator;
+import org.asyndgan.nn.architecture.PatchLoss;
 import org.asyndgan.nn.architecture.Perceptron;
-import org.asyndgan.nn.architecture.PerceptronSettings;
+import org.asyndgan.nn.architecture.ResnetGenerator;
+import org.asyndgan.nn.network.Architecture;
 import org.asyndgan.nn.network.Network;
 
 /**
@@ -37,8 +41,10 @@ public final class Gaussians {
     private static final int SITES = 3;
     private static final int SIDE = 16;
     private static final int IMAGES = 40;
-    private static final PerceptronSettings GENERATOR = new PerceptronSettings(SITES, 2, 32, 2, 1, true);
-    private static final PerceptronSettings DISCRIMINATOR = new PerceptronSettings(SITES + 1, 0, 32, 2, 1, false);
+    private static final Architecture GENERATOR =
+            new Perceptron(SITES, 2, 32, 2, 1, true).named(ResnetGenerator.MASK, GeneratorArchitecture.IMAGE);
+    private static final Architecture DISCRIMINATOR =
+            new Perceptron(SITES + 1, 0, 32, 2, 1, false).named(PatchDiscriminator.MASK_AND_IMAGE, PatchLoss.PATCHES);
     private static final RunSettings RUN = RunSettings.DEFAULT
             .with("mode", FoldMode.SYNC)
             .with("loss", AdversarialLoss.CROSS_ENTROPY)
@@ -101,12 +107,11 @@ public final class Gaussians {
         List<LocalSite> sites = new ArrayList<>();
         for (SiteDataset site : data) {
             byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.site()));
-            Network discriminator = new Perceptron(
-                    DISCRIMINATOR,
+            Network discriminator = DISCRIMINATOR.open(
                     weights.at("site").at(site.site()).at("weights").value());
             sites.add(LocalSite.of(run, site, secret, Optional.empty(), discriminator));
         }
-        Network generator = new Perceptron(GENERATOR, weights.at("generator").value());
+        Network generator = GENERATOR.open(weights.at("generator").value());
         try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {
             return gan.finish(observer).stream()
                     .map(TrainingSample::image)

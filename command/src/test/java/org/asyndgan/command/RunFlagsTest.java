@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.network.LearningRate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,8 +53,8 @@ class RunFlagsTest {
     void presetsHaveThePapersNetworksOrSmallDiscriminators() {
         RunSettings paper = parse("--preset=paper-brain").settings();
 
-        assertThat(paper.generatorNetwork()).isEqualTo(new ResnetSettings(2, 1, 64, 9, 0.5));
-        assertThat(paper.discriminatorNetwork()).isEqualTo(new PatchSettings(3, 64, 3));
+        assertThat(paper.generatorNetwork()).isEqualTo(GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 64, 9, 0.5));
+        assertThat(paper.discriminatorNetwork()).isEqualTo(DiscriminatorKind.PATCH.architecture(2, 1, 64, 3));
         assertThat(paper.rate()).isEqualTo(new LearningRate(0.0002, 0.5)).isEqualTo(paper.discriminatorRate());
         assertThat(paper.values())
                 .containsEntry("steps", 226_000L)

@@ -15,12 +15,10 @@ import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.nn.network.StateDictionary;
@@ -33,7 +31,7 @@ class InitialWeightsTest {
 
     private static final String SETTING = "--initial-weights";
     private static final String SHAPING = "width and layers";
-    private static final PatchSettings SMALL = new PatchSettings(3, 4, 1);
+    private static final DiscriminatorArchitecture SMALL = DiscriminatorKind.PATCH.architecture(2, 1, 4, 1);
 
     @TempDir
     private Path folder;
@@ -52,18 +50,18 @@ class InitialWeightsTest {
 
         @Test
         void ofAGenerator() throws IOException {
-            var settings = new ResnetSettings(2, 1, 4, 1, 0.5);
-            comesBack(seed -> new ResnetGenerator(settings, seed));
+            var settings = GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0.5);
+            comesBack(seed -> settings.open(seed));
         }
 
         @Test
         void ofADiscriminator() throws IOException {
-            comesBack(seed -> new PatchDiscriminator(SMALL, seed));
+            comesBack(seed -> SMALL.open(seed));
         }
 
         @Test
         void ofAUNet() throws IOException {
-            comesBack(seed -> new UNet(new UNetSettings(1, 2, 4, 1), seed));
+            comesBack(seed -> new UNet(1, 2, 4, 1).open(seed));
         }
 
         private void comesBack(LongFunction<Network> made) throws IOException {
@@ -82,8 +80,8 @@ class InitialWeightsTest {
 
     @Test
     void stayAsTheyWereDrawnWhereNoFileIsNamed() {
-        try (Network network = new PatchDiscriminator(SMALL, 1);
-                Network drawn = new PatchDiscriminator(SMALL, 1)) {
+        try (Network network = SMALL.open(1);
+                Network drawn = SMALL.open(1)) {
             assertThat(InitialWeights.keptIn(state, SETTING, null).assignTo(network.parameters(), SHAPING))
                     .isEmpty();
             assertThat(InitialWeights.keptIn(state, SETTING, " ").assignTo(network.parameters(), SHAPING))
@@ -105,7 +103,7 @@ class InitialWeightsTest {
         Files.delete(file);
         assertThat(begun()).isEqualTo(trained);
 
-        try (Network network = new PatchDiscriminator(SMALL, 2)) {
+        try (Network network = SMALL.open(2)) {
             InitialWeights.keptIn(state, SETTING, null).assignTo(network.parameters(), SHAPING);
             assertThat(network.parameters().values()).isEqualTo(trained);
             InitialWeights.lookedUpIn(state, SETTING, file.toString()).assignTo(network.parameters(), SHAPING);
@@ -118,7 +116,7 @@ class InitialWeightsTest {
         float[] trained = write(SMALL, 1);
         snapshot();
 
-        try (Network network = new PatchDiscriminator(SMALL, 2)) {
+        try (Network network = SMALL.open(2)) {
             InitialWeights.lookedUpIn(state, SETTING, file.toString()).assignTo(network.parameters(), SHAPING);
 
             assertThat(network.parameters().values()).isEqualTo(trained);
@@ -170,7 +168,7 @@ class InitialWeightsTest {
 
         @Test
         void whereATensorHasAnotherShape() throws IOException {
-            var wide = new PatchSettings(3, 8, 1);
+            var wide = DiscriminatorKind.PATCH.architecture(2, 1, 8, 1);
             SafeTensors.write(
                     file,
                     tensors(wide, 1),
@@ -225,7 +223,7 @@ class InitialWeightsTest {
 
     /** Weights of a network that a worker begins with in this state folder. */
     private float[] begun() {
-        try (Network network = new PatchDiscriminator(SMALL, 2)) {
+        try (Network network = SMALL.open(2)) {
             given().assignTo(network.parameters(), SHAPING);
             return network.parameters().values();
         }
@@ -240,15 +238,15 @@ class InitialWeightsTest {
                 .save(0, Snapshot.of(0));
     }
 
-    private float[] write(PatchSettings settings, long seed) throws IOException {
+    private float[] write(DiscriminatorArchitecture settings, long seed) throws IOException {
         SafeTensors.write(file, tensors(settings, seed), Map.of());
-        try (Network network = new PatchDiscriminator(settings, seed)) {
+        try (Network network = settings.open(seed)) {
             return network.parameters().values();
         }
     }
 
-    private static Map<String, FloatTensor> tensors(PatchSettings settings, long seed) {
-        try (Network network = new PatchDiscriminator(settings, seed)) {
+    private static Map<String, FloatTensor> tensors(DiscriminatorArchitecture settings, long seed) {
+        try (Network network = settings.open(seed)) {
             return new LinkedHashMap<>(StateDictionary.of(network.parameters()));
         }
     }

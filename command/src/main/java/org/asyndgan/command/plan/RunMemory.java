@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SegmentationTraining;
-import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.backend.MemoryEstimate;
 
 /**
@@ -25,7 +24,7 @@ public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, 
     public static RunMemory of(RunSettings run, int sites) {
         int side = run.image().size();
         return new RunMemory(
-                ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side),
+                run.generatorNetwork().memory(run.rowsPerPass(), side, side),
                 run.discriminatorNetwork().memory(2 * run.batchSize(), side, side),
                 SegmentationTraining.memory(run),
                 sites);

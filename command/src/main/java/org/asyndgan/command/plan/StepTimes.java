@@ -2,12 +2,17 @@ package org.asyndgan.command.plan;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.Collections;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.generator.GeneratorInput;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
@@ -39,36 +44,38 @@ public record StepTimes(double generation, double generator, double discriminato
     public static StepTimes measure(RunSettings run) {
         int threads = Threads.count();
         Engine.useThreads(1);
-        try (Network generator = new ResnetGenerator(run.generatorNetwork(), 1);
+        try (Network generator = run.generatorNetwork().open(1);
                 Network discriminator = run.discriminatorNetwork().open(1);
-                Network uNet = new UNet(run.uNet(), 1)) {
-            int side = Math.max(
-                    SIDE,
-                    Math.max(
-                            1 << run.segmentation().depth(),
-                            4 << run.discriminator().layers()));
-            int channels = run.channels();
-            FloatTensor masks = images(BATCH, run.generatorNetwork().inputChannels(), side);
-            FloatTensor both =
-                    images(2 * BATCH, channels + (run.discriminator().kind().segments() ? 0 : run.classes()), side);
-            Runnable answer = () -> discriminator.inputGradient(discriminator.forward(both.rows(0, BATCH)));
+                Network uNet = run.uNet().open(1)) {
+            DiscriminatorArchitecture architecture = run.discriminatorNetwork();
+            int side = Math.max(SIDE, Math.max(run.sizeMultiple(), architecture.minSize()));
+            LabelMap mask = stripes(run.classes(), side);
+            long[] seeds = new long[BATCH];
+            Supplier<NamedTensors> inputs =
+                    () -> GeneratorInput.of(run, Collections.nCopies(BATCH, mask), new SiteId("site"), seeds);
+            NamedTensors both = architecture.inputs(
+                    FloatTensor.stack(Collections.nCopies(2 * BATCH, mask.oneHot())),
+                    images(2 * BATCH, run.channels(), side));
+            Runnable answer =
+                    () -> architecture.imageGradient(discriminator, discriminator.forward(both.rows(0, BATCH)));
+            NamedTensors images = NamedTensors.generate(uNet.inputNames(), name -> images(BATCH, run.channels(), side));
             double pixels = (double) BATCH * side * side;
             return new StepTimes(
-                    seconds(() -> generator.forward(masks, new long[BATCH])) / pixels,
-                    secondsOfStep(generator, masks, new long[BATCH]) / pixels,
-                    (secondsOfStep(discriminator, both) + seconds(answer)) / pixels,
-                    secondsOfStep(uNet, images(BATCH, channels, side)) / pixels);
+                    seconds(() -> generator.forward(inputs.get(), seeds)) / pixels,
+                    secondsOfStep(generator, inputs, seeds) / pixels,
+                    (secondsOfStep(discriminator, () -> both) + seconds(answer)) / pixels,
+                    secondsOfStep(uNet, () -> images) / pixels);
         } finally {
             Engine.useThreads(threads);
         }
     }
 
     /** Times a training step. The output is reused as its gradient, since the cost of a loss is negligible. */
-    private static double secondsOfStep(Network network, FloatTensor input, long... seeds) {
+    private static double secondsOfStep(Network network, Supplier<NamedTensors> inputs, long... seeds) {
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
         return seconds(() -> {
             network.parameters().zeroGradients();
-            network.accumulateGradients(network.forward(input, seeds));
+            network.accumulateGradients(network.forward(inputs.get(), seeds));
             adam.step(RATE);
         });
     }
@@ -90,6 +97,14 @@ public record StepTimes(double generation, double generator, double discriminato
             fastest = Math.min(fastest, now - from);
         }
         return fastest / NANOS;
+    }
+
+    private static LabelMap stripes(int classes, int side) {
+        byte[] labels = new byte[side * side];
+        for (int i = 0; i < labels.length; i++) {
+            labels[i] = (byte) (i % classes);
+        }
+        return LabelMap.adopt(side, side, classes, labels);
     }
 
     private static FloatTensor images(int rows, int channels, int side) {

@@ -40,7 +40,7 @@ final class GradientMatching {
         this.replica = replica;
         this.run = run;
         this.target = target;
-        this.loss = run.discriminator().kind().loss(run.loss(), pixels);
+        this.loss = run.discriminatorNetwork().loss(run.loss(), pixels);
         this.initialWeights = replica.parameters().values();
     }
 
@@ -102,14 +102,14 @@ final class GradientMatching {
                     initialWeights[i] - rate * gradient / (Math.abs(gradient) + (float) AdamSettings.GAN.epsilon());
         }
         replica.parameters().assign(weights);
-        var adversarial = loss.ofGenerator(replica.forward(input.tensor()), input.masks());
-        return input.toImages(replica.inputGradient(adversarial.gradient())).reshape(guess.shape());
+        var adversarial = loss.ofGenerator(replica.forward(input.tensors()), input.masks());
+        return input.imageGradient(replica, adversarial.gradient()).reshape(guess.shape());
     }
 
     private float[] weightGradient(DiscriminatorInput input, boolean isReal) {
         replica.parameters().assign(initialWeights);
         replica.parameters().zeroGradients();
-        var result = loss.ofDiscriminator(replica.forward(input.tensor()), input.masks(), isReal);
+        var result = loss.ofDiscriminator(replica.forward(input.tensors()), input.masks(), isReal);
         replica.accumulateGradients(result.gradient().times(0.5));
         return replica.parameters().gradients();
     }

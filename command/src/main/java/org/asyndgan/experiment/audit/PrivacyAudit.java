@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.experiment.Html;
@@ -17,6 +16,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
 
 /**
@@ -70,11 +70,10 @@ public record PrivacyAudit(
     static Attack byDiscriminator(AuditedSite site) {
         RunSettings run = site.run();
         // Cross-entropy's sigmoid does not clip, so large logits keep their order for any training loss.
-        DiscriminatorLoss loss = run.discriminator()
-                .kind()
+        DiscriminatorLoss loss = run.discriminatorNetwork()
                 .loss(AdversarialLoss.CROSS_ENTROPY, site.masks().pixels());
         return Attack.of("discriminator", site.members(), site.heldOut(), sample -> {
-            FloatTensor input = DiscriminatorInput.real(run, List.of(sample)).tensor();
+            NamedTensors input = DiscriminatorInput.real(run, List.of(sample)).tensors();
             return loss.realness(site.trained().forward(input));
         });
     }

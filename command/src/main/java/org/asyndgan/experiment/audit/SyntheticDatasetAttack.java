@@ -7,12 +7,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.Seed;
-import org.asyndgan.core.generator.SiteCode;
+import org.asyndgan.core.generator.GeneratorInput;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.RandomFeatures;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
 
 /** Membership attacks on the final generator's images, measured on {@link RandomFeatures}. */
@@ -24,7 +25,6 @@ final class SyntheticDatasetAttack {
 
     private final AuditedSite site;
     private final Network generator;
-    private final SiteCode code;
     private final RandomFeatures features;
     private final SplittableRandom noise = new SplittableRandom(1);
 
@@ -32,7 +32,6 @@ final class SyntheticDatasetAttack {
         RunSettings run = site.run();
         this.site = site;
         this.generator = generator;
-        this.code = new SiteCode(new Seed(run.seed()), run.generator().siteCode());
         this.features = new RandomFeatures(run.channels(), run.classes());
     }
 
@@ -92,9 +91,10 @@ final class SyntheticDatasetAttack {
 
     /** Returns the generator's image for a mask, [C, H, W]. */
     FloatTensor generate(LabelMap mask) {
-        return generator
-                .forward(code.join(mask.oneHot(), site.masks().site()), noise.nextLong())
-                .row(0);
+        long seed = noise.nextLong();
+        NamedTensors inputs =
+                GeneratorInput.of(site.run(), List.of(mask), site.masks().site(), seed);
+        return generator.forward(inputs, seed).get(GeneratorArchitecture.IMAGE).row(0);
     }
 
     private static double[] sortedDistances(double[] from, Stream<double[]> to) {

@@ -19,8 +19,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.AdversarialLoss;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -48,11 +47,11 @@ class PrivacyAuditTest {
     /** Weights of a discriminator that knows the members by heart. */
     private static float[] byHeart;
 
-    private PatchDiscriminator network;
+    private Network network;
 
     @BeforeAll
     static void overfit() {
-        try (PatchDiscriminator overfitted = untrained()) {
+        try (Network overfitted = untrained()) {
             train(overfitted);
             byHeart = overfitted.parameters().values();
         }
@@ -63,8 +62,8 @@ class PrivacyAuditTest {
         network = untrained();
     }
 
-    private static PatchDiscriminator untrained() {
-        return new PatchDiscriminator(new PatchSettings(3, 16, 1), 5);
+    private static Network untrained() {
+        return DiscriminatorKind.PATCH.architecture(2, 1, 16, 1).open(5);
     }
 
     @AfterEach
@@ -163,7 +162,7 @@ class PrivacyAuditTest {
     }
 
     /** Members are real, ever new images of the same kind are synthetic. */
-    private static void train(PatchDiscriminator network) {
+    private static void train(Network network) {
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
         FloatTensor real = inputs(MEMBER_PAIRS);
         for (int step = 0; step < 200; step++) {

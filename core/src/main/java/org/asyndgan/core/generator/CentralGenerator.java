@@ -2,6 +2,7 @@ package org.asyndgan.core.generator;
 
 import static org.asyndgan.core.checkpoint.Snapshot.AVERAGE;
 import static org.asyndgan.core.checkpoint.Snapshot.WEIGHTS;
+import static org.asyndgan.nn.architecture.GeneratorArchitecture.IMAGE;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +33,10 @@ import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.ResnetGenerator;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.StoredVector;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -67,7 +69,7 @@ public final class CentralGenerator {
     private StoredVector average;
     private RunState state = RunState.INITIAL;
 
-    /** The network maps x [B, K(1 + E), H, W] to ŷ [B, C, H, W], where E is the length of the {@link SiteCode}. */
+    /** The network must have the inputs and outputs of the run's {@link GeneratorArchitecture}. */
     public CentralGenerator(RunSettings run, Network network, Optimizer optimizer) {
         this(run, network, optimizer, Optional.empty());
     }
@@ -99,10 +101,9 @@ public final class CentralGenerator {
     }
 
     /** The run's network, initialised from its seed. The caller closes it. */
-    public static ResnetGenerator network(RunSettings run) {
-        return new ResnetGenerator(
-                run.generatorNetwork(),
-                new Seed(run.seed()).at("generator weights").value());
+    public static Network network(RunSettings run) {
+        return run.generatorNetwork()
+                .open(new Seed(run.seed()).at("generator weights").value());
     }
 
     /**
@@ -162,25 +163,26 @@ public final class CentralGenerator {
         } else {
             forward(batches);
         }
-        network.accumulateGradients(step.weighted(pass));
+        network.accumulateGradients(NamedTensors.of(IMAGE, step.weighted(pass)));
         passes.endLast();
     }
 
     private void distil(Distillation.Lesson lesson) {
         SiteId site = lesson.site();
         List<MaskUse> uses = masks.choose(new BatchId(site, version().step()), run.batchSize());
-        FloatTensor inputs = masks.inputs(masks.labels(site, uses), site);
-        long[] dropout = new Seed(run.seed())
+        long[] seeds = new Seed(run.seed())
                 .at("teacher")
                 .at(version().step())
                 .random()
                 .longs(uses.size())
                 .toArray();
+        NamedTensors inputs = GeneratorInput.of(run, masks.labels(site, uses), site, seeds);
         passes.begin(List.of());
         network.parameters().assign(lesson.teacher());
-        FloatTensor target = network.forward(inputs, dropout);
+        FloatTensor target = network.forward(inputs, seeds).get(IMAGE);
         network.parameters().assign(versions.current());
-        network.accumulateGradients(lesson.gradient(network.forward(inputs, dropout), target));
+        FloatTensor images = network.forward(inputs, seeds).get(IMAGE);
+        network.accumulateGradients(NamedTensors.of(IMAGE, lesson.gradient(images, target)));
     }
 
     private void requireFinite(FoldRecord record) {
@@ -209,19 +211,23 @@ public final class CentralGenerator {
         return generated;
     }
 
-    /** Masks and dropout are derived from the seed and the batch id, so a pass can be recomputed at any time. */
+    /** Masks and noise are derived from the seed and the batch id, so a pass can be recomputed at any time. */
     private FloatTensor forward(List<BatchId> batches) {
-        List<FloatTensor> inputs = new ArrayList<>();
-        LongStream.Builder dropout = LongStream.builder();
+        List<NamedTensors> inputs = new ArrayList<>();
+        LongStream.Builder allSeeds = LongStream.builder();
         for (BatchId batch : batches) {
-            inputs.add(masks.inputs(masks.labels(batch.site(), masks.choose(batch, run.batchSize())), batch.site()));
+            List<LabelMap> labels = masks.labels(batch.site(), masks.choose(batch, run.batchSize()));
             Seed seed = new Seed(run.seed()).at("noise").at(batch.site().slug()).at(batch.sequence());
-            IntStream.range(0, run.batchSize())
-                    .forEach(row -> dropout.add(seed.at(row).value()));
+            long[] seeds = IntStream.range(0, run.batchSize())
+                    .mapToLong(row -> seed.at(row).value())
+                    .toArray();
+            inputs.add(GeneratorInput.of(run, labels, batch.site(), seeds));
+            LongStream.of(seeds).forEach(allSeeds);
         }
         passes.begin(batches);
         network.parameters().assign(versions.at(state.generatedAt(batches.get(0))));
-        return network.forward(FloatTensor.concatRows(inputs), dropout.build().toArray());
+        return network.forward(NamedTensors.concatRows(inputs), allSeeds.build().toArray())
+                .get(IMAGE);
     }
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */
@@ -239,13 +245,14 @@ public final class CentralGenerator {
      * Generates images with the moving average of the weights, which improves quality. Does not affect training.
      *
      * @param style the site whose style the images should have
-     * @param noise seed of each image's dropout
+     * @param noise one seed per image
      * @return [B, C, H, W] in [-1, 1]
      */
     public FloatTensor sample(List<LabelMap> labels, SiteId style, long[] noise) {
         passes.begin(List.of());
         network.parameters().assign(average);
-        return network.forward(masks.inputs(labels, style), noise);
+        return network.forward(GeneratorInput.of(run, labels, style, noise), noise)
+                .get(IMAGE);
     }
 
     public RunSettings run() {

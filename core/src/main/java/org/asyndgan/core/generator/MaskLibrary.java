@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.ScratchFile;
 import org.asyndgan.core.protocol.BatchId;
@@ -43,7 +42,6 @@ public final class MaskLibrary {
     private final int slotBytes;
     private final Seed seed;
     private final Augmentation symmetry;
-    private final SiteCode code;
     private ScratchFile fileOrNull;
     private int slots;
 
@@ -51,7 +49,6 @@ public final class MaskLibrary {
         this.slotBytes = HEADER_BYTES + run.image().size() * run.image().size();
         this.seed = new Seed(run.seed());
         this.symmetry = run.image().symmetry();
-        this.code = new SiteCode(seed, run.generator().siteCode());
     }
 
     /** The maximum number of masks per site: 1 GiB of pixels or 200,000 masks, whichever is fewer. */
@@ -216,12 +213,6 @@ public final class MaskLibrary {
                 return inUse.length;
             }
         };
-    }
-
-    /** The generator's input x, [B, K(1 + E), H, W]: one-hot masks and their products with the site code. */
-    FloatTensor inputs(List<LabelMap> labels, SiteId style) {
-        return FloatTensor.concatRows(
-                labels.stream().map(mask -> code.join(mask.oneHot(), style)).toList());
     }
 
     private int store(SharedMask mask, long offset) {

@@ -20,11 +20,11 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.architecture.AdversarialLoss;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.DiscriminatorNetwork;
-import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.architecture.ResnetSettings.Decoder;
-import org.asyndgan.nn.architecture.UNetSettings;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.network.LearningRate;
 
 /**
@@ -182,19 +182,24 @@ public record RunSettings(
         return maxStaleness > 0 ? maxStaleness : Math.min(9 * sites, 3 * sites + 24);
     }
 
-    /** The generator's architecture. Its input is the one-hot mask and its product with each site code element. */
-    public ResnetSettings generatorNetwork() {
-        int inputs = classes() * (1 + generator.siteCode());
-        return new ResnetSettings(
-                inputs, channels(), generator.width(), generator.blocks(), generator.dropout(), generator.decoder());
+    public GeneratorArchitecture generatorNetwork() {
+        return generator
+                .kind()
+                .architecture(
+                        classes(),
+                        generator.siteCode(),
+                        channels(),
+                        generator.width(),
+                        generator.blocks(),
+                        generator.dropout());
     }
 
-    public DiscriminatorNetwork discriminatorNetwork() {
-        return discriminator.kind().network(classes(), channels(), discriminator.width(), discriminator.layers());
+    public DiscriminatorArchitecture discriminatorNetwork() {
+        return discriminator.kind().architecture(classes(), channels(), discriminator.width(), discriminator.layers());
     }
 
-    public UNetSettings uNet() {
-        return new UNetSettings(channels(), image.labels().size(), segmentation.width(), segmentation.depth());
+    public UNet uNet() {
+        return new UNet(channels(), image.labels().size(), segmentation.width(), segmentation.depth());
     }
 
     /** The settings for loading images and masks. Flips and rotations are added later, during training. */
@@ -209,6 +214,13 @@ public record RunSettings(
                 image.body());
     }
 
+    /** The power of 2 by which the image size must be divisible to fit the three networks. */
+    public int sizeMultiple() {
+        int ofGan = Math.max(
+                generatorNetwork().sizeMultiple(), discriminatorNetwork().sizeMultiple());
+        return Math.max(ofGan, 1 << segmentation.depth());
+    }
+
     /**
      * Checks the image settings against each other and against the three networks.
      *
@@ -216,16 +228,16 @@ public record RunSettings(
      */
     public void requireNetworksFit() {
         int size = dataset().imageSize();
-        boolean segments = discriminator.kind().segments();
-        int divisor = Math.max(segments ? 8 : 4, 1 << segmentation.depth());
+        int divisor = sizeMultiple();
+        int minSize = discriminatorNetwork().minSize();
         require(
                 size >= 16 && size % divisor == 0,
                 "image.size " + size + " does not fit the networks' downsampling; choose a multiple of " + divisor
                         + ", at least 16");
         require(
-                segments || size >> discriminator.layers() >= 4,
+                size >= minSize,
                 "image.size " + size + " is too small for " + discriminator.layers() + " discriminator.layers, each of"
-                        + " which halves it; use fewer, or a size of " + (4 << discriminator.layers()) + " or more");
+                        + " which halves it; use fewer, or a size of " + minSize + " or more");
     }
 
     private static void requireRange(String path, Number value, long min, long max) {
@@ -328,7 +340,7 @@ public record RunSettings(
             @Help("Number of feature maps in the generator's first convolution") int width,
             @Help("Number of residual blocks in the generator") int blocks,
             @Help("Dropout rate in the residual blocks") double dropout,
-            @Help("Upsampling method of the generator") Decoder decoder,
+            @Help("Generator architecture") GeneratorKind kind,
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
             @Help("Number of samples in the synthetic data set; 0 means one per mask") int samples,

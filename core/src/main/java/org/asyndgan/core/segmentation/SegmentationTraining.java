@@ -19,7 +19,6 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.SegmentationScorer;
 import org.asyndgan.nn.architecture.DiceCeLoss;
-import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
@@ -65,7 +64,7 @@ public final class SegmentationTraining implements AutoCloseable {
         this(
                 run,
                 validation,
-                new UNet(run.uNet(), new Seed(run.seed()).at("unet weights").value()),
+                run.uNet().open(new Seed(run.seed()).at("unet weights").value()),
                 parameters -> new Adam(parameters, AdamSettings.SUPERVISED));
     }
 
@@ -86,7 +85,7 @@ public final class SegmentationTraining implements AutoCloseable {
     /** The memory needed for training, excluding the samples. */
     public static MemoryEstimate memory(RunSettings run) {
         int side = run.image().size();
-        return UNet.memory(run.uNet(), run.segmentation().batchSize(), side, side);
+        return run.uNet().memory(run.segmentation().batchSize(), side, side);
     }
 
     /** Sets the training samples; there must be at least one. The list is not copied, so it may read from disk. */

@@ -9,20 +9,23 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.network.Network;
 
 /** Masks and images as the input tensors of D and its loss. */
 public final class DiscriminatorInput {
 
     private final FloatTensor masks;
-    private final FloatTensor tensor;
-    private final int channels;
+    private final NamedTensors tensors;
+    private final DiscriminatorArchitecture architecture;
     private final List<DiscriminatorAugmentation> changes;
 
     private DiscriminatorInput(RunSettings run, List<TrainingSample> samples, List<DiscriminatorAugmentation> changes) {
         FloatTensor images = stack(samples.stream().map(TrainingSample::image));
         this.masks = stack(samples.stream().map(sample -> sample.labels().oneHot()));
-        this.tensor = run.discriminator().kind().segments() ? images : FloatTensor.concatChannels(masks, images);
-        this.channels = images.dim(1);
+        this.architecture = run.discriminatorNetwork();
+        this.tensors = architecture.inputs(masks, images);
         this.changes = changes;
     }
 
@@ -52,14 +55,18 @@ public final class DiscriminatorInput {
         return masks;
     }
 
-    /** Returns D's input: masks and images, [B, K + C, H, W], or only images, [B, C, H, W], if D is a segmenter. */
-    public FloatTensor tensor() {
-        return tensor;
+    /** Returns D's inputs. */
+    public NamedTensors tensors() {
+        return tensors;
     }
 
-    /** Backpropagates a gradient of {@link #tensor} to the images before augmentation, [B, C, H, W]. */
-    public FloatTensor toImages(FloatTensor gradient) {
-        FloatTensor ofImages = gradient.channels(gradient.dim(1) - channels, gradient.dim(1));
+    /** Backpropagates through D's pass over these inputs to the images before augmentation, [B, C, H, W]. */
+    public FloatTensor imageGradient(Network network, NamedTensors outputGradients) {
+        return toImages(architecture.imageGradient(network, outputGradients));
+    }
+
+    /** Backpropagates through the augmentation. */
+    FloatTensor toImages(FloatTensor ofImages) {
         return changes.isEmpty()
                 ? ofImages
                 : stack(IntStream.range(0, changes.size())

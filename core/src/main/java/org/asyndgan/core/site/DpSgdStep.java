@@ -15,6 +15,7 @@ import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.network.Network;
 
@@ -139,10 +140,10 @@ final class DpSgdStep {
                 pass.add(row < samples.size() ? samples.get(row) : padding);
             }
             DiscriminatorInput input = DiscriminatorInput.real(run, pass);
-            FloatTensor logits = network.forward(input.tensor());
-            List<FloatTensor> gradients = new ArrayList<>();
+            NamedTensors logits = network.forward(input.tensors());
+            List<NamedTensors> gradients = new ArrayList<>();
             for (int row = 0; row < rowsPerPass; row++) {
-                FloatTensor own = logits.rows(row, row + 1);
+                NamedTensors own = logits.rows(row, row + 1);
                 DiscriminatorLoss.Result result =
                         loss.ofDiscriminator(own, input.masks().rows(row, row + 1), true);
                 gradients.add(result.gradient());
@@ -153,7 +154,7 @@ final class DpSgdStep {
             }
             int counting = samples.size() - first;
             network.perSampleGradients(
-                    FloatTensor.concatRows(gradients), (row, gradient) -> add(gradient, sum, row < counting));
+                    NamedTensors.concatRows(gradients), (row, gradient) -> add(gradient, sum, row < counting));
         }
         return Double.isFinite(value) ? new HalfLoss(value, realness) : new HalfLoss(0, 0);
     }

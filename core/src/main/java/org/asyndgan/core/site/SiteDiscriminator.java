@@ -17,6 +17,7 @@ import org.asyndgan.core.protocol.SiteReport;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 
@@ -91,7 +92,7 @@ public final class SiteDiscriminator {
         this.masks = masks;
         this.realSamples = realSamples;
         this.warmUp = account.isPresent() ? WarmUp.NONE : warmUp;
-        this.loss = run.discriminator().kind().loss(run.loss(), masks.pixels());
+        this.loss = run.discriminatorNetwork().loss(run.loss(), masks.pixels());
         this.privacy = account.map(own -> new DpSgdStep(run, network, loss, masks, own));
     }
 
@@ -125,8 +126,8 @@ public final class SiteDiscriminator {
         descend();
         answers++;
 
-        DiscriminatorLoss.Result adversarial = loss.ofGenerator(network.forward(fake.tensor()), fake.masks());
-        FloatTensor gradient = masks.blanked(fake.toImages(network.inputGradient(adversarial.gradient())), 0);
+        DiscriminatorLoss.Result adversarial = loss.ofGenerator(network.forward(fake.tensors()), fake.masks());
+        FloatTensor gradient = masks.blanked(fake.imageGradient(network, adversarial.gradient()), 0);
 
         double ownLoss = 0.5 * (onReal.value() + onFake.value());
         requireFinite(ownLoss + adversarial.value(), gradient);
@@ -189,7 +190,7 @@ public final class SiteDiscriminator {
 
     /** Adds ½ ∂ℓ/∂θ to the gradient of D's weights θ. */
     private HalfLoss learn(DiscriminatorInput input, boolean isReal) {
-        FloatTensor logits = network.forward(input.tensor());
+        NamedTensors logits = network.forward(input.tensors());
         DiscriminatorLoss.Result result = loss.ofDiscriminator(logits, input.masks(), isReal);
         network.accumulateGradients(result.gradient().times(0.5));
         return new HalfLoss(result.value(), loss.realness(logits));

@@ -10,6 +10,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.junit.jupiter.api.Test;
 
 class SiteCodeTest {
@@ -22,7 +23,7 @@ class SiteCodeTest {
     void standsBesideTheMaskAsTheMaskTimesEachOfItsNumbers() {
         float[] code = new SiteCode(new Seed(1), 2).of(MERCY);
 
-        FloatTensor input = library(1, 2).inputs(List.of(MASK.labels()), MERCY);
+        FloatTensor input = input(2);
 
         assertThat(input.shape()).containsExactly(1, 6, 2, 2);
         float u = code[0];
@@ -44,7 +45,7 @@ class SiteCodeTest {
 
     @Test
     void leavesTheMaskAloneWhereThereIsNone() {
-        FloatTensor input = library(1, 0).inputs(List.of(MASK.labels()), MERCY);
+        FloatTensor input = input(0);
 
         assertThat(input.shape()).containsExactly(1, 2, 2, 2);
         assertThat(input.toArray()).containsExactly(1, 0, 0, 1, 0, 1, 1, 0);
@@ -55,7 +56,8 @@ class SiteCodeTest {
         assertThatThrownBy(() -> new SiteCode(new Seed(1), -1)).hasMessageContainingAll("site code", "-1");
     }
 
-    private static MaskLibrary library(long seed, int siteCode) {
-        return new MaskLibrary(RunSettings.DEFAULT.with("seed", seed).with("generator.siteCode", siteCode));
+    private static FloatTensor input(int siteCode) {
+        RunSettings run = RunSettings.DEFAULT.with("seed", 1L).with("generator.siteCode", siteCode);
+        return GeneratorInput.of(run, List.of(MASK.labels()), MERCY, 0).get(ResnetGenerator.MASK);
     }
 }

@@ -42,10 +42,8 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.IntensityWindow;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -138,7 +136,7 @@ class ReferenceStepTest {
     private void run(List<Path> folders) {
         var networks = new ArrayList<Network>();
         try {
-            Network g = new ResnetGenerator(new ResnetSettings(2, 1, 4, 1, 0), 1);
+            Network g = GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0).open(1);
             networks.add(g);
             enlarge(g);
             keep("generator", g, inputs);
@@ -206,7 +204,7 @@ class ReferenceStepTest {
         SiteId id = new SiteId(folder.getFileName().toString());
         SiteDataset dataset = stretched(folder);
         var masks = new SharedMasks(id, dataset, id.slug().getBytes(StandardCharsets.UTF_8), 1, new Seed(3));
-        Network d = new PatchDiscriminator(new PatchSettings(3, 4, 1), seed);
+        Network d = DiscriminatorKind.PATCH.architecture(2, 1, 4, 1).open(seed);
         enlarge(d);
         List<TrainingSample> pairs = new ArrayList<>();
         Adam adam = new Adam(d.parameters(), AdamSettings.GAN);

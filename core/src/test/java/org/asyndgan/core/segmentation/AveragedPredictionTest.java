@@ -8,7 +8,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.architecture.UNetSettings;
+import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.Test;
 
 class AveragedPredictionTest {
@@ -17,7 +17,7 @@ class AveragedPredictionTest {
 
     @Test
     void isTheMeanProbabilityOfTheFlips() {
-        try (UNet network = new UNet(new UNetSettings(1, 3, 4, 1), 2)) {
+        try (Network network = new UNet(1, 3, 4, 1).open(2)) {
             FloatTensor found = new AveragedPrediction(network, Augmentation.MIRROR.flips()).of(images());
             FloatTensor straight = network.forward(images());
             FloatTensor mirrored = network.forward(mirrored(images()));
@@ -37,7 +37,7 @@ class AveragedPredictionTest {
 
     @Test
     void ofAFlippedImageIsTheFlippedPrediction() {
-        try (UNet network = new UNet(new UNetSettings(1, 2, 4, 1), 2)) {
+        try (Network network = new UNet(1, 2, 4, 1).open(2)) {
             var averaged = new AveragedPrediction(network, Augmentation.DIHEDRAL.flips());
 
             FloatTensor mirrored = mirrored(averaged.of(images()));

@@ -8,7 +8,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.Perceptron;
-import org.asyndgan.nn.architecture.PerceptronSettings;
+import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.Test;
 
 class TiledPredictionTest {
@@ -20,7 +20,7 @@ class TiledPredictionTest {
             values[i] = (float) Math.sin(i);
         }
         FloatTensor image = FloatTensor.of(values, 1, 13, 21);
-        try (Perceptron network = new Perceptron(new PerceptronSettings(1, 0, 4, 1, 3, false), 5)) {
+        try (Network network = new Perceptron(1, 0, 4, 1, 3, false).open(5)) {
             FloatTensor whole = network.forward(image.reshape(1, 1, 13, 21));
 
             FloatTensor probabilities =
@@ -39,7 +39,7 @@ class TiledPredictionTest {
 
     @Test
     void refusesAnImageSmallerThanAWindow() {
-        try (Perceptron network = new Perceptron(new PerceptronSettings(1, 0, 4, 1, 2, false), 5)) {
+        try (Network network = new Perceptron(1, 0, 4, 1, 2, false).open(5)) {
             assertThatThrownBy(() -> new TiledPrediction(new AveragedPrediction(network, Augmentation.NONE.flips()), 8)
                             .of(FloatTensor.zeros(1, 8, 7)))
                     .isInstanceOf(IllegalArgumentException.class)

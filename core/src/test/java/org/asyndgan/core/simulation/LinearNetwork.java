@@ -1,9 +1,15 @@
 package org.asyndgan.core.simulation;
 
 import java.util.List;
+import java.util.Set;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.PatchDiscriminator;
+import org.asyndgan.nn.architecture.PatchLoss;
+import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.backend.HeapWeights;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
@@ -24,6 +30,8 @@ public final class LinearNetwork implements Network {
     private FloatTensor input;
     private long[] seeds;
     private float gradientError;
+    private String inputName = ResnetGenerator.MASK;
+    private String outputName = GeneratorArchitecture.IMAGE;
 
     public LinearNetwork(int in, int out, float... weights) {
         this.in = in;
@@ -35,6 +43,13 @@ public final class LinearNetwork implements Network {
                 new HeapWeights(values, gradients, () -> {}));
     }
 
+    /** Uses the tensor names of the PatchGAN instead of the generator's. */
+    public LinearNetwork asDiscriminator() {
+        inputName = PatchDiscriminator.MASK_AND_IMAGE;
+        outputName = PatchLoss.PATCHES;
+        return this;
+    }
+
     /** Adds an error to the first weight's gradient in each backward pass, like an engine that rounds differently. */
     public LinearNetwork withGradientError(float error) {
         gradientError = error;
@@ -42,7 +57,18 @@ public final class LinearNetwork implements Network {
     }
 
     @Override
-    public FloatTensor forward(FloatTensor x, long... sampleSeeds) {
+    public Set<String> inputNames() {
+        return Set.of(inputName);
+    }
+
+    @Override
+    public Set<String> outputNames() {
+        return Set.of(outputName);
+    }
+
+    @Override
+    public NamedTensors forward(NamedTensors inputs, long... sampleSeeds) {
+        FloatTensor x = inputs.get(inputName);
         input = x;
         seeds = sampleSeeds.clone();
         float[] y = new float[x.size() / in * out];
@@ -54,7 +80,7 @@ public final class LinearNetwork implements Network {
                 y[at] += scale(row) * values[o * in + i] * x.at((row * in + i) * plane + at % plane);
             }
         }
-        return FloatTensor.adopt(y, x.dim(0), out, x.dim(2), x.dim(3));
+        return NamedTensors.of(outputName, FloatTensor.adopt(y, x.dim(0), out, x.dim(2), x.dim(3)));
     }
 
     private float scale(int row) {
@@ -62,7 +88,8 @@ public final class LinearNetwork implements Network {
     }
 
     @Override
-    public FloatTensor inputGradient(FloatTensor gradient) {
+    public FloatTensor inputGradient(String name, NamedTensors outputGradients) {
+        FloatTensor gradient = outputGradients.get(outputName);
         float[] dx = new float[input.size()];
         int plane = input.dim(2) * input.dim(3);
         for (int at = 0; at < dx.length; at++) {
@@ -76,7 +103,8 @@ public final class LinearNetwork implements Network {
     }
 
     @Override
-    public void accumulateGradients(FloatTensor gradient) {
+    public void accumulateGradients(NamedTensors outputGradients) {
+        FloatTensor gradient = outputGradients.get(outputName);
         gradients[0] += gradientError;
         int plane = input.dim(2) * input.dim(3);
         for (int at = 0; at < gradient.size(); at++) {
@@ -89,7 +117,7 @@ public final class LinearNetwork implements Network {
     }
 
     @Override
-    public void perSampleGradients(FloatTensor gradient, SampleGradientConsumer use) {
+    public void perSampleGradients(NamedTensors gradient, SampleGradientConsumer use) {
         FloatTensor all = input;
         long[] seedsOfAll = seeds;
         for (int row = 0; row < all.dim(0); row++) {

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +92,7 @@ class SavedPassSimulation {
 
     private Network generator(boolean keepsPasses) {
         Network network = new WatchedNetwork(
-                new ResnetGenerator(new ResnetSettings(2, 1, 4, 1, 0.5), 1), input -> passes++, keepsPasses);
+                GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0.5).open(1), input -> passes++, keepsPasses);
         networks.add(network);
         return network;
     }

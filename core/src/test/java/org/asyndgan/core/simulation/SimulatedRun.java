@@ -124,7 +124,7 @@ public final class SimulatedRun {
 
     /** Starts a site, or lets it die and start again from snapshot and log. */
     public void startSite(SiteId site) {
-        LinearNetwork linear = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f);
+        LinearNetwork linear = new LinearNetwork(3, 1, 0.1f, 0.2f, -0.1f).asDiscriminator();
         byte[] secret = LocalSite.secretOf(3, site);
         SharedMasks masks = SharedMasks.of(run, datasets.get(site), secret);
         var discriminator = new SiteDiscriminator(

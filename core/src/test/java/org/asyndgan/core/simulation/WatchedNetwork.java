@@ -1,9 +1,11 @@
 package org.asyndgan.core.simulation;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.SavedPass;
@@ -20,8 +22,18 @@ public record WatchedNetwork(Network network, Consumer<FloatTensor> inputs, bool
     }
 
     @Override
-    public FloatTensor forward(FloatTensor input, long... sampleSeeds) {
-        inputs.accept(input);
+    public Set<String> inputNames() {
+        return network.inputNames();
+    }
+
+    @Override
+    public Set<String> outputNames() {
+        return network.outputNames();
+    }
+
+    @Override
+    public NamedTensors forward(NamedTensors input, long... sampleSeeds) {
+        input.byName().values().forEach(inputs);
         return network.forward(input, sampleSeeds);
     }
 
@@ -31,17 +43,17 @@ public record WatchedNetwork(Network network, Consumer<FloatTensor> inputs, bool
     }
 
     @Override
-    public FloatTensor inputGradient(FloatTensor outputGradient) {
-        return network.inputGradient(outputGradient);
+    public FloatTensor inputGradient(String name, NamedTensors outputGradient) {
+        return network.inputGradient(name, outputGradient);
     }
 
     @Override
-    public void accumulateGradients(FloatTensor outputGradient) {
+    public void accumulateGradients(NamedTensors outputGradient) {
         network.accumulateGradients(outputGradient);
     }
 
     @Override
-    public void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use) {
+    public void perSampleGradients(NamedTensors outputGradient, SampleGradientConsumer use) {
         network.perSampleGradients(outputGradient, use);
     }
 

@@ -10,6 +10,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.junit.jupiter.api.Test;
 
 class DiscriminatorAugmentationTest {
@@ -33,8 +34,8 @@ class DiscriminatorAugmentationTest {
         FloatTensor u = random(2, ROWS, 3, SIDE, SIDE);
         FloatTensor v = random(3, ROWS, 3, SIDE, SIDE);
 
-        FloatTensor moved = shown(RUN, images).tensor();
-        FloatTensor movedFarther = shown(RUN, sum(images, u)).tensor();
+        FloatTensor moved = shown(RUN, images).tensors().get(DiscriminatorArchitecture.IMAGE);
+        FloatTensor movedFarther = shown(RUN, sum(images, u)).tensors().get(DiscriminatorArchitecture.IMAGE);
         FloatTensor back = shown(RUN, images).toImages(v);
 
         for (int row = 0; row < ROWS; row++) {
@@ -66,7 +67,8 @@ class DiscriminatorAugmentationTest {
                 .isNotEqualTo(DiscriminatorInput.real(RUN, pairs).masks());
         FloatTensor foreground = changed.masks().channels(1, 2);
         for (int p = 0; p < foreground.size(); p++) {
-            assertThat(changed.tensor().at(p) > -1).isEqualTo(foreground.at(p) == 1);
+            assertThat(changed.tensors().get(DiscriminatorArchitecture.IMAGE).at(p) > -1)
+                    .isEqualTo(foreground.at(p) == 1);
         }
     }
 
@@ -76,7 +78,7 @@ class DiscriminatorAugmentationTest {
         FloatTensor same = FloatTensor.concatRows(
                 IntStream.range(0, ROWS).mapToObj(row -> one).toList());
 
-        FloatTensor shown = shown(RUN, same).tensor();
+        FloatTensor shown = shown(RUN, same).tensors().get(DiscriminatorArchitecture.IMAGE);
 
         assertThat(IntStream.range(0, ROWS)
                         .mapToObj(row -> List.of(
@@ -90,7 +92,8 @@ class DiscriminatorAugmentationTest {
     void leavesImagesAloneUnlessAskedFor() {
         FloatTensor images = random(6, 2, 1, SIDE, SIDE);
 
-        assertThat(shown(PLAIN, images).tensor()).isEqualTo(images);
+        assertThat(shown(PLAIN, images).tensors().get(DiscriminatorArchitecture.IMAGE))
+                .isEqualTo(images);
         assertThat(shown(PLAIN, images).toImages(images)).isEqualTo(images);
     }
 

@@ -162,6 +162,7 @@ class DpSgdNoiseTest {
     /** The network's {@code weight} is part of the history. */
     private DpSgdStep half(PrivacyAccount account, float weight) {
         var loss = new PatchLoss(AdversarialLoss.LEAST_SQUARES);
-        return new DpSgdStep(TinySite.RUN, new LinearNetwork(3, 1, weight, 0, 0), loss, site.masks, account);
+        return new DpSgdStep(
+                TinySite.RUN, new LinearNetwork(3, 1, weight, 0, 0).asDiscriminator(), loss, site.masks, account);
     }
 }

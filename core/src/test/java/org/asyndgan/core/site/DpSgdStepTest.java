@@ -24,10 +24,11 @@ import org.asyndgan.core.simulation.WatchedNetwork;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.architecture.AdversarialLoss;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchLoss;
-import org.asyndgan.nn.architecture.PatchSettings;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,7 @@ class DpSgdStepTest {
     @Test
     void isHalfTheMeanOfTheGradientsOneByOneEachClipped() {
         try (Network steep = network()) {
-            for (Network network : List.of(steep, new LinearNetwork(3, 1, 0.9f, 0.9f, 0.05f))) {
+            for (Network network : List.of(steep, new LinearNetwork(3, 1, 0.9f, 0.9f, 0.05f).asDiscriminator())) {
                 List<float[]> each =
                         all.stream().map(pair -> alone(network, pair)).toList();
 
@@ -130,8 +131,10 @@ class DpSgdStepTest {
     /** Each unit with probability 1/2, at most one view of it, 2000 times but for five standard deviations of 22. */
     @Test
     void drawsEachUnitByACoinOfItsOwn() {
-        DpSgdStep half =
-                half(RUN, new LinearNetwork(3, 1, 0, 0, 0), training(List.of(List.of(0, 1), List.of(2)), 1, 1));
+        DpSgdStep half = half(
+                RUN,
+                new LinearNetwork(3, 1, 0, 0, 0).asDiscriminator(),
+                training(List.of(List.of(0, 1), List.of(2)), 1, 1));
         Map<FloatTensor, Integer> counts = new HashMap<>();
         int both = 0;
         RandomGenerator keyedRandom = new Seed(5).random();
@@ -162,7 +165,7 @@ class DpSgdStepTest {
 
     private List<FloatTensor> drawn(int expected, long seed) {
         RunSettings run = RUN.with(Map.of("image.symmetry", "DIHEDRAL", "discriminator.augmented", true));
-        return half(run, new LinearNetwork(3, 1, 0, 0, 0), training(UNITS, expected, 1))
+        return half(run, new LinearNetwork(3, 1, 0, 0, 0).asDiscriminator(), training(UNITS, expected, 1))
                 .poissonSample(new Seed(seed).random())
                 .stream()
                 .map(TrainingSample::image)
@@ -256,7 +259,8 @@ class DpSgdStepTest {
 
     private static float[] alone(Network network, TrainingSample pair) {
         FloatTensor x = row(pair.labels().oneHot());
-        FloatTensor logits = network.forward(FloatTensor.concatChannels(x, row(pair.image())));
+        NamedTensors logits = network.forward(
+                NamedTensors.of(PatchDiscriminator.MASK_AND_IMAGE, FloatTensor.concatChannels(x, row(pair.image()))));
         DiscriminatorLoss.Result result = LOSS.ofDiscriminator(logits, x, true);
         network.parameters().zeroGradients();
         network.accumulateGradients(result.gradient());
@@ -268,7 +272,7 @@ class DpSgdStepTest {
     }
 
     private static Network network(long seed) {
-        return new PatchDiscriminator(new PatchSettings(3, 4, 1), seed);
+        return DiscriminatorKind.PATCH.architecture(2, 1, 4, 1).open(seed);
     }
 
     private static FloatTensor row(FloatTensor one) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -29,8 +30,11 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.PatchDiscriminator;
+import org.asyndgan.nn.architecture.PatchLoss;
 import org.asyndgan.nn.backend.HeapWeights;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Network;
@@ -156,9 +160,19 @@ class CanariesTest {
         private FloatTensor input = FloatTensor.zeros(0, 0, 0, 0);
 
         @Override
-        public FloatTensor forward(FloatTensor x, long... sampleSeeds) {
-            input = x;
-            return FloatTensor.zeros(x.dim(0), 1, 1, 1);
+        public Set<String> inputNames() {
+            return Set.of(PatchDiscriminator.MASK_AND_IMAGE);
+        }
+
+        @Override
+        public Set<String> outputNames() {
+            return Set.of(PatchLoss.PATCHES);
+        }
+
+        @Override
+        public NamedTensors forward(NamedTensors inputs, long... sampleSeeds) {
+            input = inputs.get(PatchDiscriminator.MASK_AND_IMAGE);
+            return NamedTensors.of(PatchLoss.PATCHES, FloatTensor.zeros(input.dim(0), 1, 1, 1));
         }
 
         /** The canary in a row, or none. */
@@ -169,12 +183,12 @@ class CanariesTest {
         }
 
         @Override
-        public FloatTensor inputGradient(FloatTensor outputGradient) {
+        public FloatTensor inputGradient(String name, NamedTensors outputGradient) {
             return FloatTensor.zeros(input.shape());
         }
 
         @Override
-        public void accumulateGradients(FloatTensor outputGradient) {
+        public void accumulateGradients(NamedTensors outputGradient) {
             for (int row = 0; row < input.dim(0); row++) {
                 shout(row);
             }
@@ -187,7 +201,7 @@ class CanariesTest {
         }
 
         @Override
-        public void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use) {
+        public void perSampleGradients(NamedTensors outputGradient, SampleGradientConsumer use) {
             for (int row = 0; row < input.dim(0); row++) {
                 parameters.zeroGradients();
                 shout(row);

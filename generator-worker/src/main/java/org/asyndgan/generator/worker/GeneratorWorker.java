@@ -18,7 +18,6 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.segmentation.SampleAugmentation;
-import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.transport.link.GeneratorLink;
@@ -99,8 +98,9 @@ public final class GeneratorWorker implements WorkerRole {
         boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
         int staleness = run.allowedStaleness(sites);
         int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / RunSettings.STALENESS_PER_OPEN_BATCH + sites);
-        return ResnetGenerator.memory(run.generatorNetwork(), run.rowsPerPass(), side, side)
-                .plus(ResnetGenerator.memoryOfVersions(run.generatorNetwork(), 2 + earlier + sites))
+        return run.generatorNetwork()
+                .memory(run.rowsPerPass(), side, side)
+                .plus(run.generatorNetwork().memoryOfVersions(2 + earlier + sites))
                 .plusImages(MaskLibrary.maxIndexBytes(run, sites));
     }
 

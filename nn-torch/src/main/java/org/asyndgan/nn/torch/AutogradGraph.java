@@ -1,6 +1,10 @@
 package org.asyndgan.nn.torch;
 
-import org.asyndgan.nn.layer.Layer;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.asyndgan.nn.graph.Graph;
 import org.bytedeco.pytorch.BoolOptional;
 import org.bytedeco.pytorch.Tensor;
 import org.bytedeco.pytorch.TensorVector;
@@ -10,30 +14,37 @@ import org.bytedeco.pytorch.global.torch;
 final class AutogradGraph {
 
     private final Retained retained = new Retained();
-    private final Tensor input;
-    private final Tensor output;
+    private final Map<String, Tensor> inputs = new HashMap<>();
+    private final Map<String, Tensor> outputs = new LinkedHashMap<>();
 
-    AutogradGraph(ForwardPass pass, Layer layer, Tensor x) {
-        Tensor leaf = x.detach().set_requires_grad(true);
-        this.output = retained.keep(pass.apply(layer, leaf));
-        this.input = retained.keep(leaf);
+    AutogradGraph(ForwardPass pass, Graph graph, Function<String, Tensor> input) {
+        Map<String, Tensor> leaves = new HashMap<>();
+        for (String name : graph.inputs().keySet()) {
+            leaves.put(name, input.apply(name).detach().set_requires_grad(true));
+        }
+        pass.run(graph, leaves).forEach((name, output) -> outputs.put(name, retained.keep(output)));
+        leaves.forEach((name, leaf) -> inputs.put(name, retained.keep(leaf)));
     }
 
-    Tensor output() {
-        return output.detach();
+    Tensor output(String name) {
+        return outputs.get(name).detach();
     }
 
     /** Computes ∂L/∂input from ∂L/∂output, without computing the weight gradients. */
-    Tensor inputGradient(Tensor dy) {
+    Tensor inputGradient(String input, Function<String, Tensor> dy) {
         var retainGraph = new BoolOptional(true);
-        return torch.grad(list(output), list(input), list(dy), retainGraph, false, false)
+        return torch.grad(perOutput(outputs::get), list(inputs.get(input)), perOutput(dy), retainGraph, false, false)
                 .get(0);
     }
 
     /** Accumulates ∂L/∂weights into the weights' gradient, without computing the input gradient. */
-    void accumulateGradients(Tensor dy, TorchWeights weights) {
+    void accumulateGradients(Function<String, Tensor> dy, TorchWeights weights) {
         var retainGraph = new BoolOptional(true);
-        torch.backward(list(output), list(dy), retainGraph, false, weights.leaves());
+        torch.backward(perOutput(outputs::get), perOutput(dy), retainGraph, false, weights.leaves());
+    }
+
+    private TensorVector perOutput(Function<String, Tensor> tensor) {
+        return list(outputs.keySet().stream().map(tensor).toArray(Tensor[]::new));
     }
 
     private static TensorVector list(Tensor... tensors) {

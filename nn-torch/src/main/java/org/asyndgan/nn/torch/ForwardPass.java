@@ -1,23 +1,27 @@
 package org.asyndgan.nn.torch;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.layer.Activation;
-import org.asyndgan.nn.layer.ChannelBypass;
-import org.asyndgan.nn.layer.ConcatInput;
+import org.asyndgan.nn.layer.Add;
+import org.asyndgan.nn.layer.AveragePool;
+import org.asyndgan.nn.layer.Concat;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.ConvTranspose2d;
 import org.asyndgan.nn.layer.Dropout;
 import org.asyndgan.nn.layer.InstanceNorm;
-import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.MaxPool;
 import org.asyndgan.nn.layer.Noise;
+import org.asyndgan.nn.layer.Operator;
 import org.asyndgan.nn.layer.Padding;
 import org.asyndgan.nn.layer.PixelShuffle;
 import org.asyndgan.nn.layer.Pointwise;
-import org.asyndgan.nn.layer.Residual;
-import org.asyndgan.nn.layer.Sequential;
-import org.asyndgan.nn.layer.Skip;
 import org.asyndgan.nn.layer.SpectralConv2d;
 import org.asyndgan.nn.layer.Upsample;
 import org.bytedeco.pytorch.Scalar;
@@ -27,7 +31,7 @@ import org.bytedeco.pytorch.TensorVector;
 import org.bytedeco.pytorch.global.torch;
 import org.bytedeco.pytorch.global.torch.ScalarType;
 
-/** Evaluates layers with libtorch's operations, which autograd records. All maps are [B, C, H, W]. */
+/** Evaluates a graph with libtorch's operations, which autograd records. All maps are [B, C, H, W]. */
 final class ForwardPass {
 
     private static final int CHANNELS = 1;
@@ -46,55 +50,49 @@ final class ForwardPass {
         this.sampleSeeds = sampleSeeds;
     }
 
-    /** Returns the layer's output without modifying x. */
-    Tensor apply(Layer layer, Tensor x) {
-        if (layer instanceof Sequential sequential) {
-            return sequential(sequential, x);
-        } else if (layer instanceof Conv2d conv) {
-            return convolve(conv.geometry(), x, weights.leaf(conv.weight()), bias(conv.bias()));
-        } else if (layer instanceof ConvTranspose2d conv) {
-            return convolveTransposed(conv, x);
-        } else if (layer instanceof SpectralConv2d conv) {
-            return convolve(conv.convolution().geometry(), x, spectralNorm(conv), bias(Optional.of(conv.bias())));
-        } else if (layer instanceof InstanceNorm norm) {
-            return instanceNorm(norm, x);
-        } else if (layer instanceof Pointwise pointwise) {
-            return activateInPlace(pointwise.activation(), x.clone());
-        } else if (layer instanceof Dropout dropout) {
-            return sampleSeeds.length == 0 ? x : x.mul(dropoutFactors(dropout, x));
-        } else if (layer instanceof Noise noise) {
-            return concat(x, noise(noise, x));
-        } else if (layer instanceof Residual residual) {
-            return apply(residual.inner(), x).add(x);
-        } else if (layer instanceof Skip skip) {
-            return concat(x, apply(skip.inner(), x));
-        } else if (layer instanceof ConcatInput join) {
-            Tensor y = apply(join.inner(), x);
-            return concat(y, averagePool(x, x.size(HEIGHT) / y.size(HEIGHT)));
-        } else if (layer instanceof ChannelBypass bypass) {
-            return bypass(bypass, x);
-        } else if (layer instanceof MaxPool) {
-            return maxPool(x);
-        } else if (layer instanceof Upsample) {
-            return upsample(x, 2);
-        } else if (layer instanceof PixelShuffle) {
-            return torch.pixel_shuffle(x, 2);
+    /** Returns the outputs by name, without modifying the inputs. */
+    Map<String, Tensor> run(Graph graph, Map<String, Tensor> inputs) {
+        Map<Value, Tensor> tensors = new HashMap<>();
+        graph.inputs().forEach((name, value) -> tensors.put(value, inputs.get(name)));
+        for (Graph.Node node : graph.nodes()) {
+            List<Tensor> operands = node.operands().stream().map(tensors::get).toList();
+            tensors.put(node.result(), apply(node.operator(), operands, graph.mayOverwrite(node)));
         }
-        throw new IllegalArgumentException("The torch backend does not support the layer " + layer);
+        Map<String, Tensor> outputs = new LinkedHashMap<>();
+        graph.outputs().forEach((name, value) -> outputs.put(name, tensors.get(value)));
+        return outputs;
     }
 
-    private Tensor sequential(Sequential sequential, Tensor x) {
-        Tensor y = x;
-        boolean mayOverwrite = false;
-        for (Layer layer : sequential.layers()) {
-            y = mayOverwrite && layer instanceof Pointwise pointwise
-                    ? activateInPlace(pointwise.activation(), y)
-                    : apply(layer, y);
-            // A convolution's backward pass does not need its output, so the output may be overwritten.
-            mayOverwrite =
-                    layer instanceof Conv2d || layer instanceof ConvTranspose2d || layer instanceof SpectralConv2d;
+    private Tensor apply(Operator operator, List<Tensor> operands, boolean mayOverwrite) {
+        Tensor x = operands.get(0);
+        if (operator instanceof Conv2d conv) {
+            return convolve(conv.geometry(), x, weights.leaf(conv.weight()), bias(conv.bias()));
+        } else if (operator instanceof ConvTranspose2d conv) {
+            return convolveTransposed(conv, x);
+        } else if (operator instanceof SpectralConv2d conv) {
+            return convolve(conv.convolution().geometry(), x, spectralNorm(conv), bias(Optional.of(conv.bias())));
+        } else if (operator instanceof InstanceNorm norm) {
+            return instanceNorm(norm, x);
+        } else if (operator instanceof Pointwise pointwise) {
+            return activateInPlace(pointwise.activation(), mayOverwrite ? x : x.clone());
+        } else if (operator instanceof Dropout dropout) {
+            return sampleSeeds.length == 0 ? x : x.mul(dropoutFactors(dropout, x));
+        } else if (operator instanceof Noise noise) {
+            return concat(x, noise(noise, x));
+        } else if (operator instanceof Add) {
+            return x.add(operands.get(1));
+        } else if (operator instanceof Concat) {
+            return concat(x, operands.get(1));
+        } else if (operator instanceof AveragePool) {
+            return squares(x, 2).sum(3, 5).mul(new Scalar(0.25));
+        } else if (operator instanceof MaxPool) {
+            return maxPool(x);
+        } else if (operator instanceof Upsample) {
+            return torch.upsample_nearest2d(x, 2 * x.size(HEIGHT), 2 * x.size(WIDTH));
+        } else if (operator instanceof PixelShuffle) {
+            return torch.pixel_shuffle(x, 2);
         }
-        return y;
+        throw new IllegalArgumentException("The torch backend does not support the operator " + operator);
     }
 
     private static Tensor convolve(Conv2d.Geometry geometry, Tensor x, Tensor kernel, TensorOptional bias) {
@@ -199,24 +197,8 @@ final class ForwardPass {
         return libtorch.upload(noise, x.size(0), layer.maps(), x.size(HEIGHT), x.size(WIDTH));
     }
 
-    /** Computes y = [f(a), b] for x = [a, b], where b is upsampled to the size of f(a). */
-    private Tensor bypass(ChannelBypass layer, Tensor x) {
-        long[] channels = {x.size(CHANNELS) - layer.bypassed(), layer.bypassed()};
-        TensorVector parts = x.split_with_sizes(channels, CHANNELS);
-        Tensor y = apply(layer.inner(), parts.get(0).contiguous());
-        return concat(y, upsample(parts.get(1), y.size(HEIGHT) / x.size(HEIGHT)));
-    }
-
     private static Tensor concat(Tensor first, Tensor second) {
         return torch.cat(new TensorVector(first, second), CHANNELS);
-    }
-
-    private static Tensor upsample(Tensor x, long factor) {
-        return factor == 1 ? x : torch.upsample_nearest2d(x, factor * x.size(HEIGHT), factor * x.size(WIDTH));
-    }
-
-    private static Tensor averagePool(Tensor x, long side) {
-        return side == 1 ? x : squares(x, side).sum(3, 5).mul(new Scalar(1.0 / (side * side)));
     }
 
     /** Applies 2 × 2 max pooling. On ties, the first element in row-major order gets the gradient. */

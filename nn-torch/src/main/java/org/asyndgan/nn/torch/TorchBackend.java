@@ -3,7 +3,7 @@ package org.asyndgan.nn.torch;
 import org.asyndgan.nn.backend.Backend;
 import org.asyndgan.nn.backend.Execution;
 import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.nn.backend.NetworkDefinition;
+import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.kernel.Hardware;
 import org.asyndgan.nn.kernel.Threads;
 
@@ -40,7 +40,7 @@ final class TorchBackend implements Backend {
     }
 
     @Override
-    public Execution open(NetworkDefinition network, long seed) {
+    public Execution open(Graph network, long seed) {
         return new TorchExecution(libtorch, network, seed);
     }
 

@@ -3,25 +3,31 @@ package org.asyndgan.nn.torch;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.backend.BoundGraph;
 import org.asyndgan.nn.backend.Execution;
-import org.asyndgan.nn.backend.NetworkDefinition;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
 import org.asyndgan.nn.backend.Weights;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.kernel.Workspace;
+import org.asyndgan.nn.layer.BatchShape;
+import org.bytedeco.pytorch.Tensor;
 
 /** One network on the device: its weights, the last forward pass and the saved passes. */
 final class TorchExecution implements Execution {
 
     private final Libtorch libtorch;
-    private final NetworkDefinition network;
+    private final Graph network;
     private final TorchWeights weights;
-    private final Set<String> checkedShapes = new HashSet<>();
+    private final Set<BatchShape> checkedShapes = new HashSet<>();
     private final Set<RecordedPass> kept = new HashSet<>();
 
     /** The last forward pass; null before the first one and after {@link #keep}. */
     private RecordedPass last;
 
-    TorchExecution(Libtorch libtorch, NetworkDefinition network, long seed) {
+    TorchExecution(Libtorch libtorch, Graph network, long seed) {
         this.libtorch = libtorch;
         this.network = network;
         this.weights = new TorchWeights(
@@ -29,22 +35,28 @@ final class TorchExecution implements Execution {
     }
 
     @Override
-    public FloatTensor forward(FloatTensor input, long[] sampleSeeds) {
-        requireFit(input);
+    public NamedTensors forward(NamedTensors inputs, long[] sampleSeeds) {
+        requireFit(network.shapeOf(inputs));
         releaseLast();
         return libtorch.call(() -> {
-            last = new RecordedPass(input, sampleSeeds);
-            return libtorch.downloadShaped(last.graph.output());
+            last = new RecordedPass(inputs, sampleSeeds);
+            return NamedTensors.generate(
+                    network.outputs().keySet(), name -> libtorch.downloadShaped(last.graph.output(name)));
         });
     }
 
     /** Rejects an invalid shape with the layer's error message instead of libtorch's. */
-    private void requireFit(FloatTensor input) {
-        String shape = Arrays.toString(input.shape());
+    private void requireFit(BatchShape shape) {
         if (!checkedShapes.contains(shape)) {
-            network.requireFit(input.dim(0), input.dim(2), input.dim(3));
+            try (var workspace = Workspace.measuring()) {
+                BoundGraph.bind(network, workspace, shape);
+            }
             checkedShapes.add(shape);
         }
+    }
+
+    private Function<String, Tensor> uploaded(NamedTensors tensors) {
+        return name -> libtorch.upload(tensors.get(name));
     }
 
     private void releaseLast() {
@@ -63,23 +75,23 @@ final class TorchExecution implements Execution {
     }
 
     @Override
-    public FloatTensor inputGradient(FloatTensor outputGradient) {
-        return libtorch.call(() -> libtorch.downloadShaped(last.graph.inputGradient(libtorch.upload(outputGradient))));
+    public FloatTensor inputGradient(String input, NamedTensors outputGradients) {
+        return libtorch.call(() -> libtorch.downloadShaped(last.graph.inputGradient(input, uploaded(outputGradients))));
     }
 
     @Override
-    public void accumulateGradients(FloatTensor outputGradient) {
-        libtorch.run(() -> last.graph.accumulateGradients(libtorch.upload(outputGradient), weights));
+    public void accumulateGradients(NamedTensors outputGradients) {
+        libtorch.run(() -> last.graph.accumulateGradients(uploaded(outputGradients), weights));
     }
 
     @Override
-    public void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use) {
-        FloatTensor input = last.input;
+    public void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use) {
+        NamedTensors inputs = last.inputs;
         long[] seeds = last.sampleSeeds;
-        for (int row = 0; row < input.dim(0); row++) {
-            forward(input.rows(row, row + 1), seeds.length == 0 ? seeds : Arrays.copyOfRange(seeds, row, row + 1));
+        for (int row = 0; row < inputs.batch(); row++) {
+            forward(inputs.rows(row, row + 1), seeds.length == 0 ? seeds : Arrays.copyOfRange(seeds, row, row + 1));
             weights.zeroGradients();
-            accumulateGradients(outputGradient.rows(row, row + 1));
+            accumulateGradients(outputGradients.rows(row, row + 1));
             use.accept(row, weights.gradients());
         }
     }
@@ -99,15 +111,15 @@ final class TorchExecution implements Execution {
     /** A forward pass together with its arguments, which are kept so that individual samples can be recomputed. */
     private final class RecordedPass implements Kept {
 
-        private final FloatTensor input;
+        private final NamedTensors inputs;
         private final long[] sampleSeeds;
         private final AutogradGraph graph;
 
-        RecordedPass(FloatTensor input, long[] sampleSeeds) {
-            this.input = input;
+        RecordedPass(NamedTensors inputs, long[] sampleSeeds) {
+            this.inputs = inputs;
             this.sampleSeeds = sampleSeeds;
             var pass = new ForwardPass(libtorch, weights, sampleSeeds);
-            this.graph = new AutogradGraph(pass, network.layer(), libtorch.upload(input));
+            this.graph = new AutogradGraph(pass, network, uploaded(inputs));
         }
 
         @Override

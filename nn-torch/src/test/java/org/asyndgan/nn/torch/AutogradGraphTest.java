@@ -2,33 +2,31 @@ package org.asyndgan.nn.torch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.function.Function;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.backend.NetworkDefinition;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Initializer.Normal;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
-import org.asyndgan.nn.layer.ChannelBypass;
-import org.asyndgan.nn.layer.ConcatInput;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.layer.ConvTranspose2d;
 import org.asyndgan.nn.layer.Dropout;
 import org.asyndgan.nn.layer.InstanceNorm;
 import org.asyndgan.nn.layer.Layer;
-import org.asyndgan.nn.layer.MaxPool;
+import org.asyndgan.nn.layer.LinearOperator;
 import org.asyndgan.nn.layer.Noise;
 import org.asyndgan.nn.layer.Padding;
 import org.asyndgan.nn.layer.PixelShuffle;
-import org.asyndgan.nn.layer.Pointwise;
-import org.asyndgan.nn.layer.Residual;
-import org.asyndgan.nn.layer.Sequential;
-import org.asyndgan.nn.layer.Skip;
 import org.asyndgan.nn.layer.SpectralConv2d;
-import org.asyndgan.nn.layer.Upsample;
 import org.bytedeco.javacpp.DoublePointer;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.pytorch.Tensor;
@@ -61,13 +59,14 @@ class AutogradGraphTest {
         return Stream.of(
                         convolutions(),
                         Stream.of(new TestedLayer(
-                                "norm", 6, v -> new InstanceNorm(v, "a", CHANNELS, Activation.TANH, SCALES))),
+                                "norm",
+                                6,
+                                x -> x.apply(
+                                        new InstanceNorm(x.parameters(), "a", CHANNELS, Activation.TANH, SCALES)))),
                         Stream.of(Activation.values())
-                                .map(activation -> new TestedLayer(
-                                        "activation " + activation,
-                                        6,
-                                        v -> Sequential.of(
-                                                conv(v), new Pointwise(activation), new Pointwise(activation)))),
+                                .map(activation ->
+                                        new TestedLayer("activation " + activation, 6, x -> conv(x).activate(activation)
+                                                .activate(activation))),
                         joins(),
                         resizings())
                 .flatMap(kinds -> kinds);
@@ -84,72 +83,65 @@ class AutogradGraphTest {
                 convolution(3, 2, 1, Padding.REFLECT),
                 convolution(3, 1, 0, Padding.REFLECT),
                 new TestedLayer(
-                        "transposed convolution", 4, v -> new ConvTranspose2d(v, "a", CHANNELS, 2, true, WEIGHTS)),
-                new TestedLayer(
-                        "convolution with spectral norm",
-                        8,
-                        v -> Sequential.of(
-                                new SpectralConv2d(v, "a", Geometry.strided(CHANNELS, 2, 4, 2, 1), WEIGHTS, 160),
-                                new Pointwise(Activation.LEAKY_RELU))));
+                        "transposed convolution",
+                        4,
+                        x -> x.apply(new ConvTranspose2d(x.parameters(), "a", CHANNELS, 2, true, WEIGHTS))),
+                new TestedLayer("convolution with spectral norm", 8, x -> x.apply(new SpectralConv2d(
+                                x.parameters(), "a", Geometry.strided(CHANNELS, 2, 4, 2, 1), WEIGHTS, 160))
+                        .activate(Activation.LEAKY_RELU)));
     }
 
     private static TestedLayer convolution(int kernel, int stride, int padding, Padding paddingMode) {
         return new TestedLayer(
                 "convolution " + kernel + ", " + stride + ", " + padding + ", " + paddingMode,
                 8,
-                v -> new Conv2d(
-                        v, "a", new Geometry(CHANNELS, 4, kernel, stride, padding, paddingMode), true, WEIGHTS));
+                x -> x.apply(new Conv2d(
+                        x.parameters(),
+                        "a",
+                        new Geometry(CHANNELS, 4, kernel, stride, padding, paddingMode),
+                        true,
+                        WEIGHTS)));
     }
 
     private static Stream<TestedLayer> joins() {
         return Stream.of(
-                new TestedLayer(
-                        "residual",
-                        5,
-                        v -> Sequential.of(
-                                conv(v),
-                                new Residual(Sequential.of(
-                                        conv(v), new InstanceNorm(v, "n", CHANNELS, Activation.NONE, SCALES))))),
-                new TestedLayer(
-                        "skip",
-                        6,
-                        v -> Sequential.of(conv(v), new Skip(Sequential.of(new MaxPool(), conv(v), new Upsample())))),
-                new TestedLayer("input joined", 4, v -> new ConcatInput(conv(v))),
-                new TestedLayer(
-                        "input joined to smaller maps",
-                        8,
-                        v -> new ConcatInput(Sequential.of(conv(v), new MaxPool(), new MaxPool()))),
-                new TestedLayer(
-                        "maps that pass by",
-                        4,
-                        v -> Sequential.of(
-                                conv(v),
-                                new ChannelBypass(
-                                        Sequential.of(
-                                                new Conv2d(v, "i", Geometry.same(CHANNELS - 1, 4, 3), true, WEIGHTS),
-                                                new Upsample()),
-                                        1))));
+                new TestedLayer("residual", 5, x -> {
+                    Value y = conv(x);
+                    return conv(y).norm("n", Activation.NONE, SCALES).plus(y);
+                }),
+                new TestedLayer("skip", 6, x -> {
+                    Value y = conv(x);
+                    return y.concat(conv(y.maxPool()).upsample());
+                }),
+                new TestedLayer("one value as both operands", 4, x -> {
+                    Value y = conv(x);
+                    return y.plus(y).concat(y.concat(y)).upsample().concat(y.upsample());
+                }),
+                new TestedLayer("activation beside a skip", 4, x -> {
+                    Value y = conv(x);
+                    return y.activate(Activation.TANH).plus(y);
+                }),
+                new TestedLayer("activation after a norm", 4, x -> x.norm("n", Activation.NONE, SCALES)
+                        .activate(Activation.TANH)),
+                new TestedLayer("input joined", 4, x -> conv(x).concat(x)),
+                new TestedLayer("input joined to smaller maps", 8, x -> conv(x).maxPool()
+                        .maxPool()
+                        .concat(x.averagePool().averagePool())));
     }
 
     private static Stream<TestedLayer> resizings() {
         return Stream.of(
-                new TestedLayer("max pooling", 8, v -> Sequential.of(conv(v), new MaxPool())),
-                new TestedLayer("upsampling", 4, v -> Sequential.of(conv(v), new Upsample())),
-                new TestedLayer(
-                        "shuffling",
-                        4,
-                        v -> Sequential.of(
-                                new Conv2d(v, "a", Geometry.same(CHANNELS, 8, 3), true, WEIGHTS), new PixelShuffle())),
-                new TestedLayer("dropout", 6, v -> Sequential.of(conv(v), new Dropout(0.5, 3))),
-                new TestedLayer("noise", 6, v -> Sequential.of(new Noise(2, 1), wide(v))));
+                new TestedLayer("max pooling", 8, x -> conv(x).maxPool()),
+                new TestedLayer("upsampling", 4, x -> conv(x).upsample()),
+                new TestedLayer("shuffling", 4, x -> x.apply(
+                                new Conv2d(x.parameters(), "a", Geometry.same(CHANNELS, 8, 3), true, WEIGHTS))
+                        .apply(new PixelShuffle())),
+                new TestedLayer("dropout", 6, x -> conv(x).apply(new Dropout(0.5, 3))),
+                new TestedLayer("noise", 6, x -> conv(x.apply(new Noise(2, 1)))));
     }
 
-    private static Layer conv(ParameterVector vector) {
-        return new Conv2d(vector, "c" + vector.tensors().size(), Geometry.same(CHANNELS, CHANNELS, 3), true, WEIGHTS);
-    }
-
-    private static Layer wide(ParameterVector vector) {
-        return new Conv2d(vector, "w", Geometry.same(CHANNELS + 2, 2, 3), true, WEIGHTS);
+    private static Value conv(Value x) {
+        return x.conv("c" + x.parameters().tensors().size(), Geometry.same(x.channels(), CHANNELS, 3), WEIGHTS);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -164,43 +156,47 @@ class AutogradGraphTest {
 
     @Test
     void maxPoolingGivesATieToTheFirstAndPassesNanOn() {
-        var pooling = new NetworkDefinition("pooling", 1, new ParameterVector(), new MaxPool());
+        var pooling = trace(1, Value::maxPool);
         float[] squares = {5, 5, 5, 5, 1, 7, 7, 2, Float.NaN, 1, 2, 3, 1, 2, 3, Float.NaN};
         try (var execution = new TorchExecution(Libtorch.load("cpu", ScalarType.Float), pooling, 1)) {
-            FloatTensor y = execution.forward(FloatTensor.adopt(squares, 4, 1, 2, 2), new long[0]);
+            NamedTensors y =
+                    execution.forward(NamedTensors.of("x", FloatTensor.adopt(squares, 4, 1, 2, 2)), new long[0]);
 
-            assertThat(y.toArray()).containsExactly(5, 7, Float.NaN, Float.NaN);
-            assertThat(execution.inputGradient(y).toArray()).startsWith(5, 0, 0, 0, 0, 7, 0, 0);
+            assertThat(y.get("y").toArray()).containsExactly(5, 7, Float.NaN, Float.NaN);
+            assertThat(execution.inputGradient("x", y).toArray()).startsWith(5, 0, 0, 0, 0, 7, 0, 0);
         }
     }
 
     @Test
     void coversEveryKindOfLayer() {
-        Stream<String> tried = cases().map(kind -> {
-            var vector = new ParameterVector();
-            return String.valueOf(kind.layer().apply(vector));
-        });
-        String all = String.join(" ", tried.toList());
+        Set<Class<?>> tried = new HashSet<>();
+        cases().flatMap(kind -> trace(CHANNELS, kind.layer()).nodes().stream())
+                .forEach(node -> tried.add(node.operator().getClass()));
 
-        for (Class<?> kind : Layer.class.getPermittedSubclasses()) {
-            assertThat(all).contains(kind.getSimpleName());
-        }
+        assertThat(tried)
+                .contains(Layer.class.getPermittedSubclasses())
+                .contains(LinearOperator.class.getPermittedSubclasses());
+    }
+
+    private static Graph trace(int channels, UnaryOperator<Value> layer) {
+        return Graph.trace("layer", graph -> graph.output("y", layer.apply(graph.input("x", channels))));
     }
 
     /** One layer in double precision. */
     private static final class DifferenceCheck implements AutoCloseable {
 
         private final Libtorch libtorch;
-        private final Layer layer;
+        private final Graph layer;
         private final TorchWeights weights;
-        private final ParameterVector vector = new ParameterVector();
+        private final ParameterVector vector;
         private final ForwardPass pass;
         private final Tensor x;
         private final Tensor slopes;
 
         DifferenceCheck(TestedLayer kind) {
             libtorch = Libtorch.load("cpu", ScalarType.Double);
-            layer = kind.layer().apply(vector);
+            layer = trace(CHANNELS, kind.layer());
+            vector = layer.parameters();
             weights = new TorchWeights(libtorch, vector.tensors(), vector.initialValues(7));
             pass = new ForwardPass(libtorch, weights, SEEDS);
             x = random(11, 2, CHANNELS, kind.size(), kind.size() + 4);
@@ -209,9 +205,9 @@ class AutogradGraphTest {
         }
 
         void check() {
-            var graph = new AutogradGraph(pass, layer, x);
-            Tensor dx = graph.inputGradient(slopes).contiguous();
-            graph.accumulateGradients(slopes, weights);
+            var graph = new AutogradGraph(pass, layer, name -> x);
+            Tensor dx = graph.inputGradient("x", name -> slopes).contiguous();
+            graph.accumulateGradients(name -> slopes, weights);
             graph.release();
 
             compare("input", x, dx);
@@ -222,7 +218,7 @@ class AutogradGraphTest {
         }
 
         private Tensor forward() {
-            return pass.apply(layer, x);
+            return pass.run(layer, Map.of("x", x)).get("y");
         }
 
         private void compare(String what, Tensor point, Tensor gradient) {
@@ -280,7 +276,7 @@ class AutogradGraphTest {
      * @param size height of its input, which is 4 wider
      * @param layer declares and makes it
      */
-    record TestedLayer(String name, int size, Function<ParameterVector, Layer> layer) {
+    record TestedLayer(String name, int size, UnaryOperator<Value> layer) {
 
         @Override
         public String toString() {

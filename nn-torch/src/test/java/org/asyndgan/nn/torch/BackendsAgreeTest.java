@@ -5,25 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.OasisSettings;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.Perceptron;
-import org.asyndgan.nn.architecture.PerceptronSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.architecture.SegmentingDiscriminator;
 import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.layer.BatchShape;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
+import org.asyndgan.nn.network.Architecture;
+import org.asyndgan.nn.network.ExampleDiscriminator;
+import org.asyndgan.nn.network.ExampleRefiner;
+import org.asyndgan.nn.network.ExampleTensors;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
 import org.junit.jupiter.api.AfterEach;
@@ -50,31 +48,21 @@ class BackendsAgreeTest {
         Engine.use("torch", "cpu");
     }
 
-    static Stream<NetworkCase> kinds() {
+    static Stream<Architecture> kinds() {
         return Stream.of(
-                new NetworkCase(
-                        "generator", 2, () -> new ResnetGenerator(generator(ResnetSettings.Decoder.TRANSPOSED), 1)),
-                new NetworkCase(
-                        "generator with the mask joined again",
-                        2,
-                        () -> new ResnetGenerator(generator(ResnetSettings.Decoder.NEAREST_MASK), 1)),
-                new NetworkCase("patch discriminator", 3, () -> new PatchDiscriminator(new PatchSettings(3, 8, 2), 2)),
-                new NetworkCase(
-                        "segmenting discriminator",
-                        1,
-                        () -> new SegmentingDiscriminator(
-                                new OasisSettings(1, 3, 8, DiscriminatorKind.CLASSWISE_PATCH), 3)),
-                new NetworkCase("U-Net", 1, () -> new UNet(new UNetSettings(1, 3, 8, 2), 4)),
-                new NetworkCase("perceptron", 2, () -> new Perceptron(new PerceptronSettings(2, 3, 8, 2, 2, true), 5)));
-    }
-
-    private static ResnetSettings generator(ResnetSettings.Decoder decoder) {
-        return new ResnetSettings(2, 1, 8, 2, 0.5, decoder);
+                        Stream.of(GeneratorKind.values()).map(kind -> kind.architecture(1, 1, 1, 8, 2, 0.5)),
+                        Stream.of(DiscriminatorKind.values()).map(kind -> kind.architecture(2, 1, 8, 2)),
+                        Stream.<Architecture>of(
+                                new UNet(1, 3, 8, 2),
+                                new Perceptron(2, 3, 8, 2, 2, true),
+                                ExampleRefiner.SMALL,
+                                ExampleDiscriminator.SMALL))
+                .flatMap(some -> some);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("kinds")
-    void takesTheSteps(NetworkCase kind) {
+    void takesTheSteps(Architecture kind) {
         List<Map<String, FloatTensor>> ofNd4j = train("nd4j", kind);
         List<Map<String, FloatTensor>> ofTorch = train("torch", kind);
 
@@ -86,23 +74,27 @@ class BackendsAgreeTest {
     }
 
     /** Weights before all steps, gradient of the first with the output and ∂L/∂x, weights after 1 and 10. */
-    private static List<Map<String, FloatTensor>> train(String backend, NetworkCase kind) {
+    private static List<Map<String, FloatTensor>> train(String backend, Architecture kind) {
         Engine.use(backend, "cpu");
         var states = new ArrayList<Map<String, FloatTensor>>();
-        try (Network network = kind.opens().get()) {
+        try (Network network = kind.open(1)) {
             spread(network);
             var adam = new Adam(network.parameters(), AdamSettings.GAN);
             states.add(StateDictionary.of(network.parameters()));
             for (int step = 1; step <= STEPS; step++) {
-                FloatTensor y = network.forward(draw(1, kind.channels()), 17L + step, 4711);
-                FloatTensor dy = draw(2, y.dim(1), y.dim(2), y.dim(3)).times(1.0 / y.size());
+                NamedTensors x =
+                        ExampleTensors.inputs(kind, new BatchShape(BATCH, SIDE, SIDE), shape -> random(1, shape));
+                NamedTensors y = network.forward(x, 17L + step, 4711);
+                NamedTensors dy = NamedTensors.generate(
+                        y.names(), name -> random(2, y.get(name).shape())
+                                .times(1.0 / y.get(name).size()));
                 network.parameters().zeroGradients();
                 network.accumulateGradients(dy);
                 if (step == 1) {
                     var gradients = StateDictionary.of(
                             network.parameters().layout(), network.parameters().gradients());
-                    gradients.put("output", y);
-                    gradients.put("input gradient", network.inputGradient(dy));
+                    y.names().forEach(name -> gradients.put("output " + name, y.get(name)));
+                    x.names().forEach(name -> gradients.put("gradient of " + name, network.inputGradient(name, dy)));
                     states.add(gradients);
                 }
                 adam.step(2e-4);
@@ -174,30 +166,8 @@ class BackendsAgreeTest {
         return Math.sqrt(sum);
     }
 
-    private static FloatTensor draw(long stream, int channels) {
-        return draw(stream, channels, SIDE, SIDE);
-    }
-
-    private static FloatTensor draw(long stream, int channels, int height, int width) {
+    private static FloatTensor random(long stream, int... shape) {
         var random = new CounterRandom(9, stream);
-        float[] values = new float[BATCH * channels * height * width];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = (float) Math.tanh(random.gaussian(i));
-        }
-        return FloatTensor.adopt(values, BATCH, channels, height, width);
-    }
-
-    /**
-     * A kind of network.
-     *
-     * @param channels of its input
-     * @param opens one on the engine's backend
-     */
-    record NetworkCase(String name, int channels, Supplier<Network> opens) {
-
-        @Override
-        public String toString() {
-            return name;
-        }
+        return FloatTensor.generate(i -> Math.tanh(random.gaussian(i)), shape);
     }
 }

@@ -2,6 +2,7 @@ package org.asyndgan.nn.architecture;
 
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.graph.NamedTensors;
 
 /**
  * The loss of a {@link SegmentingDiscriminator}. With t a pixel's class in the mask and w the class weights, the
@@ -24,6 +25,9 @@ import org.asyndgan.base.FloatTensor;
  */
 public final class OasisLoss implements DiscriminatorLoss {
 
+    /** The output with the class logits of each pixel. The loss also reads {@link PatchLoss#PATCHES}. */
+    public static final String CLASSES = "classes";
+
     /** Better on tuning patients than 2 and 20 (docs/experiments.md). */
     private static final double MAX_CLASS_WEIGHT = 5;
 
@@ -38,9 +42,9 @@ public final class OasisLoss implements DiscriminatorLoss {
      * @param pixels pixel count per class over all masks; an absent class has weight 1
      * @param patches the loss of the patch head
      */
-    OasisLoss(DiscriminatorKind kind, long[] pixels, AdversarialLoss patches) {
-        this.isClasswise = kind == DiscriminatorKind.CLASSWISE_PATCH;
-        this.maps = kind.classMaps(pixels.length);
+    OasisLoss(boolean isClasswise, long[] pixels, AdversarialLoss patches) {
+        this.isClasswise = isClasswise;
+        this.maps = classMaps(pixels.length, isClasswise);
         this.patches = new PatchLoss(patches);
         double all = Arrays.stream(pixels).sum();
         long present = Arrays.stream(pixels).filter(count -> count > 0).count();
@@ -50,26 +54,31 @@ public final class OasisLoss implements DiscriminatorLoss {
                 .toArray();
     }
 
+    /** The number of class logits per pixel, for K mask classes. */
+    static int classMaps(int classes, boolean isClasswise) {
+        return isClasswise ? 2 * classes : classes + 1;
+    }
+
     /** The class weights w. */
     public double[] weights() {
         return weights.clone();
     }
 
     @Override
-    public Result ofDiscriminator(FloatTensor logits, FloatTensor masks, boolean real) {
+    public Result ofDiscriminator(NamedTensors outputs, FloatTensor masks, boolean real) {
         PixelLoss ofPixels = real ? this::ofReal : this::ofSynthetic;
-        return evaluate(logits, masks, ofPixels, patches.ofDiscriminator(patchMap(logits), masks, real));
+        return evaluate(classLogits(outputs), masks, ofPixels, patches.ofDiscriminator(outputs, masks, real));
     }
 
     @Override
-    public Result ofGenerator(FloatTensor logits, FloatTensor masks) {
+    public Result ofGenerator(NamedTensors outputs, FloatTensor masks) {
         PixelLoss ofPixels = isClasswise ? this::realRatioLoss : this::ofReal;
-        return evaluate(logits, masks, ofPixels, patches.ofGenerator(patchMap(logits), masks));
+        return evaluate(classLogits(outputs), masks, ofPixels, patches.ofGenerator(outputs, masks));
     }
 
     @Override
-    public double realness(FloatTensor logits) {
-        requireMaps(logits);
+    public double realness(NamedTensors outputs) {
+        FloatTensor logits = classLogits(outputs);
         int plane = logits.dim(2) * logits.dim(3);
         int pixels = logits.dim(0) * plane;
         double[] probabilities = new double[maps];
@@ -143,24 +152,21 @@ public final class OasisLoss implements DiscriminatorLoss {
             for (int k = 0; k < maps; k++) {
                 gradient[first + k * plane] = (float) (probabilities[k] / pixels);
             }
-            gradient[first + maps * plane] = ofPatches.gradient().at(pixel);
         }
-        return new Result(value / pixels + ofPatches.value(), FloatTensor.adopt(gradient, logits.shape()));
+        return new Result(
+                value / pixels + ofPatches.value(),
+                ofPatches.gradient().with(CLASSES, FloatTensor.adopt(gradient, logits.shape())));
     }
 
-    private void requireMaps(FloatTensor logits) {
-        int expected = maps + 1;
-        if (logits.rank() != 4 || logits.dim(1) != expected) {
+    private FloatTensor classLogits(NamedTensors outputs) {
+        FloatTensor logits = outputs.get(CLASSES);
+        if (logits.rank() != 4 || logits.dim(1) != maps) {
             throw new IllegalArgumentException(
-                    "Logits " + logits + " must be [B, " + expected + ", H, W]: one channel for each of "
+                    "Logits " + logits + " must be [B, " + maps + ", H, W]: one channel for each of "
                             + weights.length + " real classes and one synthetic channel"
-                            + (isClasswise ? " per class" : "") + ", and one for the patch head");
+                            + (isClasswise ? " per class" : ""));
         }
-    }
-
-    private FloatTensor patchMap(FloatTensor logits) {
-        requireMaps(logits);
-        return logits.channels(logits.dim(1) - 1, logits.dim(1));
+        return logits;
     }
 
     /** The position of a pixel's first logit. */

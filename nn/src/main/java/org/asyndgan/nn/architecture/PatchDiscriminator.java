@@ -1,18 +1,13 @@
 package org.asyndgan.nn.architecture;
 
-import java.util.ArrayList;
-import java.util.List;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.ResnetGenerator.Init;
-import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.nn.kernel.ParameterVector;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.layer.Activation;
-import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
-import org.asyndgan.nn.layer.InstanceNorm;
-import org.asyndgan.nn.layer.Layer;
-import org.asyndgan.nn.layer.Pointwise;
-import org.asyndgan.nn.layer.Sequential;
-import org.asyndgan.nn.network.LayeredNetwork;
+import org.asyndgan.nn.network.Network;
 
 /**
  * A site's discriminator (PatchGAN). Maps a mask and image [B, K + C, H, W] to logits [B, 1, H', W'], one for each
@@ -22,44 +17,57 @@ import org.asyndgan.nn.network.LayeredNetwork;
  * last (Isola et al. 2017). At n = 3, 256 × 256 pixels give 30 × 30 logits, 64 × 64 give 6 × 6 and 32 × 32 give 2 × 2.
  * Tensor names are those of the reference's PyTorch module.
  */
-public final class PatchDiscriminator extends LayeredNetwork {
+public record PatchDiscriminator(DiscriminatorArchitecture.Options options) implements DiscriminatorArchitecture {
+
+    /** The input, [B, K + C, H, W]. */
+    public static final String MASK_AND_IMAGE = "mask and image";
 
     private static final int KERNEL = 4;
     private static final int PADDING = 1;
     private static final int MAX_DOUBLINGS = 3;
 
-    /** Initialises weights from the seed: convolutions N(0, 0.02²), norm scales N(1, 0.02²), biases 0. */
-    public PatchDiscriminator(PatchSettings settings, long seed) {
-        super("discriminator", settings.inputChannels(), vector -> layers(settings, vector), seed);
+    @Override
+    public NamedTensors inputs(FloatTensor masks, FloatTensor images) {
+        return NamedTensors.of(MASK_AND_IMAGE, FloatTensor.concatChannels(masks, images));
     }
 
-    /** Estimates the training memory for one input shape. */
-    public static MemoryEstimate memory(PatchSettings settings, int batch, int height, int width) {
-        return need(vector -> layers(settings, vector), batch, settings.inputChannels(), height, width);
+    @Override
+    public FloatTensor imageGradient(Network network, NamedTensors outputGradients) {
+        FloatTensor gradient = network.inputGradient(MASK_AND_IMAGE, outputGradients);
+        return gradient.channels(options.classes(), gradient.dim(1));
     }
 
-    private static Layer layers(PatchSettings settings, ParameterVector vector) {
-        List<Layer> layers = new ArrayList<>();
-        int width = settings.width();
-        var first = Geometry.strided(settings.inputChannels(), width, KERNEL, 2, PADDING);
-        layers.add(conv(vector, 0, first));
-        layers.add(new Pointwise(Activation.LEAKY_RELU));
+    @Override
+    public void forward(Graph graph) {
+        Value x = graph.input(MASK_AND_IMAGE, options.classes() + options.channels());
+        x = conv(x, 0, options.width(), 2).activate(Activation.LEAKY_RELU);
         int module = 2;
-        for (int layer = 1; layer <= settings.layers(); layer++) {
-            int wider = settings.width() << Math.min(layer, MAX_DOUBLINGS);
-            int stride = layer < settings.layers() ? 2 : 1;
-            var geometry = Geometry.strided(width, wider, KERNEL, stride, PADDING);
-            layers.add(conv(vector, module, geometry));
-            layers.add(new InstanceNorm(vector, "model." + (module + 1), wider, Activation.LEAKY_RELU, Init.SCALE));
+        for (int layer = 1; layer <= options.layers(); layer++) {
+            int width = options.width() << Math.min(layer, MAX_DOUBLINGS);
+            int stride = layer < options.layers() ? 2 : 1;
+            x = conv(x, module, width, stride).norm("model." + (module + 1), Activation.LEAKY_RELU, Init.SCALE);
             module += 3; // convolution, norm, activation
-            width = wider;
         }
-        var last = Geometry.strided(width, 1, KERNEL, 1, PADDING);
-        layers.add(conv(vector, module, last));
-        return new Sequential(layers);
+        graph.output(PatchLoss.PATCHES, conv(x, module, 1, 1));
     }
 
-    private static Layer conv(ParameterVector vector, int module, Geometry geometry) {
-        return new Conv2d(vector, "model." + module, geometry, true, Init.CONVOLUTION);
+    private static Value conv(Value x, int module, int outputs, int stride) {
+        var geometry = Geometry.strided(x.channels(), outputs, KERNEL, stride, PADDING);
+        return x.conv("model." + module, geometry, Init.CONVOLUTION);
+    }
+
+    @Override
+    public DiscriminatorLoss loss(AdversarialLoss adversarial, long[] pixels) {
+        return new PatchLoss(adversarial);
+    }
+
+    @Override
+    public int sizeMultiple() {
+        return 1;
+    }
+
+    @Override
+    public int minSize() {
+        return 4 << options.layers();
     }
 }

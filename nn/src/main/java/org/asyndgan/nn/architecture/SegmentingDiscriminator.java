@@ -1,20 +1,14 @@
 package org.asyndgan.nn.architecture;
 
-import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.kernel.Initializer;
-import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
-import org.asyndgan.nn.layer.ChannelBypass;
-import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
-import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.PixelShuffle;
-import org.asyndgan.nn.layer.Pointwise;
-import org.asyndgan.nn.layer.Sequential;
-import org.asyndgan.nn.layer.Skip;
 import org.asyndgan.nn.layer.SpectralConv2d;
-import org.asyndgan.nn.layer.Upsample;
-import org.asyndgan.nn.network.LayeredNetwork;
 
 /**
  * A U-Net discriminator that maps images [B, C, H, W] to per-pixel logits. H and W must be divisible by 8. The mask is
@@ -26,61 +20,69 @@ import org.asyndgan.nn.network.LayeredNetwork;
  * <p>Encoder: three 4 × 4 convolutions of stride 2 with spectral norm. Decoder: two upsampling levels with skip
  * connections, a 1 × 1 convolution and a pixel shuffle. Leaky ReLU; no feature normalisation.
  *
- * <p>A PatchGAN head scores texture and adds one output channel: a 3 × 3 convolution of the bottleneck, each
- * logit repeated over its 8 × 8 pixels.
+ * <p>A PatchGAN head scores texture: a 3 × 3 convolution of the bottleneck, [B, 1, H/8, W/8].
+ *
+ * @param isClasswise whether each class has its own synthetic version
  */
-public final class SegmentingDiscriminator extends LayeredNetwork {
+public record SegmentingDiscriminator(DiscriminatorArchitecture.Options options, boolean isClasswise)
+        implements DiscriminatorArchitecture {
 
     private static final int KERNEL = 4;
     private static final int SMALL_KERNEL = 3;
     private static final int SHUFFLED = 4;
 
-    /** Initialises weights from the seed: N(0, 2 / (fan-in + fan-out)) (Glorot and Bengio 2010), biases 0. */
-    public SegmentingDiscriminator(OasisSettings settings, long seed) {
-        super("segmenting discriminator", settings.inputChannels(), vector -> layers(settings, vector), seed);
+    public SegmentingDiscriminator {
+        if (options.classes() < 2) {
+            throw new IllegalArgumentException(
+                    "A segmenting discriminator needs at least 2 classes, but has " + options.classes());
+        }
     }
 
-    /** Estimates the training memory for one input shape. */
-    public static MemoryEstimate memory(OasisSettings settings, int batch, int height, int width) {
-        return need(vector -> layers(settings, vector), batch, settings.inputChannels(), height, width);
+    @Override
+    public NamedTensors inputs(FloatTensor masks, FloatTensor images) {
+        return NamedTensors.of(IMAGE, images);
     }
 
-    private static Layer layers(OasisSettings settings, ParameterVector vector) {
-        int width = settings.width();
-        int wider = 2 * width;
-        int widest = 4 * width;
-        int middle = 3 * width / 2;
-        Layer first = down(vector, "down.0", settings.inputChannels(), width);
-        Layer second = down(vector, "down.1", width, wider);
-        Layer third = down(vector, "down.2", wider, widest);
-        Layer coarsest = Sequential.of(
-                third, new Skip(conv(vector, "patches", Geometry.same(widest, 1, SMALL_KERNEL))), new Upsample());
-        // The patch logits are the last channel, and bypass the decoder.
-        Layer upper = new ChannelBypass(up(vector, "up.0", wider + widest, middle), 1);
-        Layer lower = new Skip(Sequential.of(second, new Skip(coarsest), upper, new Upsample()));
-        int maps = SHUFFLED * settings.kind().classMaps(settings.classes());
-        Layer logits = Sequential.of(
-                up(vector, "up.1", width + middle, width),
-                conv(vector, "logits", Geometry.same(width, maps, 1)),
-                new PixelShuffle());
-        return Sequential.of(first, lower, new ChannelBypass(logits, 1));
+    @Override
+    public void forward(Graph graph) {
+        int width = options.width();
+        Value half = down(graph.input(IMAGE, options.channels()), "down.0", width);
+        Value quarter = down(half, "down.1", 2 * width);
+        Value eighth = down(quarter, "down.2", 4 * width);
+        graph.output(PatchLoss.PATCHES, conv(eighth, "patches", 1, SMALL_KERNEL));
+
+        Value x = up(eighth, quarter, "up.0", 3 * width / 2);
+        x = up(x, half, "up.1", width);
+        x = conv(x, "logits", SHUFFLED * OasisLoss.classMaps(options.classes(), isClasswise), 1);
+        graph.output(OasisLoss.CLASSES, x.apply(new PixelShuffle()));
     }
 
-    private static Layer down(ParameterVector vector, String name, int inputs, int outputs) {
-        var geometry = Geometry.strided(inputs, outputs, KERNEL, 2, 1);
-        return Sequential.of(
-                new SpectralConv2d(vector, name, geometry, glorot(geometry)), new Pointwise(Activation.LEAKY_RELU));
+    @Override
+    public DiscriminatorLoss loss(AdversarialLoss adversarial, long[] pixels) {
+        return new OasisLoss(isClasswise, pixels, adversarial);
     }
 
-    private static Layer up(ParameterVector vector, String name, int inputs, int outputs) {
-        return Sequential.of(
-                conv(vector, name, Geometry.same(inputs, outputs, SMALL_KERNEL)), new Pointwise(Activation.LEAKY_RELU));
+    @Override
+    public int sizeMultiple() {
+        return 8;
     }
 
-    private static Layer conv(ParameterVector vector, String name, Geometry geometry) {
-        return new Conv2d(vector, name, geometry, true, glorot(geometry));
+    private static Value down(Value x, String name, int outputs) {
+        var geometry = Geometry.strided(x.channels(), outputs, KERNEL, 2, 1);
+        return x.apply(new SpectralConv2d(x.parameters(), name, geometry, glorot(geometry)))
+                .activate(Activation.LEAKY_RELU);
     }
 
+    private static Value up(Value x, Value skip, String name, int outputs) {
+        return conv(skip.concat(x.upsample()), name, outputs, SMALL_KERNEL).activate(Activation.LEAKY_RELU);
+    }
+
+    private static Value conv(Value x, String name, int outputs, int kernel) {
+        var geometry = Geometry.same(x.channels(), outputs, kernel);
+        return x.conv(name, geometry, glorot(geometry));
+    }
+
+    /** Returns N(0, 2 / (fan-in + fan-out)) (Glorot and Bengio 2010). */
     private static Initializer glorot(Geometry geometry) {
         double area = (double) geometry.kernel() * geometry.kernel();
         return new Initializer.Normal(0, Math.sqrt(2 / (area * (geometry.inputs() + geometry.outputs()))));

@@ -1,18 +1,13 @@
 package org.asyndgan.nn.architecture;
 
-import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.kernel.Initializer;
-import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
-import org.asyndgan.nn.layer.InstanceNorm;
 import org.asyndgan.nn.layer.Layer;
-import org.asyndgan.nn.layer.MaxPool;
-import org.asyndgan.nn.layer.Sequential;
-import org.asyndgan.nn.layer.Skip;
-import org.asyndgan.nn.layer.Upsample;
-import org.asyndgan.nn.network.LayeredNetwork;
+import org.asyndgan.nn.network.Architecture;
 
 /**
  * The segmentation U-Net, [B, C, H, W] images → [B, K, H, W] logits. H and W must be divisible by 2^depth.
@@ -20,60 +15,59 @@ import org.asyndgan.nn.network.LayeredNetwork;
  * <p>Each block applies a 3 × 3 convolution, instance norm and leaky ReLU (slope 0.01) twice, as in nnU-Net.
  * Downsampling is 2 × 2 max pooling; upsampling is nearest-neighbour with a 3 × 3 convolution (Ronneberger et al. 2015,
  * with zero padding so that skip connections need no crop).
+ *
+ * @param inputChannels channels of the image, C
+ * @param classes K, including the background
+ * @param width feature maps of the topmost level, doubled at every level below
+ * @param depth the number of downsampling steps, at least 1; height and width must be divisible by 2^depth
  */
-public final class UNet extends LayeredNetwork {
+public record UNet(int inputChannels, int classes, int width, int depth) implements Architecture {
 
     private static final int KERNEL = 3;
 
-    /** Initialises weights from the seed: convolutions N(0, 2 / fan-in) (He et al. 2015), scales 1, biases 0. */
-    public UNet(UNetSettings settings, long seed) {
-        super("U-Net", settings.inputChannels(), vector -> new Builder(settings, vector).build(), seed);
+    public UNet {
+        if (inputChannels < 1 || classes < 2 || width < 1 || depth < 1) {
+            throw new IllegalArgumentException("A U-Net needs at least 1 channel, 2 classes, width 1 and depth 1, but"
+                    + " has " + inputChannels + ", " + classes + ", " + width + " and " + depth);
+        }
     }
 
-    /** Estimates the training memory for one input shape. */
-    public static MemoryEstimate memory(UNetSettings settings, int batch, int height, int width) {
-        return need(vector -> new Builder(settings, vector).build(), batch, settings.inputChannels(), height, width);
+    @Override
+    public String name() {
+        return "U-Net";
     }
 
-    private record Builder(UNetSettings settings, ParameterVector vector) {
+    @Override
+    public void forward(Graph graph) {
+        Value x = decode(block(graph.input("image", inputChannels), "encoder.0", width), 0);
+        graph.output("logits", x.apply(conv(x, "head", classes, 1)));
+    }
 
-        Layer build() {
-            int width = settings.width();
-            return Sequential.of(
-                    block("encoder.0", settings.inputChannels(), width),
-                    below(0, width),
-                    block("decoder.0", 2 * width, width),
-                    conv("head", Geometry.same(width, settings.classes(), 1)));
+    /** Maps a level's encoder output to its decoder output, through all lower levels. */
+    private Value decode(Value skip, int level) {
+        if (level == depth) {
+            return skip;
         }
+        Value lower = block(skip.maxPool(), "encoder." + (level + 1), 2 * skip.channels());
+        // Declared before the lower levels: the order of declaration decides the initial weights.
+        Layer narrow = conv(lower, "upsample." + level + ".1", skip.channels(), KERNEL);
+        Value up = decode(lower, level + 1).upsample().apply(narrow);
+        return block(skip.concat(up), "decoder." + level, skip.channels());
+    }
 
-        /** Builds the levels below level n, together with the skip connection of level n. */
-        private Layer below(int n, int width) {
-            int level = n + 1;
-            Layer down = block("encoder." + level, width, 2 * width);
-            Layer up = conv("upsample." + n + ".1", Geometry.same(2 * width, width, KERNEL));
-            if (level == settings.depth()) {
-                return new Skip(Sequential.of(new MaxPool(), down, new Upsample(), up));
-            }
-            Layer deeper = below(level, 2 * width);
-            Layer merged = block("decoder." + level, 4 * width, 2 * width);
-            return new Skip(Sequential.of(new MaxPool(), down, deeper, merged, new Upsample(), up));
-        }
+    private static Value block(Value x, String name, int outputs) {
+        Value y = norm(x.apply(conv(x, name + ".0", outputs, KERNEL)), name + ".1");
+        return norm(y.apply(conv(y, name + ".3", outputs, KERNEL)), name + ".4");
+    }
 
-        private Layer block(String name, int inputs, int outputs) {
-            return Sequential.of(
-                    conv(name + ".0", Geometry.same(inputs, outputs, KERNEL)),
-                    norm(name + ".1", outputs),
-                    conv(name + ".3", Geometry.same(outputs, outputs, KERNEL)),
-                    norm(name + ".4", outputs));
-        }
+    /** Declares a convolution for the channels of x, with weights from N(0, 2 / fan-in) (He et al. 2015). */
+    private static Layer conv(Value x, String name, int outputs, int kernel) {
+        double fanIn = (double) x.channels() * kernel * kernel;
+        var weights = new Initializer.Normal(0, Math.sqrt(2 / fanIn));
+        return new Conv2d(x.parameters(), name, Geometry.same(x.channels(), outputs, kernel), true, weights);
+    }
 
-        private Layer conv(String name, Geometry geometry) {
-            double fanIn = (double) geometry.inputs() * geometry.kernel() * geometry.kernel();
-            return new Conv2d(vector, name, geometry, true, new Initializer.Normal(0, Math.sqrt(2 / fanIn)));
-        }
-
-        private Layer norm(String name, int width) {
-            return new InstanceNorm(vector, name, width, Activation.SLIGHTLY_LEAKY_RELU, new Initializer.Constant(1));
-        }
+    private static Value norm(Value x, String name) {
+        return x.norm(name, Activation.SLIGHTLY_LEAKY_RELU, new Initializer.Constant(1));
     }
 }

@@ -1,6 +1,7 @@
 package org.asyndgan.nn.backend;
 
 import org.asyndgan.base.CodedException;
+import org.asyndgan.nn.graph.Graph;
 
 /** A library that evaluates networks on one device. Thread-safe. */
 public interface Backend {
@@ -20,7 +21,7 @@ public interface Backend {
     }
 
     /** Creates a network with weights initialised from the seed; the caller closes it. */
-    Execution open(NetworkDefinition network, long seed);
+    Execution open(Graph network, long seed);
 
     /**
      * Estimates the memory to train a network with Adam on one input shape.

@@ -4,24 +4,22 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.kernel.Workspace;
-import org.asyndgan.nn.layer.Layer;
-import org.asyndgan.nn.layer.Signal;
-import org.asyndgan.nn.layer.Stage;
+import org.asyndgan.nn.layer.BatchShape;
 
 /** A pool of activation buffers for one input shape: one set for the next pass and one per saved pass. */
 final class BoundShape implements AutoCloseable {
 
-    private final Layer layer;
-    private final int[] shape;
+    private final Graph graph;
+    private final BatchShape shape;
     private final Workspace shared = new Workspace();
     private final List<Bound> all = new ArrayList<>();
     private final Deque<Bound> free = new ArrayDeque<>();
 
-    BoundShape(Layer layer, FloatTensor input) {
-        this.layer = layer;
-        this.shape = input.shape();
+    BoundShape(Graph graph, BatchShape shape) {
+        this.graph = graph;
+        this.shape = shape;
     }
 
     /** Whether the next pass can run without allocating. */
@@ -47,8 +45,7 @@ final class BoundShape implements AutoCloseable {
     private Bound bind() {
         Workspace workspace = shared.child();
         try {
-            Signal signal = Signal.allocate(workspace, shape[0], shape[1], shape[2], shape[3]);
-            return new Bound(this, workspace, signal, layer.bind(workspace, signal));
+            return new Bound(this, workspace, BoundGraph.bind(graph, workspace, shape));
         } catch (RuntimeException | Error e) {
             workspace.close();
             throw e;
@@ -79,6 +76,6 @@ final class BoundShape implements AutoCloseable {
         shared.close();
     }
 
-    /** A layer bound to the buffers of one pass. */
-    record Bound(BoundShape shape, Workspace workspace, Signal input, Stage stage) {}
+    /** The graph bound to the buffers of one pass. */
+    record Bound(BoundShape shape, Workspace workspace, BoundGraph graph) {}
 }

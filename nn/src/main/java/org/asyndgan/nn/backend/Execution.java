@@ -1,29 +1,30 @@
 package org.asyndgan.nn.backend;
 
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.graph.NamedTensors;
 
 /**
  * A network instantiated on a backend.
  *
  * <p>Not thread-safe. The caller validates arguments and call order: a backward pass follows a forward pass with
- * unchanged weights.
+ * unchanged weights, and has a gradient for every output.
  */
 public interface Execution extends AutoCloseable {
 
     /** Runs a forward pass and saves its activations until the next one. */
-    FloatTensor forward(FloatTensor input, long[] sampleSeeds);
+    NamedTensors forward(NamedTensors inputs, long[] sampleSeeds);
 
     /** Protects the last forward pass's activations from being overwritten. Call at most once per pass. */
     Kept keep();
 
     /** Computes ∂L/∂input from ∂L/∂output for the last forward pass. */
-    FloatTensor inputGradient(FloatTensor outputGradient);
+    FloatTensor inputGradient(String input, NamedTensors outputGradients);
 
     /** Computes ∂L/∂weights from ∂L/∂output for the last forward pass and adds it to the accumulated gradient. */
-    void accumulateGradients(FloatTensor outputGradient);
+    void accumulateGradients(NamedTensors outputGradients);
 
     /** Computes ∂L/∂weights per sample. Overwrites the accumulated gradient and consumes the forward pass. */
-    void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use);
+    void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use);
 
     Weights weights();
 

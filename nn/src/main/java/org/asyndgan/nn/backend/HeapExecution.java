@@ -1,14 +1,13 @@
 package org.asyndgan.nn.backend;
 
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.BoundShape.Bound;
-import org.asyndgan.nn.kernel.FeatureMaps;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.ParameterVector;
-import org.asyndgan.nn.layer.Layer;
-import org.asyndgan.nn.layer.Stage.Wanted;
+import org.asyndgan.nn.layer.BatchShape;
 
 /** Runs a network on the nd4j backend. Caches buffers per input shape, and copies inputs and outputs. */
 final class HeapExecution implements Execution {
@@ -16,31 +15,27 @@ final class HeapExecution implements Execution {
     /** The number of shapes whose buffers are cached; a run alternates between a few batch sizes. */
     private static final int SHAPES_KEPT = 4;
 
-    private final Layer layer;
+    private final Graph graph;
     private final ParameterVector vector;
     private final HeapWeights weights;
-    private final Map<String, BoundShape> bound = new LinkedHashMap<>(SHAPES_KEPT, 0.75f, true);
+    private final Map<BatchShape, BoundShape> bound = new LinkedHashMap<>(SHAPES_KEPT, 0.75f, true);
     private Bound last;
 
-    HeapExecution(NetworkDefinition network, long seed) {
-        this.layer = network.layer();
+    HeapExecution(Graph network, long seed) {
+        this.graph = network;
         this.vector = network.parameters();
         vector.initialize(seed);
         this.weights = new HeapWeights(vector.values(), vector.gradients(), vector::changed);
     }
 
     @Override
-    public FloatTensor forward(FloatTensor input, long[] sampleSeeds) {
+    public NamedTensors forward(NamedTensors inputs, long[] sampleSeeds) {
         vector.publish();
-        Bound current = next(input);
-        FeatureMaps x = current.input().value();
-        input.copyTo(0, x.values(), 0, x.size());
-        current.stage().forward(sampleSeeds);
-        last = current;
-        return copyOf(current.stage().output().value());
+        last = next(graph.shapeOf(inputs));
+        return last.graph().forward(inputs, sampleSeeds);
     }
 
-    private Bound next(FloatTensor input) {
+    private Bound next(BatchShape input) {
         BoundShape shape = bound(input);
         if (!shape.hasRoom()) {
             bound.values().forEach(BoundShape::trim);
@@ -48,8 +43,7 @@ final class HeapExecution implements Execution {
         return shape.next();
     }
 
-    private BoundShape bound(FloatTensor input) {
-        String shape = Arrays.toString(input.shape());
+    private BoundShape bound(BatchShape shape) {
         BoundShape present = bound.get(shape);
         if (present != null) {
             return present;
@@ -57,7 +51,7 @@ final class HeapExecution implements Execution {
         if (bound.size() >= SHAPES_KEPT) {
             closeEldest();
         }
-        BoundShape created = new BoundShape(layer, input);
+        BoundShape created = new BoundShape(graph, shape);
         bound.put(shape, created);
         return created;
     }
@@ -75,35 +69,26 @@ final class HeapExecution implements Execution {
     }
 
     @Override
-    public FloatTensor inputGradient(FloatTensor outputGradient) {
-        backward(outputGradient, Wanted.INPUT);
-        return copyOf(last.input().gradient());
+    public FloatTensor inputGradient(String input, NamedTensors outputGradients) {
+        vector.publish();
+        return last.graph().inputGradient(input, outputGradients);
     }
 
     @Override
-    public void accumulateGradients(FloatTensor outputGradient) {
-        backward(outputGradient, Wanted.PARAMETERS);
+    public void accumulateGradients(NamedTensors outputGradients) {
+        vector.publish();
+        last.graph().accumulateGradients(outputGradients);
     }
 
     @Override
-    public void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use) {
-        backward(outputGradient, Wanted.ROWS);
-        for (int row = 0; row < outputGradient.dim(0); row++) {
+    public void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use) {
+        vector.publish();
+        last.graph().prepareSampleGradients(outputGradients);
+        for (int row = 0; row < outputGradients.batch(); row++) {
             vector.zeroGradients();
-            last.stage().addSampleGradients(row);
+            last.graph().addSampleGradients(row);
             use.accept(row, vector.gradients());
         }
-    }
-
-    private void backward(FloatTensor outputGradient, Wanted wanted) {
-        vector.publish();
-        FeatureMaps dy = last.stage().output().gradient();
-        outputGradient.copyTo(0, dy.values(), 0, dy.size());
-        last.stage().backward(wanted);
-    }
-
-    private static FloatTensor copyOf(FeatureMaps maps) {
-        return FloatTensor.of(maps.values(), maps.shape());
     }
 
     @Override

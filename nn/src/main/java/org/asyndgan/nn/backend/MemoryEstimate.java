@@ -5,6 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.kernel.ParameterVector;
+import org.asyndgan.nn.kernel.Workspace;
+import org.asyndgan.nn.layer.BatchShape;
 
 /**
  * The estimated memory to train a network with Adam on one input shape.
@@ -26,6 +30,20 @@ public record MemoryEstimate(long heapBytes, long nativeBytes) {
 
     /** Saved passes may use an eighth of the spare physical memory, which other processes share. */
     private static final int PARTS_OF_MACHINE = 8;
+
+    /**
+     * Estimates a network's memory on the current backend.
+     *
+     * @throws CodedException ADG-612 if a tensor is too large for an array
+     */
+    public static MemoryEstimate of(Graph graph, BatchShape shape) {
+        ParameterVector vector = graph.parameters();
+        try (var workspace = Workspace.measuring()) {
+            BoundGraph.bind(graph, workspace, shape);
+            return Engine.backend()
+                    .memory(vector.count(), vector.largest(), workspace.heapBytes(), workspace.nativeBytes());
+        }
+    }
 
     public MemoryEstimate plus(MemoryEstimate other) {
         return new MemoryEstimate(heapBytes + other.heapBytes, nativeBytes + other.nativeBytes);

@@ -1,5 +1,6 @@
 package org.asyndgan.nn.backend;
 
+import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.kernel.NativeLibrary;
 
 /** The default backend: native oneDNN convolutions, and Java loops over heap arrays for all other layers. */
@@ -21,7 +22,7 @@ final class Nd4jBackend implements Backend {
     }
 
     @Override
-    public Execution open(NetworkDefinition network, long seed) {
+    public Execution open(Graph network, long seed) {
         return new HeapExecution(network, seed);
     }
 

@@ -72,6 +72,20 @@ public final class FeatureMaps {
         });
     }
 
+    /** Adds these maps to a target of the same shape, or replaces its values. */
+    public void writeTo(FeatureMaps target, boolean accumulates) {
+        if (accumulates) {
+            float[] sums = target.values;
+            ParallelFor.share(sums.length, sums.length, (from, to) -> {
+                for (int i = from; i < to; i++) {
+                    sums[i] += values[i];
+                }
+            });
+        } else if (target != this) {
+            copyChannels(0, target, 0, channels);
+        }
+    }
+
     public int[] shape() {
         return new int[] {batch, channels, height, width};
     }

@@ -39,7 +39,7 @@ public final class ParameterVector implements AutoCloseable {
     public void initialize(long seed) {
         values = initialValues(seed);
         gradients = new float[count];
-        mirror = NativeArray.allocate(count);
+        mirror = NativeArray.allocate(Math.max(1, count));
         gradientStaging = NativeArray.allocate(largest());
         gradientScratch = new float[largest()];
     }

@@ -81,6 +81,16 @@ public final class Conv2d implements Layer {
     }
 
     @Override
+    public int outputChannels(int inputChannels) {
+        return geometry.outputs();
+    }
+
+    @Override
+    public boolean allowsInPlace(Operator next) {
+        return true;
+    }
+
+    @Override
     public Stage bind(Workspace workspace, Signal input) {
         requireChannels(geometry.inputs(), input.value());
         if (geometry.paddingMode() == Padding.REFLECT) {

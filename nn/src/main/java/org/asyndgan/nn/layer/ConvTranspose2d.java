@@ -50,6 +50,16 @@ public final class ConvTranspose2d implements Layer {
     }
 
     @Override
+    public int outputChannels(int inputChannels) {
+        return outputs;
+    }
+
+    @Override
+    public boolean allowsInPlace(Operator next) {
+        return true;
+    }
+
+    @Override
     public Stage bind(Workspace workspace, Signal input) {
         return new Bound(workspace, input);
     }

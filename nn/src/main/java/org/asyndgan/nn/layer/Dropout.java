@@ -70,6 +70,11 @@ public record Dropout(double rate, int number) implements Layer {
     }
 
     @Override
+    public boolean worksInPlace() {
+        return true;
+    }
+
+    @Override
     public Stage bind(Workspace workspace, Signal input) {
         return new Bound(workspace, input);
     }

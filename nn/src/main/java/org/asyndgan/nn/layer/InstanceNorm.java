@@ -49,6 +49,12 @@ public final class InstanceNorm implements Layer {
         return shift;
     }
 
+    /** A ReLU needs only the signs of its output, which dropout keeps wherever the gradient is not 0. */
+    @Override
+    public boolean allowsInPlace(Operator next) {
+        return activation == Activation.NONE || (activation == Activation.RELU && next instanceof Dropout);
+    }
+
     @Override
     public Stage bind(Workspace workspace, Signal input) {
         return new Bound(workspace, input);

@@ -3,28 +3,27 @@ package org.asyndgan.nn.layer;
 import org.asyndgan.nn.kernel.Workspace;
 
 /**
- * A function of feature maps with parameters declared in its network's vector.
- *
- * <p>A tree of layers defines a network for all backends. The nd4j backend calls {@link #bind}; other backends walk the
- * tree.
+ * A function of one operand, whose parameters are declared in its network's vector. It may read its input and its
+ * output in the backward pass.
  */
-public sealed interface Layer
-        permits ChannelBypass,
-                Sequential,
-                Conv2d,
+public sealed interface Layer extends Operator
+        permits Conv2d,
                 ConvTranspose2d,
                 Dropout,
-                ConcatInput,
+                InstanceNorm,
                 MaxPool,
                 Noise,
-                InstanceNorm,
                 PixelShuffle,
                 Pointwise,
-                Residual,
-                Skip,
-                SpectralConv2d,
-                Upsample {
+                SpectralConv2d {
 
-    /** Prepares the layer for inputs of one shape; the stage lives as long as the workspace. */
+    default int outputChannels(int inputChannels) {
+        return inputChannels;
+    }
+
+    /**
+     * Prepares the layer for inputs of one shape; the stage lives as long as the workspace. If the layer
+     * {@link #worksInPlace}, the stage overwrites the input.
+     */
     Stage bind(Workspace workspace, Signal input);
 }

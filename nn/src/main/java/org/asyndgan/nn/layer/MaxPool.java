@@ -14,12 +14,16 @@ public record MaxPool() implements Layer {
     @Override
     public Stage bind(Workspace workspace, Signal input) {
         FeatureMaps x = input.value();
+        requireEvenSides(x);
+        Signal output = Signal.allocate(workspace, x.batch(), x.channels(), x.height() / 2, x.width() / 2);
+        return new Bound(input, output, new int[output.value().values().length]);
+    }
+
+    static void requireEvenSides(FeatureMaps x) {
         if (x.height() % 2 != 0 || x.width() % 2 != 0) {
             throw new IllegalArgumentException("A map of " + x.height() + " × " + x.width()
                     + " pixels cannot be halved; height and width must be divisible by 2 at every level");
         }
-        Signal output = Signal.allocate(workspace, x.batch(), x.channels(), x.height() / 2, x.width() / 2);
-        return new Bound(input, output, new int[output.value().values().length]);
     }
 
     @SuppressWarnings("ArrayRecordComponent") // never compared

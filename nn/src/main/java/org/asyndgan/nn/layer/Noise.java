@@ -34,6 +34,11 @@ public record Noise(int maps, int number) implements Layer {
     }
 
     @Override
+    public int outputChannels(int inputChannels) {
+        return inputChannels + maps;
+    }
+
+    @Override
     public Stage bind(Workspace workspace, Signal input) {
         FeatureMaps x = input.value();
         return new Bound(

@@ -13,6 +13,11 @@ public record PixelShuffle() implements Layer {
     private static final int MAPS = 4;
 
     @Override
+    public int outputChannels(int inputChannels) {
+        return inputChannels / MAPS;
+    }
+
+    @Override
     public Stage bind(Workspace workspace, Signal input) {
         FeatureMaps x = input.value();
         if (x.channels() % MAPS != 0) {

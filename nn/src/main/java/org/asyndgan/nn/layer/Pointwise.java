@@ -8,11 +8,15 @@ import org.asyndgan.nn.kernel.Workspace;
 public record Pointwise(Activation activation) implements Layer {
 
     @Override
+    public boolean worksInPlace() {
+        return true;
+    }
+
+    @Override
     public Stage bind(Workspace workspace, Signal input) {
         return new Bound(activation, input);
     }
 
-    /** Overwrites its input, so the previous stage must not need its own output in the backward pass. */
     private record Bound(Activation activation, Signal output) implements Stage {
 
         @Override

@@ -17,7 +17,7 @@ public record Signal(FeatureMaps value, FeatureMaps gradient) {
                 workspace.maps(batch, channels, height, width), workspace.gradient(batch, channels, height, width));
     }
 
-    static Signal like(Workspace workspace, FeatureMaps shape) {
+    public static Signal like(Workspace workspace, FeatureMaps shape) {
         return allocate(workspace, shape.batch(), shape.channels(), shape.height(), shape.width());
     }
 }

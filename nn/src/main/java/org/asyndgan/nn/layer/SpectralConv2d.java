@@ -51,6 +51,16 @@ public final class SpectralConv2d implements Layer {
     }
 
     @Override
+    public int outputChannels(int inputChannels) {
+        return convolution.outputChannels(inputChannels);
+    }
+
+    @Override
+    public boolean allowsInPlace(Operator next) {
+        return true;
+    }
+
+    @Override
     public Stage bind(Workspace workspace, Signal input) {
         Stage inner = convolution.bind(workspace, input);
         return new Bound(

@@ -39,7 +39,7 @@ public interface Stage {
             return this == PARAMETERS || this == BOTH;
         }
 
-        /** Returns this request with the input gradient added, as every stage except the first requires. */
+        /** Returns this request with the input gradient added. */
         public Wanted withInput() {
             return parameters() ? BOTH : INPUT;
         }

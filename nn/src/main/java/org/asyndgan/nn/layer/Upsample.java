@@ -1,57 +1,53 @@
 package org.asyndgan.nn.layer;
 
+import java.util.List;
 import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.ParallelFor;
-import org.asyndgan.nn.kernel.Workspace;
 
 /** Nearest-neighbour upsampling by a factor of 2: [B, C, H, W] → [B, C, 2H, 2W]. */
-public record Upsample() implements Layer {
+public record Upsample() implements LinearOperator {
 
     @Override
-    public Stage bind(Workspace workspace, Signal input) {
-        FeatureMaps x = input.value();
-        return new Bound(input, Signal.allocate(workspace, x.batch(), x.channels(), 2 * x.height(), 2 * x.width()));
+    public BatchShape shape(List<FeatureMaps> operands) {
+        FeatureMaps x = operands.get(0);
+        return new BatchShape(x.batch(), 2 * x.height(), 2 * x.width());
     }
 
-    private record Bound(Signal input, Signal output) implements Stage {
-
-        @Override
-        public void forward(long[] sampleSeeds) {
-            float[] x = input.value().values();
-            float[] y = output.value().values();
-            int width = input.value().width();
-            ParallelFor.share(input.value().planes() * input.value().height(), y.length, (from, to) -> {
-                for (int line = from; line < to; line++) {
-                    int at = 4 * line * width;
-                    for (int i = 0; i < width; i++) {
-                        float value = x[line * width + i];
-                        y[at + 2 * i] = value;
-                        y[at + 2 * i + 1] = value;
-                    }
-                    System.arraycopy(y, at, y, at + 2 * width, 2 * width);
+    @Override
+    public void forward(List<FeatureMaps> operands, FeatureMaps y) {
+        FeatureMaps x = operands.get(0);
+        float[] source = x.values();
+        float[] target = y.values();
+        int width = x.width();
+        ParallelFor.share(x.planes() * x.height(), y.size(), (from, to) -> {
+            for (int line = from; line < to; line++) {
+                int at = 4 * line * width;
+                for (int i = 0; i < width; i++) {
+                    float value = source[line * width + i];
+                    target[at + 2 * i] = value;
+                    target[at + 2 * i + 1] = value;
                 }
-            });
-        }
-
-        /** Computes each element of ∂L/∂x as the sum of ∂L/∂y over the corresponding 2 × 2 block. */
-        @Override
-        public void backward(Wanted wanted) {
-            if (!wanted.input()) {
-                return;
+                System.arraycopy(target, at, target, at + 2 * width, 2 * width);
             }
-            float[] dy = output.gradient().values();
-            float[] dx = input.gradient().values();
-            int width = input.value().width();
-            ParallelFor.share(input.value().planes() * input.value().height(), dy.length, (from, to) -> {
-                for (int line = from; line < to; line++) {
-                    int at = 4 * line * width;
-                    for (int i = 0; i < width; i++) {
-                        int left = at + 2 * i;
-                        dx[line * width + i] =
-                                (dy[left] + dy[left + 1]) + (dy[left + 2 * width] + dy[left + 2 * width + 1]);
-                    }
+        });
+    }
+
+    /** Computes each element of ∂L/∂x as the sum of ∂L/∂y over the corresponding 2 × 2 block. */
+    @Override
+    public void backward(int operand, FeatureMaps dy, FeatureMaps dx, boolean accumulates) {
+        float[] source = dy.values();
+        float[] target = dx.values();
+        int width = dx.width();
+        ParallelFor.share(dx.planes() * dx.height(), dy.size(), (from, to) -> {
+            for (int line = from; line < to; line++) {
+                for (int i = 0; i < width; i++) {
+                    int top = 4 * line * width + 2 * i;
+                    int bottom = top + 2 * width;
+                    float sum = (source[top] + source[top + 1]) + (source[bottom] + source[bottom + 1]);
+                    int at = line * width + i;
+                    target[at] = accumulates ? target[at] + sum : sum;
                 }
-            });
-        }
+            }
+        });
     }
 }

@@ -1,38 +1,57 @@
 package org.asyndgan.nn.network;
 
 import java.util.Optional;
+import java.util.Set;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.SampleGradientConsumer;
+import org.asyndgan.nn.graph.NamedTensors;
 
 /**
- * A neural network with forward and backward passes.
+ * A neural network with named inputs and outputs. A backward pass takes gradients by output name; a missing one is 0.
+ * The overloads without names are for networks with one input and one output.
  *
  * <p>Deterministic: the same parameters, input and seeds give the same bits on the same machine with the same number of
  * threads. Not thread-safe: one network belongs to one thread.
  */
 public interface Network extends AutoCloseable {
 
+    Set<String> inputNames();
+
+    Set<String> outputNames();
+
     /**
      * Runs a forward pass. Its activations remain available to {@link #inputGradient} and {@link #accumulateGradients}
      * until the next forward pass or parameter change.
      *
-     * @param input [B, C, H, W]; any B ≥ 1
+     * @param inputs each [B, C, H, W]; any B ≥ 1
      * @param sampleSeeds one dropout seed per sample, so that its mask does not depend on the batch; omit them to
      *     disable dropout
      */
-    FloatTensor forward(FloatTensor input, long... sampleSeeds);
+    NamedTensors forward(NamedTensors inputs, long... sampleSeeds);
+
+    default FloatTensor forward(FloatTensor input, long... sampleSeeds) {
+        return forward(NamedTensors.of(only(inputNames()), input), sampleSeeds).get(only(outputNames()));
+    }
 
     /** Computes ∂L/∂input from ∂L/∂output of the last forward pass. Does not change the parameter gradients. */
-    FloatTensor inputGradient(FloatTensor outputGradient);
+    FloatTensor inputGradient(String input, NamedTensors outputGradients);
+
+    default FloatTensor inputGradient(FloatTensor outputGradient) {
+        return inputGradient(only(inputNames()), NamedTensors.of(only(outputNames()), outputGradient));
+    }
 
     /** Computes ∂L/∂parameters from ∂L/∂output of the last forward pass and adds it to the parameter gradients. */
-    void accumulateGradients(FloatTensor outputGradient);
+    void accumulateGradients(NamedTensors outputGradients);
+
+    default void accumulateGradients(FloatTensor outputGradient) {
+        accumulateGradients(NamedTensors.of(only(outputNames()), outputGradient));
+    }
 
     /**
      * Computes ∂L/∂parameters for each sample of the last forward pass. Overwrites the parameter gradients and consumes
      * the pass.
      */
-    void perSampleGradients(FloatTensor outputGradient, SampleGradientConsumer use);
+    void perSampleGradients(NamedTensors outputGradients, SampleGradientConsumer use);
 
     /**
      * Saves the activations of the last forward pass for later. A backward pass then needs {@link SavedPass#resume} or
@@ -49,4 +68,11 @@ public interface Network extends AutoCloseable {
     /** Frees the native memory; the network cannot be used afterwards. */
     @Override
     void close();
+
+    private static String only(Set<String> names) {
+        if (names.size() != 1) {
+            throw new IllegalStateException("The network has the tensors " + names + "; address them by name");
+        }
+        return names.iterator().next();
+    }
 }

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +13,7 @@ class AdamTest {
 
     private static final double RATE = 0.01;
 
-    final PatchDiscriminator network = new PatchDiscriminator(new PatchSettings(1, 2, 1), 5);
+    final Network network = DiscriminatorKind.PATCH.architecture(0, 1, 2, 1).open(5);
     final Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
 
     @AfterEach

@@ -11,12 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -46,27 +43,27 @@ class ExchangeTest {
 
     @Test
     void ofTheGenerator() throws Exception {
-        var settings = new ResnetSettings(3, 3, 16, 3, 0.5);
-        try (var ours = new ResnetGenerator(settings, 1);
-                var other = new ResnetGenerator(settings, 2)) {
+        var settings = GeneratorKind.TRANSPOSED.architecture(3, 0, 3, 16, 3, 0.5);
+        try (var ours = settings.open(1);
+                var other = settings.open(2)) {
             exchange("generator", ours, other, random(2, 3, 32, 32));
         }
     }
 
     @Test
     void ofTheDiscriminator() throws Exception {
-        var settings = new PatchSettings(6, 16, 3);
-        try (var ours = new PatchDiscriminator(settings, 1);
-                var other = new PatchDiscriminator(settings, 2)) {
+        var settings = DiscriminatorKind.PATCH.architecture(5, 1, 16, 3);
+        try (var ours = settings.open(1);
+                var other = settings.open(2)) {
             exchange("discriminator", ours, other, random(2, 6, 64, 64));
         }
     }
 
     @Test
     void ofTheUNet() throws Exception {
-        var settings = new UNetSettings(1, 4, 8, 3);
-        try (var ours = new UNet(settings, 1);
-                var other = new UNet(settings, 2)) {
+        var settings = new UNet(1, 4, 8, 3);
+        try (var ours = settings.open(1);
+                var other = settings.open(2)) {
             exchange("unet", ours, other, random(2, 1, 32, 32));
         }
     }

@@ -3,8 +3,7 @@ package org.asyndgan.nn.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +37,9 @@ class GoingOnTest {
         }
     }
 
-    private static ResnetGenerator network(long seed) {
-        var settings = new ResnetSettings(2, 1, 4, 1, 0.5, ResnetSettings.Decoder.NEAREST_MASK);
-        return new ResnetGenerator(settings, seed);
+    private static Network network(long seed) {
+        var settings = GeneratorKind.NEAREST_MASK.architecture(2, 0, 1, 4, 1, 0.5);
+        return settings.open(seed);
     }
 
     private static void train(Network network, Adam adam, int from, int to) {

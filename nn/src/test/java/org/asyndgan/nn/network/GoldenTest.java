@@ -11,19 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiceCeLoss;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
-import org.asyndgan.nn.architecture.OasisSettings;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.architecture.SegmentingDiscriminator;
+import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.nn.architecture.OasisLoss;
+import org.asyndgan.nn.architecture.PatchLoss;
 import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.architecture.UNetSettings;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Parameter;
 import org.junit.jupiter.api.Test;
@@ -47,16 +46,18 @@ class GoldenTest {
     @Test
     void theGeneratorWithTheMaskInItsDecoder() throws Exception {
         FloatTensor target = uniform(2, 1, 2, 1, 16, 16);
-        var loss = new Loss(y -> dot(y, target) / y.size(), y -> target.times(1.0 / target.size()));
-        var settings = new ResnetSettings(2, 1, 4, 1, 0, ResnetSettings.Decoder.NEAREST_MASK);
+        var loss = Loss.ofOneOutput(y -> dot(y, target) / y.size(), y -> target.times(1.0 / target.size()));
+        var settings = GeneratorKind.NEAREST_MASK.architecture(2, 0, 1, 4, 1, 0);
 
-        try (var network = new ResnetGenerator(settings, 1)) {
+        try (var network = settings.open(1)) {
             compare("generator-nearest_mask", network, uniform(2, 0, 2, 2, 16, 16), loss, AdamSettings.GAN);
         }
     }
 
     @ParameterizedTest
-    @EnumSource(value = DiscriminatorKind.class, mode = EnumSource.Mode.EXCLUDE, names = "PATCH")
+    @EnumSource(
+            value = DiscriminatorKind.class,
+            names = {"SEGMENTING_PATCH", "CLASSWISE_PATCH"})
     void theSegmentingDiscriminator(DiscriminatorKind kind) throws Exception {
         FloatTensor draws = uniform(2, 1, 2, 16, 16);
         float[] oneHot = new float[3 * draws.size()];
@@ -65,11 +66,12 @@ class GoldenTest {
             oneHot[(i / 256 * 3 + k) * 256 + i % 256] = 1;
         }
         FloatTensor masks = FloatTensor.adopt(oneHot, 2, 3, 16, 16);
-        DiscriminatorLoss judge = kind.loss(AdversarialLoss.LEAST_SQUARES, new long[] {600, 300, 100});
+        DiscriminatorArchitecture architecture = kind.architecture(3, 1, 4, 3);
+        DiscriminatorLoss judge = architecture.loss(AdversarialLoss.LEAST_SQUARES, new long[] {600, 300, 100});
         var loss = new Loss(z -> judge.ofGenerator(z, masks).value(), z -> judge.ofGenerator(z, masks)
                 .gradient());
 
-        try (var network = new SegmentingDiscriminator(new OasisSettings(1, 3, 4, kind), 1)) {
+        try (var network = architecture.open(1)) {
             compare(lower(kind), network, uniform(2, 0, 2, 1, 16, 16), loss, AdamSettings.GAN);
         }
     }
@@ -77,9 +79,10 @@ class GoldenTest {
     @Test
     void theGenerator() throws Exception {
         FloatTensor target = uniform(2, 1, 2, 1, 16, 16);
-        var loss = new Loss(y -> dot(y, target) / y.size(), y -> target.times(1.0 / target.size()));
+        var loss = Loss.ofOneOutput(y -> dot(y, target) / y.size(), y -> target.times(1.0 / target.size()));
 
-        try (var network = new ResnetGenerator(new ResnetSettings(2, 1, 4, 2, 0), 1)) {
+        try (var network =
+                GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 2, 0).open(1)) {
             compare("generator", network, uniform(2, 0, 2, 2, 16, 16), loss, AdamSettings.GAN);
         }
     }
@@ -87,9 +90,9 @@ class GoldenTest {
     @Test
     void theDiscriminator() throws Exception {
         var judge = AdversarialLoss.CROSS_ENTROPY;
-        var loss = new Loss(z -> judge.value(z, true), z -> judge.gradient(z, true));
+        var loss = Loss.ofOneOutput(z -> judge.value(z, true), z -> judge.gradient(z, true));
 
-        try (var network = new PatchDiscriminator(new PatchSettings(3, 4, 3), 1)) {
+        try (var network = DiscriminatorKind.PATCH.architecture(2, 1, 4, 3).open(1)) {
             compare("discriminator", network, uniform(2, 0, 2, 3, 32, 32), loss, AdamSettings.GAN);
         }
     }
@@ -101,10 +104,10 @@ class GoldenTest {
         for (int i = 0; i < classes.length; i++) {
             classes[i] = (int) Math.floor((draws.at(i) + 1) * 1.5f);
         }
-        var loss = new Loss(z -> DiceCeLoss.evaluate(z, classes).value(), z -> DiceCeLoss.evaluate(z, classes)
+        var loss = Loss.ofOneOutput(z -> DiceCeLoss.evaluate(z, classes).value(), z -> DiceCeLoss.evaluate(z, classes)
                 .gradient());
 
-        try (var network = new UNet(new UNetSettings(1, 3, 4, 2), 1)) {
+        try (var network = new UNet(1, 3, 4, 2).open(1)) {
             compare("unet", network, uniform(2, 0, 2, 1, 16, 16), loss, AdamSettings.SUPERVISED);
         }
     }
@@ -114,11 +117,12 @@ class GoldenTest {
         Map<String, FloatTensor> golden = golden(name);
         StateDictionary.assign(network.parameters(), initialWeights(network.parameters(), golden));
         var adam = new Adam(network.parameters(), settings);
+        String input = network.inputNames().iterator().next();
         FloatTensor losses = golden.get("losses");
 
         for (int step = 1; step <= STEPS; step++) {
-            FloatTensor y = network.forward(x);
-            FloatTensor dy = loss.gradient().apply(y);
+            NamedTensors y = network.forward(NamedTensors.of(input, x));
+            NamedTensors dy = loss.gradient().apply(y);
             assertThat(loss.value().apply(y))
                     .as("loss at step %s", step)
                     .isCloseTo(
@@ -127,8 +131,10 @@ class GoldenTest {
             network.parameters().zeroGradients();
             network.accumulateGradients(dy);
             if (step == 1) {
-                assertThat(distance(y, golden.get("output"))).as("output").isLessThan(AFTER_ONE_STEP);
-                assertThat(distance(network.inputGradient(dy), golden.get("inputGradient")))
+                assertThat(distance(packed(y), golden.get("output")))
+                        .as("output")
+                        .isLessThan(AFTER_ONE_STEP);
+                assertThat(distance(network.inputGradient(input, dy), golden.get("inputGradient")))
                         .as("input gradient")
                         .isLessThan(AFTER_ONE_STEP);
                 compareGradients(network.parameters(), golden);
@@ -235,5 +241,25 @@ class GoldenTest {
         return choice.name().toLowerCase(java.util.Locale.ROOT);
     }
 
-    private record Loss(Function<FloatTensor, Double> value, Function<FloatTensor, FloatTensor> gradient) {}
+    /** Joins the outputs as networks.py does: class logits, then each patch logit repeated over its 8 × 8 pixels. */
+    private static FloatTensor packed(NamedTensors outputs) {
+        if (outputs.names().size() == 1) {
+            return outputs.byName().values().iterator().next();
+        }
+        FloatTensor classes = outputs.get(OasisLoss.CLASSES);
+        FloatTensor patches = outputs.get(PatchLoss.PATCHES);
+        int side = classes.dim(3);
+        FloatTensor repeated = FloatTensor.generate(
+                i -> patches.at(i / side / 8 * patches.dim(3) + i % side / 8), classes.dim(0), 1, side, side);
+        return FloatTensor.concatChannels(classes, repeated);
+    }
+
+    private record Loss(Function<NamedTensors, Double> value, UnaryOperator<NamedTensors> gradient) {
+
+        static Loss ofOneOutput(Function<FloatTensor, Double> value, UnaryOperator<FloatTensor> gradient) {
+            return new Loss(
+                    y -> value.apply(packed(y)),
+                    y -> NamedTensors.generate(y.names(), name -> gradient.apply(y.get(name))));
+        }
+    }
 }

@@ -3,17 +3,16 @@ package org.asyndgan.nn.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.NativeLibrary;
 import org.junit.jupiter.api.Test;
 
 class MemoryTest {
 
-    private static final ResnetSettings PAPER = new ResnetSettings(3, 3, 64, 9, 0.5);
+    private static final GeneratorArchitecture PAPER = GeneratorKind.TRANSPOSED.architecture(3, 0, 3, 64, 9, 0.5);
 
     private static final long MEBIBYTE = 1 << 20;
 
@@ -26,9 +25,9 @@ class MemoryTest {
         // 6 · 6 and 2 · 5 · 5, their columns 4 · 10 · 4, 4 · 6 · 3 and 8 · 5 · 2 (498 together).
         // Operands: columns and their gradients 2 · 312, outputs 16 + 18 + 4, and the folded weights
         // with their gradients 2 · 80; all weights, and once more turned.
-        var settings = new PatchSettings(1, 1, 1);
+        var settings = DiscriminatorKind.PATCH.architecture(0, 1, 1, 1);
 
-        MemoryEstimate need = PatchDiscriminator.memory(settings, 1, 8, 8);
+        MemoryEstimate need = settings.memory(1, 8, 8);
 
         assertThat(need.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
         // With AVX-512, oneDNN has its own x, ∂L/∂x and y, padded to 16 channels: 40 + 18 + 10 and 16 + 9 + 4 pixels.
@@ -38,8 +37,8 @@ class MemoryTest {
 
     @Test
     void theNeedGrowsWithTheBatchButTheParametersDoNot() {
-        MemoryEstimate one = ResnetGenerator.memory(PAPER, 1, 256, 256);
-        MemoryEstimate two = ResnetGenerator.memory(PAPER, 2, 256, 256);
+        MemoryEstimate one = PAPER.memory(1, 256, 256);
+        MemoryEstimate two = PAPER.memory(2, 256, 256);
 
         // 20 bytes per parameter on the heap, for any batch size
         long fixed = one.heapBytes() * 2 - two.heapBytes();
@@ -49,7 +48,8 @@ class MemoryTest {
     @Test
     void refusesFeatureMapsThatFitNoArray() {
         // The first convolution's output: 32 · 256 · 512 · 512 = 2³¹.
-        assertThatThrownBy(() -> PatchDiscriminator.memory(new PatchSettings(1, 256, 3), 32, 1024, 1024))
+        assertThatThrownBy(
+                        () -> DiscriminatorKind.PATCH.architecture(0, 1, 256, 3).memory(32, 1024, 1024))
                 .hasMessage("A network needs an array of 2147483648 elements, over the limit of 2147483647; use"
                         + " smaller batches, images or networks. (ADG-612)");
     }
@@ -57,7 +57,8 @@ class MemoryTest {
     @Test
     void refusesParametersThatFitNoArray() {
         // 17 · 8192 in the first convolution, 16 · 8192 · 16384 in the second.
-        assertThatThrownBy(() -> PatchDiscriminator.memory(new PatchSettings(1, 8192, 1), 1, 8, 8))
+        assertThatThrownBy(() ->
+                        DiscriminatorKind.PATCH.architecture(0, 1, 8192, 1).memory(1, 8, 8))
                 .hasMessage("A network needs an array of 2147622912 elements, over the limit of 2147483647; use"
                         + " smaller batches, images or networks. (ADG-612)");
     }

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 class NetworkContractTest {
 
-    final ResnetGenerator generator = new ResnetGenerator(new ResnetSettings(2, 1, 4, 1, 0.5), 1);
+    final Network generator =
+            GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0.5).open(1);
 
     @AfterEach
     void close() {
@@ -97,8 +97,12 @@ class NetworkContractTest {
 
     @Test
     void startsFromTheSameWeightsForTheSameSeed() {
-        try (var twin = new ResnetGenerator(new ResnetSettings(2, 1, 4, 1, 0.5), 1);
-                var other = new ResnetGenerator(new ResnetSettings(2, 1, 4, 1, 0.5), 2)) {
+        try (var twin = GeneratorKind.TRANSPOSED
+                        .architecture(2, 0, 1, 4, 1, 0.5)
+                        .open(1);
+                var other = GeneratorKind.TRANSPOSED
+                        .architecture(2, 0, 1, 4, 1, 0.5)
+                        .open(2)) {
             assertThat(twin.parameters().values())
                     .isEqualTo(generator.parameters().values());
             assertThat(other.parameters().values())
@@ -114,7 +118,7 @@ class NetworkContractTest {
             assertThatThrownBy(() -> generator.forward(FloatTensor.zeros(1, 3, 16, 16)))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage(
-                            "The generator takes [B, 2, H, W] with B at least 1, but was given float32[1, 3, 16, 16]");
+                            "The generator takes 'mask' as [B, 2, H, W] with B at least 1, but was given float32[1, 3, 16, 16]");
         }
 
         @Test
@@ -159,7 +163,7 @@ class NetworkContractTest {
 
             assertThatThrownBy(() -> generator.inputGradient(FloatTensor.zeros(2, 1, 16, 16)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("The generator returned float32[1, 1, 16, 16], so its gradient cannot be"
+                    .hasMessage("The generator returned 'image' as float32[1, 1, 16, 16], so its gradient cannot be"
                             + " float32[2, 1, 16, 16]");
         }
 

@@ -3,12 +3,7 @@ package org.asyndgan.nn.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.OasisSettings;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.architecture.SegmentingDiscriminator;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.junit.jupiter.api.Test;
 
 /** The reference's parameter counts, and a bias for each map before a norm: its BatchNorm makes them needless. */
@@ -16,7 +11,8 @@ class ParameterCountTest {
 
     @Test
     void theGeneratorOfThePaperHas11383427And5248() {
-        try (var generator = new ResnetGenerator(new ResnetSettings(3, 3, 64, 9, 0.5), 1)) {
+        try (var generator =
+                GeneratorKind.TRANSPOSED.architecture(3, 0, 3, 64, 9, 0.5).open(1)) {
             assertThat(generator.parameters().count()).isEqualTo(11_383_427 + 5_248);
         }
     }
@@ -24,10 +20,11 @@ class ParameterCountTest {
     /** Counted by hand layer by layer: 1 image channel, 3 classes, width 16 with 4 blocks, and width 24. */
     @Test
     void theLightNetworksHave349553And153653() {
-        var light = new ResnetSettings(3, 1, 16, 4, 0, ResnetSettings.Decoder.NEAREST_MASK);
-        try (var generator = new ResnetGenerator(light, 1);
-                var discriminator = new SegmentingDiscriminator(
-                        new OasisSettings(1, 3, 24, DiscriminatorKind.SEGMENTING_PATCH), 1)) {
+        var light = GeneratorKind.NEAREST_MASK.architecture(3, 0, 1, 16, 4, 0);
+        try (var generator = light.open(1);
+                var discriminator = DiscriminatorKind.SEGMENTING_PATCH
+                        .architecture(3, 1, 24, 3)
+                        .open(1)) {
             assertThat(generator.parameters().count()).isEqualTo(349_553);
             assertThat(discriminator.parameters().count()).isEqualTo(152_788 + 865); // patch head: 96 · 9 + 1
         }
@@ -35,7 +32,8 @@ class ParameterCountTest {
 
     @Test
     void theDiscriminatorOfThePaperHas2768705And896() {
-        try (var discriminator = new PatchDiscriminator(new PatchSettings(6, 64, 3), 1)) {
+        try (var discriminator =
+                DiscriminatorKind.PATCH.architecture(5, 1, 64, 3).open(1)) {
             assertThat(discriminator.parameters().count()).isEqualTo(2_768_705 + 896);
         }
     }

@@ -6,18 +6,11 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.OasisSettings;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.architecture.SegmentingDiscriminator;
-import org.junit.jupiter.api.Named;
+import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,41 +22,25 @@ class PerSampleGradientsTest {
     private static final int SIDE = 32;
 
     /** Each kind of layer, and each of the four ways to convolve, is in one of them. */
-    static Stream<Named<Supplier<Network>>> networks() {
+    static Stream<Architecture> networks() {
         return Stream.of(
-                network("patch", PerSampleGradientsTest::patch),
-                network(
-                        "segmenting",
-                        () -> new SegmentingDiscriminator(
-                                new OasisSettings(2, 8, 2, DiscriminatorKind.SEGMENTING_PATCH), 1)),
-                network(
-                        "segmenting class by class",
-                        () -> new SegmentingDiscriminator(
-                                new OasisSettings(2, 8, 2, DiscriminatorKind.CLASSWISE_PATCH), 1)),
-                network("generator, transposed", () -> generator(ResnetSettings.Decoder.TRANSPOSED)),
-                network("generator, nearest, mask again", () -> generator(ResnetSettings.Decoder.NEAREST_MASK)));
-    }
-
-    private static Named<Supplier<Network>> network(String name, Supplier<Network> network) {
-        return Named.of(name, network);
-    }
-
-    private static Network patch() {
-        return new PatchDiscriminator(new PatchSettings(2, 8, 2), 1);
-    }
-
-    private static Network generator(ResnetSettings.Decoder decoder) {
-        return new ResnetGenerator(new ResnetSettings(2, 1, 4, 1, 0.5, decoder), 1);
+                        Stream.of(GeneratorKind.values()).map(kind -> kind.architecture(2, 1, 1, 4, 1, 0.5)),
+                        Stream.of(DiscriminatorKind.values()).map(kind -> kind.architecture(8, 2, 8, 2)),
+                        Stream.<Architecture>of(
+                                DiscriminatorKind.CLASSWISE_PATCH.architecture(8, 2, 2, 2),
+                                ExampleRefiner.SMALL,
+                                ExampleDiscriminator.SMALL))
+                .flatMap(some -> some);
     }
 
     @ParameterizedTest
     @MethodSource("networks")
-    void areWhatEachRowAloneWouldHave(Supplier<Network> made) {
-        try (Network network = made.get()) {
-            FloatTensor x = uniform(1, ROWS, 2, SIDE, SIDE);
+    void areWhatEachRowAloneWouldHave(Architecture architecture) {
+        try (Network network = architecture.open(1)) {
+            NamedTensors x = ExampleTensors.inputs(architecture, ROWS, SIDE, SIDE);
             long[] seeds = {5, 6, 7};
-            FloatTensor y = network.forward(x, seeds);
-            FloatTensor dy = uniform(2, y.shape());
+            NamedTensors y = network.forward(x, seeds);
+            NamedTensors dy = ExampleTensors.gradients(y);
             List<float[]> rows = new ArrayList<>();
             network.perSampleGradients(dy, (row, gradient) -> {
                 assertThat(row).isEqualTo(rows.size());
@@ -83,10 +60,10 @@ class PerSampleGradientsTest {
     /** The next pass is not disturbed: the sum over the rows is the gradient of the batch, before and after. */
     @ParameterizedTest
     @MethodSource("networks")
-    void addUpToTheGradientOfTheBatch(Supplier<Network> made) {
-        try (Network network = made.get()) {
-            FloatTensor x = uniform(1, ROWS, 2, SIDE, SIDE);
-            FloatTensor dy = uniform(2, network.forward(x, 5, 6, 7).shape());
+    void addUpToTheGradientOfTheBatch(Architecture architecture) {
+        try (Network network = architecture.open(1)) {
+            NamedTensors x = ExampleTensors.inputs(architecture, ROWS, SIDE, SIDE);
+            NamedTensors dy = ExampleTensors.gradients(network.forward(x, 5, 6, 7));
             float[] sum = new float[network.parameters().count()];
             network.perSampleGradients(dy, (row, gradient) -> {
                 for (int i = 0; i < sum.length; i++) {
@@ -104,8 +81,8 @@ class PerSampleGradientsTest {
 
     @Test
     void needANewForwardPassAfterwards() {
-        try (Network network = patch()) {
-            FloatTensor y = network.forward(uniform(1, ROWS, 2, SIDE, SIDE));
+        try (Network network = ExampleRefiner.SMALL.open(1)) {
+            NamedTensors y = network.forward(ExampleTensors.inputs(ExampleRefiner.SMALL, ROWS, SIDE, SIDE));
             network.perSampleGradients(y, (row, gradient) -> {});
 
             assertThatThrownBy(() -> network.accumulateGradients(y)).isInstanceOf(IllegalStateException.class);
@@ -119,14 +96,5 @@ class PerSampleGradientsTest {
         for (int i = 0; i < expected.length; i++) {
             assertThat((double) actual[i]).isCloseTo(expected[i], within(1e-5 * scale));
         }
-    }
-
-    private static FloatTensor uniform(long seed, int... shape) {
-        SplittableRandom random = new SplittableRandom(seed);
-        float[] values = new float[Math.toIntExact(FloatTensor.elements(shape))];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = (float) (2 * random.nextDouble() - 1);
-        }
-        return FloatTensor.adopt(values, shape);
     }
 }

@@ -9,15 +9,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.OasisSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
-import org.asyndgan.nn.architecture.SegmentingDiscriminator;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.StoredVector;
+import org.asyndgan.nn.graph.NamedTensors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,11 +27,13 @@ class SavedPassTest {
     static Stream<Kind> kinds() {
         return Stream.of(
                 new Kind("generator", SavedPassTest::generator),
+                new Kind("discriminator with spectral norm", () -> DiscriminatorKind.CLASSWISE_PATCH
+                        .architecture(3, 2, 16, 3)
+                        .open(2)),
                 new Kind(
-                        "discriminator with spectral norm",
-                        () -> new SegmentingDiscriminator(
-                                new OasisSettings(2, 3, 16, DiscriminatorKind.CLASSWISE_PATCH), 2)),
-                new Kind("U-Net", () -> new UNet(new UNetSettings(2, 3, 8, 2), 3)));
+                        "three heads",
+                        () -> new ExampleDiscriminator(new DiscriminatorArchitecture.Options(2, 2, 4, 3)).open(1)),
+                new Kind("U-Net", () -> new UNet(2, 3, 8, 2).open(3)));
     }
 
     @BeforeEach
@@ -43,7 +43,7 @@ class SavedPassTest {
 
     /** Width 16, so that some convolutions are computed in blocks and others are not. */
     private static Network generator() {
-        return new ResnetGenerator(new ResnetSettings(2, 1, 16, 1, 0.5), 1);
+        return GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 16, 1, 0.5).open(1);
     }
 
     /** Three passes with other weights each, the second of another shape. */
@@ -55,17 +55,17 @@ class SavedPassTest {
             Adam first = new Adam(atOnce.parameters(), AdamSettings.GAN);
             Adam second = new Adam(later.parameters(), AdamSettings.GAN);
             List<float[]> expected = new ArrayList<>();
-            List<FloatTensor> outputs = new ArrayList<>();
+            List<NamedTensors> outputs = new ArrayList<>();
             List<StoredVector> weights = new ArrayList<>();
             List<SavedPass> passes = new ArrayList<>();
             for (int pass = 0; pass < 3; pass++) {
                 FloatTensor input = input(1 + pass % 2, pass);
                 long[] seeds = pass % 2 == 0 ? new long[] {pass} : new long[] {5, 6};
-                expected.add(gradient(atOnce, atOnce.forward(input, seeds)));
+                expected.add(gradient(atOnce, forward(atOnce, input, seeds)));
                 first.step(0.01);
 
                 weights.add(later.parameters().stored());
-                outputs.add(later.forward(input, seeds));
+                outputs.add(forward(later, input, seeds));
                 passes.add(later.keep().orElseThrow());
                 later.parameters().assignGradients(expected.get(pass));
                 second.step(0.01);
@@ -82,7 +82,11 @@ class SavedPassTest {
         }
     }
 
-    private static float[] gradient(Network network, FloatTensor outputGradient) {
+    private static NamedTensors forward(Network network, FloatTensor input, long... seeds) {
+        return network.forward(NamedTensors.generate(network.inputNames(), name -> input), seeds);
+    }
+
+    private static float[] gradient(Network network, NamedTensors outputGradient) {
         network.parameters().zeroGradients();
         network.accumulateGradients(outputGradient);
         return network.parameters().gradients();
@@ -91,13 +95,13 @@ class SavedPassTest {
     @Test
     void leavesItsMemoryToOthersOnceItIsClosed() {
         try (Network network = generator()) {
-            FloatTensor first = network.forward(input(1, 0), 5);
+            NamedTensors first = forward(network, input(1, 0), 5);
             for (int pass = 0; pass < 50; pass++) {
                 SavedPass kept = network.keep().orElseThrow();
-                assertThat(network.forward(input(1, 1), 6)).isNotEqualTo(first);
+                assertThat(forward(network, input(1, 1), 6)).isNotEqualTo(first);
                 kept.close();
                 kept.close();
-                assertThat(network.forward(input(1, 0), 5)).isEqualTo(first);
+                assertThat(forward(network, input(1, 0), 5)).isEqualTo(first);
             }
         }
     }
@@ -105,15 +109,15 @@ class SavedPassTest {
     @Test
     void changesPlacesWithTheLastOne() {
         try (Network network = generator()) {
-            FloatTensor first = network.forward(input(1, 0), 5);
+            NamedTensors first = forward(network, input(1, 0), 5);
             float[] ofFirst = gradient(network, first);
             SavedPass kept = network.keep().orElseThrow();
-            FloatTensor second = network.forward(input(1, 1), 6);
+            NamedTensors second = forward(network, input(1, 1), 6);
             float[] ofSecond = gradient(network, second);
 
             SavedPass other = kept.resume().orElseThrow();
             assertThat(gradient(network, first)).isEqualTo(ofFirst);
-            network.forward(input(1, 2), 7);
+            forward(network, input(1, 2), 7);
             other.resume();
 
             assertThat(gradient(network, second)).isEqualTo(ofSecond);
@@ -124,7 +128,7 @@ class SavedPassTest {
     void isNothingWithoutAPass() {
         try (Network network = generator()) {
             assertThat(network.keep()).isEmpty();
-            network.forward(input(1, 0));
+            forward(network, input(1, 0));
 
             assertThat(network.keep()).isPresent();
             assertThat(network.keep()).isEmpty();
@@ -134,7 +138,7 @@ class SavedPassTest {
     @Test
     void wantsItsOwnWeightsBack() {
         try (Network network = generator()) {
-            FloatTensor y = network.forward(input(1, 0));
+            NamedTensors y = forward(network, input(1, 0));
             SavedPass kept = network.keep().orElseThrow();
             network.parameters().assign(new float[network.parameters().count()]);
 
@@ -150,10 +154,10 @@ class SavedPassTest {
     @Test
     void isOverOnceItIsClosedOrResumed() {
         try (Network network = generator()) {
-            FloatTensor y = network.forward(input(1, 0));
+            NamedTensors y = forward(network, input(1, 0));
             SavedPass closed = network.keep().orElseThrow();
             closed.close();
-            network.forward(input(1, 0));
+            forward(network, input(1, 0));
             SavedPass resumed = network.keep().orElseThrow();
 
             assertThatThrownBy(() -> network.accumulateGradients(y))

@@ -7,8 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.backend.StoredVector;
 
 /**
@@ -25,7 +24,8 @@ public final class SteadyRun {
     public static void main(String[] arguments) throws IOException {
         int warmUp = Integer.parseInt(arguments[0]);
         int steps = Integer.parseInt(arguments[1]);
-        try (var network = new ResnetGenerator(new ResnetSettings(1, 1, 8, 1, 0.5), 1)) {
+        try (var network =
+                GeneratorKind.TRANSPOSED.architecture(1, 0, 1, 8, 1, 0.5).open(1)) {
             var adam = new Adam(network.parameters(), AdamSettings.GAN);
             train(network, adam, warmUp);
             long before = residentKib();

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.backend.PositionFactor;
 import org.asyndgan.nn.backend.StoredVector;
 import org.asyndgan.nn.kernel.CounterRandom;
@@ -17,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class StoredVectorTest {
 
     /** Some 6,600 parameters: convolutions, which a backend may lay out otherwise. */
-    final ResnetGenerator network = new ResnetGenerator(new ResnetSettings(2, 1, 8, 1, 0.5), 1);
+    final Network network =
+            GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 8, 1, 0.5).open(1);
 
     final Parameters parameters = network.parameters();
 

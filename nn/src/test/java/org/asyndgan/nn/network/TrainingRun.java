@@ -4,12 +4,9 @@ import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiceCeLoss;
-import org.asyndgan.nn.architecture.PatchDiscriminator;
-import org.asyndgan.nn.architecture.PatchSettings;
-import org.asyndgan.nn.architecture.ResnetGenerator;
-import org.asyndgan.nn.architecture.ResnetSettings;
+import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.architecture.UNetSettings;
 import org.asyndgan.nn.kernel.CounterRandom;
 
 /**
@@ -29,9 +26,9 @@ public final class TrainingRun {
 
     /** Hash codes of the weights of G, D and U-Net, such as {@code 1a2b3c4d-…-…}. */
     static String hashCodes() {
-        try (var g = new ResnetGenerator(new ResnetSettings(1, 1, 8, 2, 0.5), 1);
-                var d = new PatchDiscriminator(new PatchSettings(2, 16, 2), 2);
-                var u = new UNet(new UNetSettings(1, 2, 8, 2), 3)) {
+        try (var g = GeneratorKind.TRANSPOSED.architecture(1, 0, 1, 8, 2, 0.5).open(1);
+                var d = DiscriminatorKind.PATCH.architecture(1, 1, 16, 2).open(2);
+                var u = new UNet(1, 2, 8, 2).open(3)) {
             var adamOfG = new Adam(g.parameters(), AdamSettings.GAN);
             var adamOfD = new Adam(d.parameters(), AdamSettings.GAN);
             var adamOfU = new Adam(u.parameters(), AdamSettings.SUPERVISED);

@@ -3,9 +3,12 @@ package org.asyndgan.twin.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.twin.base.DoubleTensor;
+import org.asyndgan.twin.graph.NamedTensors;
 import org.asyndgan.twin.kernel.CounterRandom;
+import org.asyndgan.twin.network.Network;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,30 +46,29 @@ class LossGradientTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = DiscriminatorKind.class, mode = EnumSource.Mode.EXCLUDE, names = "PATCH")
-    void ofADiscriminatorThatSegments(DiscriminatorKind kind) {
-        var loss = new OasisLoss(kind, new long[] {6, 3, 1}, AdversarialLoss.LEAST_SQUARES);
-        DoubleTensor logits = logits(2, kind.classMaps(3) + 1, 2, 2);
-        double[] oneHot = new double[2 * 3 * 4];
-        int[] classes = {0, 1, 2, 2, 1, 0, 1, 1};
-        for (int pixel = 0; pixel < classes.length; pixel++) {
-            oneHot[(pixel / 4 * 3 + classes[pixel]) * 4 + pixel % 4] = 1;
-        }
-        DoubleTensor masks = DoubleTensor.adopt(oneHot, 2, 3, 2, 2);
+    @EnumSource(DiscriminatorKind.class)
+    void ofEveryDiscriminator(DiscriminatorKind kind) {
+        DiscriminatorArchitecture architecture = kind.architecture(3, 1, 2, 1);
+        DiscriminatorLoss loss = architecture.loss(AdversarialLoss.LEAST_SQUARES, new long[] {6, 3, 1});
+        int side = architecture.minSize();
+        int plane = side * side;
+        // Pixel p of sample b has class (p + b) mod 3.
+        DoubleTensor masks = DoubleTensor.generate(
+                i -> (i % plane + i / (3 * plane)) % 3 == i / plane % 3 ? 1 : 0, 2, 3, side, side);
 
-        for (boolean real : new boolean[] {true, false}) {
-            compare(logits, loss.ofDiscriminator(logits, masks, real).gradient(), z -> loss.ofDiscriminator(
-                            z, masks, real)
-                    .value());
+        try (Network network = architecture.open(1)) {
+            NamedTensors shapes = network.forward(architecture.inputs(masks, logits(2, 1, side, side)));
+            NamedTensors outputs = NamedTensors.generate(
+                    shapes.names(), name -> logits(shapes.get(name).shape()));
+            compareEach(outputs, z -> loss.ofDiscriminator(z, masks, true));
+            compareEach(outputs, z -> loss.ofDiscriminator(z, masks, false));
+            compareEach(outputs, z -> loss.ofGenerator(z, masks));
         }
-        compare(logits, loss.ofGenerator(logits, masks).gradient(), z -> loss.ofGenerator(z, masks)
-                .value());
     }
 
     @Test
     void rareClassesWeighMoreButAtMostTwenty() {
-        var loss = new OasisLoss(
-                DiscriminatorKind.SEGMENTING_PATCH, new long[] {960, 39, 1, 0}, AdversarialLoss.LEAST_SQUARES);
+        var loss = new OasisLoss(/* isClasswise= */ false, new long[] {960, 39, 1, 0}, AdversarialLoss.LEAST_SQUARES);
 
         // 1000 / (3 · count): 0.347, and 8.547 and 333 capped at 5; the last class does not occur.
         assertThat(loss.weights()).containsExactly(new double[] {1000 / 2880.0, 5, 5, 1}, within(1e-12));
@@ -81,37 +83,36 @@ class LossGradientTest {
     void patchRealnessFollowsTheTargetsOfTheLoss(AdversarialLoss loss, double logit, double expected) {
         DoubleTensor logits = DoubleTensor.of(new double[] {logit, logit}, 1, 1, 1, 2);
 
-        assertThat(new PatchLoss(loss).realness(logits)).isCloseTo(expected, within(1e-12));
+        assertThat(new PatchLoss(loss).realness(NamedTensors.of(PatchLoss.PATCHES, logits)))
+                .isCloseTo(expected, within(1e-12));
     }
 
     @Test
     void realnessIsTheProbabilityOfNotBeingSynthetic() {
-        var ofOneClass =
-                new OasisLoss(DiscriminatorKind.SEGMENTING_PATCH, new long[] {1, 1}, AdversarialLoss.LEAST_SQUARES);
-        var ofEach = new OasisLoss(DiscriminatorKind.CLASSWISE_PATCH, new long[] {1, 1}, AdversarialLoss.LEAST_SQUARES);
+        var ofOneClass = new OasisLoss(/* isClasswise= */ false, new long[] {1, 1}, AdversarialLoss.LEAST_SQUARES);
+        var ofEach = new OasisLoss(/* isClasswise= */ true, new long[] {1, 1}, AdversarialLoss.LEAST_SQUARES);
 
-        // Odds 1 : 1 : 2, and 1 : 1 : 2 : 4. The last logit is the patch head's, which does not count.
-        assertThat(ofOneClass.realness(DoubleTensor.of(new double[] {0, 0, Math.log(2), 9}, 1, 4, 1, 1)))
-                .isCloseTo(0.5, within(1e-12));
-        assertThat(ofEach.realness(DoubleTensor.of(new double[] {0, 0, Math.log(2), Math.log(4), 9}, 1, 5, 1, 1)))
-                .isCloseTo(0.25, within(1e-12));
+        // Odds 1 : 1 : 2, and 1 : 1 : 2 : 4. The first logit is the patch head's, which does not count.
+        assertThat(ofOneClass.realness(pixel(9, 0, 0, Math.log(2)))).isCloseTo(0.5, within(1e-12));
+        assertThat(ofEach.realness(pixel(9, 0, 0, Math.log(2), Math.log(4)))).isCloseTo(0.25, within(1e-12));
     }
 
     /** If a class looks the same in real and synthetic images, the optimal discriminator has equal logits for both. */
     @Test
     void classByClassAsksForNoMoreThanRealImagesHave() {
-        var loss = new OasisLoss(DiscriminatorKind.CLASSWISE_PATCH, new long[] {1, 3}, AdversarialLoss.LEAST_SQUARES);
+        var loss = new OasisLoss(/* isClasswise= */ true, new long[] {1, 3}, AdversarialLoss.LEAST_SQUARES);
         DoubleTensor second = DoubleTensor.of(new double[] {0, 1}, 1, 2, 1, 1);
 
         // Real and synthetic have odds 1 : 1 however sure the class is; the second's weight is 4 / (2 · 3).
         // The patch logit is at its target of 1, so it adds nothing.
         for (double sureness : new double[] {-3, 0, 5}) {
-            DoubleTensor logits = DoubleTensor.of(new double[] {0.3, sureness, -0.7, sureness, 1}, 1, 5, 1, 1);
+            NamedTensors logits = pixel(1, 0.3, sureness, -0.7, sureness);
             DiscriminatorLoss.Result result = loss.ofGenerator(logits, second);
 
             assertThat(result.value()).isCloseTo(2 / 3.0 * Math.log(2), within(1e-12));
-            assertThat(result.gradient().toArray())
-                    .containsExactly(new double[] {0, -1 / 3.0, 0, 1 / 3.0, 0}, within(1e-12));
+            assertThat(result.gradient().get(OasisLoss.CLASSES).toArray())
+                    .containsExactly(new double[] {0, -1 / 3.0, 0, 1 / 3.0}, within(1e-12));
+            assertThat(result.gradient().get(PatchLoss.PATCHES).norm()).isZero();
         }
     }
 
@@ -123,6 +124,19 @@ class LossGradientTest {
         assertThat(AdversarialLoss.CROSS_ENTROPY.value(logits, true)).isEqualTo(500);
         assertThat(AdversarialLoss.CROSS_ENTROPY.gradient(logits, true).toArray())
                 .containsExactly(new double[] {0, -0.5}, within(0.0));
+    }
+
+    private static NamedTensors pixel(double patchLogit, double... classLogits) {
+        return NamedTensors.of(OasisLoss.CLASSES, DoubleTensor.of(classLogits, 1, classLogits.length, 1, 1))
+                .with(PatchLoss.PATCHES, DoubleTensor.of(new double[] {patchLogit}, 1, 1, 1, 1));
+    }
+
+    private static void compareEach(NamedTensors outputs, Function<NamedTensors, DiscriminatorLoss.Result> loss) {
+        NamedTensors gradient = loss.apply(outputs).gradient();
+        for (String name : outputs.names()) {
+            compare(outputs.get(name), gradient.get(name), z -> loss.apply(outputs.with(name, z))
+                    .value());
+        }
     }
 
     private static void compare(DoubleTensor point, DoubleTensor gradient, ToDoubleFunction<DoubleTensor> loss) {

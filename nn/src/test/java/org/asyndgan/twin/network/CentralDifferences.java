@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Supplier;
 import org.asyndgan.twin.base.DoubleTensor;
-import org.asyndgan.twin.kernel.CounterRandom;
+import org.asyndgan.twin.graph.NamedTensors;
 
 /**
  * Compares a network's derivatives with (L(x + h) − L(x − h)) / 2h in double precision, for L a random
@@ -27,45 +27,47 @@ final class CentralDifferences {
 
     private CentralDifferences() {}
 
-    static void check(Network network, long[] sampleSeeds, int... shape) {
-        checkInput(network, sampleSeeds, shape);
-        DoubleTensor x = random(11, shape);
-        DoubleTensor weights = random(12, network.forward(x, sampleSeeds).shape());
-
-        network.parameters().zeroGradients();
-        network.accumulateGradients(weights);
-        double[] parameterGradient = network.parameters().gradients();
-        double[] values = network.parameters().values();
-        compare(
-                "parameters",
-                values,
-                parameterGradient,
-                weights,
-                () -> network.forward(x, sampleSeeds),
-                () -> network.parameters().assign(values));
+    static void check(Architecture architecture, long seed, long[] sampleSeeds, int height, int width) {
+        checkInputs(architecture, seed, sampleSeeds, height, width);
+        try (Network network = architecture.open(seed)) {
+            NamedTensors x = ExampleTensors.inputs(architecture, 2, height, width);
+            NamedTensors weights = ExampleTensors.gradients(network.forward(x, sampleSeeds));
+            network.accumulateGradients(weights);
+            double[] values = network.parameters().values();
+            compare(
+                    "parameters",
+                    values,
+                    network.parameters().gradients(),
+                    weights,
+                    () -> network.forward(x, sampleSeeds),
+                    () -> network.parameters().assign(values));
+        }
     }
 
-    /** The gradient of the input alone. */
-    static void checkInput(Network network, long[] sampleSeeds, int... shape) {
-        DoubleTensor x = random(11, shape);
-        DoubleTensor weights = random(12, network.forward(x, sampleSeeds).shape());
-        double[] inputGradient = network.inputGradient(weights).toArray();
-        double[] input = x.toArray();
-        compare(
-                "input",
-                input,
-                inputGradient,
-                weights,
-                () -> network.forward(DoubleTensor.of(input, shape), sampleSeeds),
-                () -> {});
+    /** Checks only the gradients of the inputs. */
+    static void checkInputs(Architecture architecture, long seed, long[] sampleSeeds, int height, int width) {
+        try (Network network = architecture.open(seed)) {
+            NamedTensors x = ExampleTensors.inputs(architecture, 2, height, width);
+            x.byName().forEach((name, tensor) -> {
+                NamedTensors weights = ExampleTensors.gradients(network.forward(x, sampleSeeds));
+                double[] input = tensor.toArray();
+                compare(
+                        name,
+                        input,
+                        network.inputGradient(name, weights).toArray(),
+                        weights,
+                        () -> network.forward(x.with(name, DoubleTensor.of(input, tensor.shape())), sampleSeeds),
+                        () -> {});
+            });
+        }
     }
 
     private static void compare(
             String what,
             double[] point,
             double[] gradient,
-            DoubleTensor weights,
-            Supplier<DoubleTensor> output,
+            NamedTensors weights,
+            Supplier<NamedTensors> output,
             Runnable moved) {
         int stride = Math.max(1, point.length / TRIED);
         for (int i = 0; i < point.length; i += stride) {
@@ -85,26 +87,21 @@ final class CentralDifferences {
     }
 
     private static double difference(
-            double[] point, int i, double step, DoubleTensor weights, Supplier<DoubleTensor> output, Runnable moved) {
+            double[] point, int i, double step, NamedTensors weights, Supplier<NamedTensors> output, Runnable moved) {
         double kept = point[i];
         point[i] = kept + step;
         moved.run();
-        DoubleTensor above = output.get();
+        NamedTensors above = output.get();
         point[i] = kept - step;
         moved.run();
-        DoubleTensor below = output.get();
+        NamedTensors below = output.get();
         point[i] = kept;
         moved.run();
-        return weightedDifference(weights, above, below) / (2 * step);
-    }
-
-    static DoubleTensor random(long seed, int... shape) {
-        var random = new CounterRandom(seed, 0);
-        double[] values = new double[Math.toIntExact(DoubleTensor.elements(shape))];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = random.gaussian(i);
+        double sum = 0;
+        for (String name : weights.names()) {
+            sum += weightedDifference(weights.get(name), above.get(name), below.get(name));
         }
-        return DoubleTensor.adopt(values, shape);
+        return sum / (2 * step);
     }
 
     /** Subtracts first: the difference of two large sums would be mostly rounding. */

@@ -32,7 +32,7 @@ import org.asyndgan.imaging.dataset.ScanFiles;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.VolumeFiles;
-import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
 
 /**
@@ -62,7 +62,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         RunSettings run = keepsScale && !trained.dataset().hasVolumes()
                 ? trained.with(Map.of("image.spacing", trained.image().sourcePixels(), "image.loadSize", 0))
                 : trained;
-        try (UNet network = new UNet(run.uNet(), 0)) {
+        try (Network network = run.uNet().open(0)) {
             assign(file, network);
             List<Path> entries = entries();
             List<ScanFiles> cases = cases(entries, run);
@@ -111,7 +111,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
         }
     }
 
-    private void assign(NetworkFile file, UNet network) {
+    private void assign(NetworkFile file, Network network) {
         try {
             StateDictionary.assign(network.parameters(), file.tensors());
         } catch (IllegalArgumentException e) {

@@ -1,0 +1,57 @@
+package org.asyndgan.nn.architecture;
+
+import java.util.List;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.network.Architecture;
+
+/** A generator: its network, and how the network's inputs are made. {@link GeneratorKind} lists the implementations. */
+public interface GeneratorArchitecture extends Architecture {
+
+    /** The output that is sent to the sites, [B, C, H, W] in [−1, 1]. */
+    String IMAGE = "image";
+
+    /** Makes the inputs for one image, with B = 1. Must be a pure function, so that a run can be replayed. */
+    NamedTensors inputs(Condition condition);
+
+    /** The power of 2 by which height and width must be divisible. */
+    int sizeMultiple();
+
+    @Override
+    default String name() {
+        return "generator";
+    }
+
+    /**
+     * What one image is generated from.
+     *
+     * @param mask one-hot, [1, K, H, W]
+     * @param siteCode the embedding of the site whose style the image should have, [1, E, 1, 1]
+     * @param seed the only source of randomness
+     */
+    record Condition(FloatTensor mask, FloatTensor siteCode, long seed) {}
+
+    /**
+     * The settings of a run from which a generator is built.
+     *
+     * @param classes mask classes K
+     * @param siteCode length E of the site embedding, possibly 0
+     * @param channels image channels C
+     * @param width feature maps of the first convolution
+     * @param blocks residual blocks
+     * @param dropout rate in [0, 1)
+     */
+    record Options(int classes, int siteCode, int channels, int width, int blocks, double dropout) {
+
+        public Options {
+            if (classes < 1 || siteCode < 0 || channels < 1 || width < 1 || blocks < 1) {
+                throw new IllegalArgumentException(
+                        "A generator needs at least 1 class, a site code of length 0, 1 channel, width 1 and"
+                                + " 1 block, but has " + List.of(classes, siteCode, channels, width, blocks));
+            }
+            if (!(dropout >= 0 && dropout < 1)) {
+                throw new IllegalArgumentException("A dropout rate of " + dropout + " is not in [0, 1)");
+            }
+        }
+    }
+}

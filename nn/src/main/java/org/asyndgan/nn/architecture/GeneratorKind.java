@@ -1,0 +1,24 @@
+package org.asyndgan.nn.architecture;
+
+import java.util.function.Function;
+
+/** The generators that a run can select. */
+public enum GeneratorKind {
+    /** The paper's {@link ResnetGenerator}, with transposed convolutions. */
+    TRANSPOSED(options -> new ResnetGenerator(options, ResnetGenerator.Decoder.TRANSPOSED)),
+    /** A {@link ResnetGenerator} with nearest-neighbour upsampling and the mask at each resolution. */
+    NEAREST_MASK(options -> new ResnetGenerator(options, ResnetGenerator.Decoder.NEAREST_MASK));
+
+    @SuppressWarnings("ImmutableEnumChecker") // the factories are stateless
+    private final Function<GeneratorArchitecture.Options, GeneratorArchitecture> factory;
+
+    GeneratorKind(Function<GeneratorArchitecture.Options, GeneratorArchitecture> factory) {
+        this.factory = factory;
+    }
+
+    /** Builds the architecture; {@link GeneratorArchitecture.Options} describes the arguments. */
+    public GeneratorArchitecture architecture(
+            int classes, int siteCode, int channels, int width, int blocks, double dropout) {
+        return factory.apply(new GeneratorArchitecture.Options(classes, siteCode, channels, width, blocks, dropout));
+    }
+}

@@ -1,0 +1,11 @@
+package org.asyndgan.nn.layer;
+
+import org.asyndgan.nn.kernel.FeatureMaps;
+
+/** The axes B, H and W of feature maps [B, C, H, W]. The channel count is fixed by the network. */
+public record BatchShape(int batch, int height, int width) {
+
+    static BatchShape of(FeatureMaps maps) {
+        return new BatchShape(maps.batch(), maps.height(), maps.width());
+    }
+}

@@ -1,0 +1,18 @@
+package org.asyndgan.nn.layer;
+
+/** A step of a network. Every operator treats the samples of a batch independently, as DP-SGD requires. */
+public sealed interface Operator permits Layer, LinearOperator {
+
+    /** Whether the result can be computed in the buffer of the first operand. */
+    default boolean worksInPlace() {
+        return false;
+    }
+
+    /**
+     * Whether the next operator may work in place on this one's result. In general, this operator's backward pass must
+     * then neither read the result nor modify its gradient.
+     */
+    default boolean allowsInPlace(Operator next) {
+        return false;
+    }
+}

@@ -1,0 +1,73 @@
+package org.asyndgan.nn.network;
+
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.architecture.AdversarialLoss;
+import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
+import org.asyndgan.nn.architecture.DiscriminatorLoss;
+import org.asyndgan.nn.architecture.PatchLoss;
+import org.asyndgan.nn.graph.Graph;
+import org.asyndgan.nn.graph.NamedTensors;
+import org.asyndgan.nn.graph.Value;
+import org.asyndgan.nn.layer.Activation;
+
+/** A discriminator with two inputs and three heads at different resolutions. */
+public record ExampleDiscriminator(DiscriminatorArchitecture.Options options) implements DiscriminatorArchitecture {
+
+    public static final ExampleDiscriminator SMALL = new ExampleDiscriminator(new Options(3, 1, 4, 3));
+
+    @Override
+    public NamedTensors inputs(FloatTensor masks, FloatTensor images) {
+        return NamedTensors.of(IMAGE, images).with("mask", masks);
+    }
+
+    @Override
+    public void forward(Graph graph) {
+        Value half = down(graph.input(IMAGE, options.channels()), "down.0");
+        Value mask = graph.input("mask", options.classes());
+        Value quarter = down(half.concat(mask.averagePool()), "down.1");
+        Value eighth = down(quarter, "down.2");
+        graph.output("fine", head(half, "head.0"));
+        graph.output("medium", head(quarter, "head.1"));
+        graph.output("coarse", head(eighth, "head.2"));
+    }
+
+    private Value down(Value x, String name) {
+        return ExampleRefiner.conv(x, name, options.width(), 3, 2).activate(Activation.LEAKY_RELU);
+    }
+
+    private Value head(Value x, String name) {
+        return ExampleRefiner.conv(x, name, options.classes(), 1, 1);
+    }
+
+    @Override
+    public DiscriminatorLoss loss(AdversarialLoss adversarial, long[] pixels) {
+        return new SumOverHeads(adversarial);
+    }
+
+    @Override
+    public int sizeMultiple() {
+        return 8;
+    }
+
+    private record SumOverHeads(AdversarialLoss loss) implements DiscriminatorLoss {
+
+        @Override
+        public Result ofDiscriminator(NamedTensors outputs, FloatTensor masks, boolean real) {
+            double value = outputs.byName().values().stream()
+                    .mapToDouble(logits -> loss.value(logits, real))
+                    .sum();
+            return new Result(
+                    value, NamedTensors.generate(outputs.names(), head -> loss.gradient(outputs.get(head), real)));
+        }
+
+        @Override
+        public Result ofGenerator(NamedTensors outputs, FloatTensor masks) {
+            return ofDiscriminator(outputs, masks, true);
+        }
+
+        @Override
+        public double realness(NamedTensors outputs) {
+            return new PatchLoss(loss).realness(NamedTensors.of(PatchLoss.PATCHES, outputs.get("coarse")));
+        }
+    }
+}
