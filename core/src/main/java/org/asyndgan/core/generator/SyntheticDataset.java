@@ -1,15 +1,10 @@
 package org.asyndgan.core.generator;
 
-import static org.asyndgan.core.generator.CentralGenerator.partition;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -27,10 +22,7 @@ import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.BodyMask;
-import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.MaskMixer;
 
 /** Generates the synthetic data set and the previews. Both depend only on the generator's state. */
 final class SyntheticDataset {
@@ -41,12 +33,13 @@ final class SyntheticDataset {
     private final CentralGenerator generator;
     private final RunSettings run;
     private final MaskLibrary masks;
-    private final MaskComparison comparison = new MaskComparison();
+    private final DatasetPlan plan;
 
     SyntheticDataset(CentralGenerator generator) {
         this.generator = generator;
         this.run = generator.run();
         this.masks = generator.masks();
+        this.plan = new DatasetPlan(run, masks, generator.state().learnt(run.weighting()));
     }
 
     /**
@@ -57,103 +50,23 @@ final class SyntheticDataset {
     boolean samples(Predicate<List<SyntheticSample>> consumer) {
         SampleOrigin origin = origin();
         Seed seed = new Seed(run.seed()).at("release");
-        Map<SiteId, Integer> quotas = quotas();
-        List<SiteId> sites = List.copyOf(quotas.keySet());
-        List<SiteId> withBodies = sites.stream().filter(this::sharesBodies).toList();
-        List<Chunk> chunks = plan(quotas, withBodies.isEmpty() || withBodies.equals(sites));
-        int count = chunks.stream().mapToInt(chunk -> chunk.uses().size()).sum();
-        Optional<MaskMixer> mixer = run.generator().realMasks() || sites.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new MaskMixer(masks.all(sites), run.image().body(), seed.at("masks")));
-        int index = 0;
-        for (Chunk chunk : chunks) {
-            List<LabelMap> labels = mixer.isPresent()
-                    ? newMasks(mixer.get(), sites, chunk, index)
-                    : masks.labels(chunk.site(), chunk.uses());
+        int count = plan.count();
+        return plan.render((labels, style, first) -> generate(labels, style, seed, first), (first, rendered) -> {
             List<SyntheticSample> samples = new ArrayList<>();
-            for (TrainingSample sample : generate(labels, chunk.style(), seed, index)) {
+            for (TrainingSample sample : rendered) {
+                int index = first + samples.size();
                 SplittableRandom random = seed.at("id").at(index).random();
                 String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
-                boolean hasBody = withBodies.contains(chunk.site());
-                LabelMap mask = run.image().body() ? BodyMask.removed(sample.labels()) : sample.labels();
-                FloatTensor image =
-                        hasBody ? BodyMask.withCleanBackground(sample.image(), sample.labels()) : sample.image();
-                samples.add(new SyntheticSample(generator.version(), id, index++, count, mask, image, origin));
+                samples.add(new SyntheticSample(
+                        generator.version(), id, index, count, sample.labels(), sample.image(), origin));
             }
-            if (!consumer.test(samples)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private List<LabelMap> newMasks(MaskMixer mixer, List<SiteId> sites, Chunk chunk, int firstIndex) {
-        int firstOfSite = sites.stream()
-                .limit(sites.indexOf(chunk.site()))
-                .mapToInt(masks::count)
-                .sum();
-        List<LabelMap> labels = new ArrayList<>();
-        for (MaskUse use : chunk.uses()) {
-            int template = firstOfSite + masks.indexOf(chunk.site(), use);
-            MaskMixer.Mixed mixed = mixer.mix(template, firstIndex + labels.size());
-            comparison.add(masks.labels(chunk.site(), List.of(use)).get(0), mixed.mask());
-            labels.add(new Dihedral(use.flip()).of(mixed.mask()));
-        }
-        return labels;
+            return consumer.test(samples);
+        });
     }
 
     /** Describes the classes in which the new masks of {@link #samples} differ much from the real ones. */
     List<String> warnings() {
-        int body = run.image().body() ? 1 : 0;
-        return comparison.warnings(k -> k == body ? "body" : run.classTable().name(k - body));
-    }
-
-    /**
-     * Divides the masks and the styles of the samples among the learnt sites in proportion to π_j. Each mask is used
-     * once per round: first in its own site's style, then, if allowed, in the other sites' until they have their share.
-     */
-    private List<Chunk> plan(Map<SiteId, Integer> quotas, boolean swapsStyles) {
-        List<SiteId> sites = List.copyOf(quotas.keySet());
-        int[] spare = sites.stream()
-                .mapToInt(site -> quotas.get(site) - masks.count(site))
-                .toArray();
-        // A network caches buffers for four pass sizes. Use a quarter of the rows so that they total one full pass.
-        int rows = Math.max(1, run.rowsPerPass() / 4);
-        List<Chunk> chunks = new ArrayList<>();
-        for (SiteId site : sites) {
-            List<List<MaskUse>> rounds =
-                    partition(masks.choose(new BatchId(site, 0), quotas.get(site)), masks.count(site));
-            for (int round = 0; round < rounds.size(); round++) {
-                for (List<MaskUse> uses : partition(rounds.get(round), rows)) {
-                    int style = (sites.indexOf(site) + round) % sites.size();
-                    while (round > 0 && spare[style] <= 0) {
-                        style = (style + 1) % sites.size();
-                    }
-                    spare[style] -= round > 0 ? uses.size() : 0;
-                    chunks.add(new Chunk(site, swapsStyles ? sites.get(style) : site, uses));
-                }
-            }
-        }
-        return chunks;
-    }
-
-    /** If so, class 0 is air in this site's style, whereas in the others' it includes the patient. */
-    private boolean sharesBodies(SiteId site) {
-        return run.image().body() && masks.all(List.of(site)).stream().anyMatch(mask -> mask.histogram()[1] > 0);
-    }
-
-    private Map<SiteId, Integer> quotas() {
-        Map<SiteId, Double> shares = generator.state().learnt(run.weighting());
-        int allMasks = shares.keySet().stream().mapToInt(masks::count).sum();
-        int count = run.generator().samples() == 0 ? allMasks : run.generator().samples();
-        Map<SiteId, Integer> quotas = new TreeMap<>();
-        double sharesSoFar = 0;
-        for (SiteId site : shares.keySet()) {
-            long start = Math.round(count * sharesSoFar);
-            sharesSoFar += shares.get(site);
-            quotas.put(site, (int) (Math.round(count * sharesSoFar) - start));
-        }
-        return quotas;
+        return plan.warnings();
     }
 
     private SampleOrigin origin() {
@@ -222,7 +135,4 @@ final class SyntheticDataset {
                 .mapToObj(i -> new TrainingSample(images.rows(i, i + 1).reshape(shape), labels.get(i)))
                 .toList();
     }
-
-    /** The input of one forward pass: masks of {@code site}, generated in the style of {@code style}. */
-    private record Chunk(SiteId site, SiteId style, List<MaskUse> uses) {}
 }
