@@ -9,6 +9,7 @@ import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
+import org.asyndgan.core.protocol.ExchangedBytes;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.site.AnswerJournal;
@@ -74,6 +75,11 @@ public final class InProcessRun {
                 throw new IllegalStateException("Too many sites have stopped answering: " + generator.members());
             }
         }
+    }
+
+    /** Counts the masks, batches and gradients exchanged so far, by site name. */
+    public Map<String, ExchangedBytes> exchanged() {
+        return log.exchanged();
     }
 
     /** Generates the synthetic data set. */

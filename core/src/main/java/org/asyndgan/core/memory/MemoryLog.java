@@ -17,6 +17,7 @@ import org.asyndgan.core.generator.GeneratorInbox;
 import org.asyndgan.core.generator.GeneratorOutbox;
 import org.asyndgan.core.generator.RunLog;
 import org.asyndgan.core.protocol.EightBitGradient;
+import org.asyndgan.core.protocol.ExchangedBytes;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.Rejection;
 import org.asyndgan.core.protocol.SharedMask;
@@ -58,6 +59,13 @@ public final class MemoryLog {
         return sites.computeIfAbsent(site, first -> new SiteTopics());
     }
 
+    /** Counts the masks, batches and gradients written so far, by site name. */
+    Map<String, ExchangedBytes> exchanged() {
+        Map<String, ExchangedBytes> bySite = new TreeMap<>();
+        sites.forEach((site, topics) -> bySite.put(site.slug(), topics.exchanged));
+        return bySite;
+    }
+
     /** Opens the generator's ports; {@code limit} gives the maximum number of answers per site in each poll. */
     public GeneratorEnd generatorEnd(IntSupplier limit) {
         return new GeneratorEnd(limit);
@@ -77,6 +85,11 @@ public final class MemoryLog {
         public final MemoryTopic<SiteAnswer> answers = new MemoryTopic<>();
         public final MemoryTopic<Rejection> deadLetters = new MemoryTopic<>();
         private long answered;
+        private ExchangedBytes exchanged = ExchangedBytes.NONE;
+
+        private void count(long sent, long received, long updates) {
+            exchanged = exchanged.plus(new ExchangedBytes(sent, received, updates));
+        }
     }
 
     /** The ports of the generator. */
@@ -160,6 +173,7 @@ public final class MemoryLog {
                 records.forEach(journal::add);
                 for (SyntheticBatch batch : batches) {
                     of(batch.id().site()).batches.add(batch.withImages(EightBit.rounded(batch.images())));
+                    of(batch.id().site()).count(0, batch.images().size(), 0);
                 }
             });
             return journal.end();
@@ -236,7 +250,10 @@ public final class MemoryLog {
         public void share(List<SharedMask> masks, Runnable check) {
             check.run();
             Set<SharedMask> there = new HashSet<>(topics.masks.all());
-            masks.stream().filter(mask -> !there.contains(mask)).forEach(topics.masks::add);
+            masks.stream().filter(mask -> !there.contains(mask)).forEach(mask -> {
+                topics.masks.add(mask);
+                topics.count(mask.labels().size(), 0, 0);
+            });
         }
 
         @Override
@@ -254,6 +271,9 @@ public final class MemoryLog {
             writer.execute(() -> {
                 topics.answers.add(answer instanceof SiteGradient exact ? EightBitGradient.rounded(exact) : answer);
                 topics.answered = next;
+                if (answer instanceof SiteGradient sent) {
+                    topics.count(EightBitGradient.bytes(sent.gradient()), 0, 1);
+                }
             });
         }
     }

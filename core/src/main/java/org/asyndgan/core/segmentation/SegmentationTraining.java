@@ -134,6 +134,18 @@ public final class SegmentationTraining implements AutoCloseable {
         optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));
         step++;
         requireFinite(Double.isFinite(loss.value()));
+        selectWeights();
+        return loss.value();
+    }
+
+    /** Continues at a later step with weights that were trained elsewhere, and validates them like its own. */
+    void advanceTo(long laterStep, float[] weights) {
+        network.parameters().assign(weights);
+        step = laterStep;
+        selectWeights();
+    }
+
+    private void selectWeights() {
         validationDice = OptionalDouble.empty();
         if (step % VALIDATE_EVERY == 0 || isFinished()) {
             keepIfBest();
@@ -141,7 +153,6 @@ public final class SegmentationTraining implements AutoCloseable {
         if (isFinished()) {
             network.parameters().assign(bestWeights);
         }
-        return loss.value();
     }
 
     /** Returns the augmented sample at a position in the training sequence. */
