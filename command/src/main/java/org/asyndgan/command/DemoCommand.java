@@ -63,9 +63,13 @@ public final class DemoCommand implements Callable<Integer> {
 
     /** Prepares the sample images in a new run folder, and returns the demo's settings with the given overrides. */
     public static RunSettings settings(Map<String, Object> overrides, RunFolder folder) {
+        return settings(data(), overrides, folder);
+    }
+
+    static RunSettings settings(Path samples, Map<String, Object> overrides, RunFolder folder) {
         Map<String, Object> given = new HashMap<>(SHORT_RUN);
         given.putAll(overrides);
-        LocalSettings local = new LocalSettings(data().toString(), List.of(), false, Map.of());
+        LocalSettings local = new LocalSettings(samples.toString(), List.of(), false, Map.of());
         RunPlan plan = new RunPlan(given.keySet(), OptionalDouble.empty(), local);
         RunSettings requested = DEFAULTS.with(given);
         LocalData data = LocalData.of(local, folder, requested.image().plane());
