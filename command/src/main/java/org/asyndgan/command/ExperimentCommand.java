@@ -1,6 +1,7 @@
 package org.asyndgan.command;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,10 @@ import org.asyndgan.experiment.Experiment;
 import org.asyndgan.experiment.ExperimentSettings;
 import org.asyndgan.experiment.ResultFolder;
 import org.asyndgan.experiment.ScoreTable;
+import org.asyndgan.experiment.TextTable;
 import org.asyndgan.experiment.TrainingSet;
+import org.asyndgan.experiment.Utility;
+import org.asyndgan.imaging.dataset.CrossValidation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LesionSizeSplit;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -56,9 +60,9 @@ public final class ExperimentCommand implements Runnable {
             names = "--train-on",
             paramLabel = "NAME",
             split = ",",
-            description =
-                    "Training sets to compare: real-all, real-SITE, syn-all (one GAN with one style for the pooled images),"
-                            + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
+            description = "Training sets to compare: real-all, real-SITE, fedavg (a federated U-Net), painted (no GAN),"
+                    + " syn-all (one GAN with one style for the pooled images),"
+                    + " asyndgan, asyndgan+real-SITE. The suffix -sites selects every site. Default: all.")
     private List<String> trainOn = List.of("all");
 
     @Option(
@@ -66,6 +70,12 @@ public final class ExperimentCommand implements Runnable {
             paramLabel = "N",
             description = "Number of seeds, starting at --seed (${DEFAULT-VALUE}).")
     private int seeds = 1;
+
+    @Option(
+            names = "--folds",
+            paramLabel = "K",
+            description = "Cross-validates over all training and test patients, stratified by site.")
+    private Optional<Integer> folds = Optional.empty();
 
     @Option(
             names = "--sites",
@@ -109,67 +119,101 @@ public final class ExperimentCommand implements Runnable {
     private final LabelOptions labels = new LabelOptions();
 
     @Mixin
-    private final RunFlags flags = new RunFlags(DEFAULTS, "name", "mode", "quorum", "deadline", "maxStaleness")
+    private final RunFlags flags = new RunFlags(DEFAULTS, "name", "quorum", "deadline", "maxStaleness")
+            .showing(DEFAULTS.steps() + "; async: " + RunSettings.DEFAULT.steps(), "steps")
             .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new))
             .showing("true if each image is seen at least 40 times", AUGMENTED);
 
     @Override
     public void run() {
-        // Overrides the run file: the GANs are comparable only if each step uses a gradient from every site.
-        RunSettings given = flags.settings().with(Map.of("mode", FoldMode.SYNC, "quorum", 0));
+        // Overrides the run file: the GANs are comparable only if a sync step uses a gradient from every site.
+        RunSettings given = flags.settings().with("quorum", 0);
+        if (given.mode() == FoldMode.ASYNC && !flags.isGiven("steps")) {
+            given = given.with("steps", RunSettings.DEFAULT.steps());
+        }
         List<Long> allSeeds = Experiment.seeds(given, seeds);
         LogFile.at(out.resolve("experiment.log"));
         Engine.useThreads(threads);
         try (Screen screen = Screen.open()) {
             screen.stage("Reading the images in " + data);
-            ExperimentSettings settings = settings(given, screen);
+            List<ExperimentSettings> splits = settings(given, screen);
+            ExperimentSettings settings = splits.get(0);
             List<TrainingSet> sets = TrainingSet.named(trainOn, settings.sites());
             ResultFolder folder = new ResultFolder(out);
-            Experiment experiment = new Experiment(settings, allSeeds, folder);
-            Map<String, String> described = settings.describe();
+            Experiment experiment = new Experiment(splits, allSeeds, folder);
+            Map<String, String> described = experiment.describe();
             described.put("label-map", labels.rules.toString());
             described.put("tuning", Boolean.toString(tuning));
             folder.requireSettings(described);
             screen.note(settings.realSamples() + " training samples from " + String.join(", ", settings.sites()));
-            Comparison.requireMemory(settings, sets);
+            splits.forEach(split -> Comparison.requireMemory(split, sets));
             screen.note(forecast(settings));
             ScoreTable scores = experiment.run(sets, screen);
             screen.stage("Done: " + out.resolve("report.html"));
-            scores.table().markdown().lines().forEach(screen::note);
-            if (scores.scores().get(0).score().classes().size() > 1) {
-                scores.byClass().markdown().lines().forEach(screen::note);
-                scores.ofForeground()
-                        .ifPresent(table -> table.markdown().lines().forEach(screen::note));
-            }
-            scores.claims().markdown().lines().forEach(screen::note);
+            print(scores, experiment.traffic(), screen);
         }
     }
 
+    private static void print(ScoreTable scores, TextTable traffic, Screen screen) {
+        List<String> parts = new ArrayList<>(List.of(scores.table().markdown()));
+        if (scores.scores().get(0).score().classes().size() > 1) {
+            parts.add(scores.byClass().markdown());
+            scores.ofForeground().ifPresent(table -> parts.add(table.markdown()));
+        }
+        parts.add(scores.claims().markdown());
+        if (!traffic.rows().isEmpty()) {
+            parts.add(traffic.markdown() + "\n" + Experiment.TRAFFIC_NOTE + "\n");
+        }
+        Utility utility = Utility.of(scores.scores());
+        parts.add(utility.markdown());
+        parts.add(utility.verdict());
+        String.join("\n", parts).lines().forEach(screen::note);
+    }
+
     /** Derives labels, channels and discriminator augmentation from the data, unless the user set them. */
-    private ExperimentSettings settings(RunSettings given, Screen screen) {
+    private List<ExperimentSettings> settings(RunSettings given, Screen screen) {
         DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
         DatasetFolder files = tuning ? all.forTuning() : all;
         DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
         RunSettings run = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
         screen.note(DataSettings.describe(run));
         screen.show(Inspection.of(files, summary), warnings.areIgnored);
-        if (sizeGroups.isPresent()) {
-            files.sites().forEach(Experiment::requireDisjointPatients);
-            files = LesionSizeSplit.of(files, sizeGroups.get(), target);
-            summary = DatasetSummary.of(files, given.image().plane());
+        List<ExperimentSettings> splits = new ArrayList<>();
+        if (folds.isEmpty()) {
+            splits.add(ofSplit(run, files, summary));
+        } else {
+            for (DatasetFolder fold : CrossValidation.folds(files, folds.get())) {
+                DatasetSummary ofFold = DatasetSummary.of(fold, run.image().plane());
+                // A new split can separate duplicates, or a patient whom two sites share.
+                Inspection.of(fold, ofFold).requireAccepted(warnings.areIgnored, "--ignore-warnings");
+                splits.add(ofSplit(run, fold, ofFold));
+            }
         }
-        var settings = new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon);
-        double timesSeen =
-                (double) run.steps() * run.batchSize() * settings.sites().size() / settings.realSamples();
-        boolean helps = epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen);
-        return flags.isGiven(AUGMENTED) ? settings : settings.with(run.with(AUGMENTED, helps));
+        if (!flags.isGiven(AUGMENTED)) {
+            ExperimentSettings first = splits.get(0);
+            double timesSeen = (double) run.steps() * first.imagesPerStep() / first.realSamples();
+            boolean helps = epsilon.isEmpty() && DiscriminatorAugmentation.helps(timesSeen);
+            splits.replaceAll(split -> split.with(run.with(AUGMENTED, helps)));
+        }
+        return splits;
+    }
+
+    private ExperimentSettings ofSplit(RunSettings run, DatasetFolder files, DatasetSummary summary) {
+        if (sizeGroups.isEmpty()) {
+            return new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon);
+        }
+        files.sites().forEach(Experiment::requireDisjointPatients);
+        DatasetFolder groups = LesionSizeSplit.of(files, sizeGroups.get(), target);
+        DatasetSummary ofGroups = DatasetSummary.of(groups, run.image().plane());
+        return new ExperimentSettings(run, groups, ofGroups, sites, target, minObjectSize, epsilon);
     }
 
     private static String forecast(ExperimentSettings settings) {
         RunSettings run = settings.run();
         RunForecast forecast =
-                new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1);
+                new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1, 1);
         return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run))
-                + " per GAN and " + RunForecast.time(forecast.uNet(run)) + " per U-Net";
+                + " per GAN and " + RunForecast.time(forecast.uNet(run))
+                + " per U-Net, for each seed and fold; fedavg trains one U-Net per site";
     }
 }

@@ -7,13 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.protocol.ExchangedBytes;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.segmentation.FederatedTraining;
 import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.core.segmentation.TestSet;
@@ -33,12 +36,12 @@ import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.metric.KernelDistance;
+import org.asyndgan.imaging.metric.PatientScore;
 import org.asyndgan.imaging.metric.RandomFeatures;
-import org.asyndgan.imaging.metric.SegmentationScore;
 import org.asyndgan.nn.backend.MemoryEstimate;
 
 /**
- * Trains and evaluates the U-Nets of one seed, and the GANs that generate their training data.
+ * Trains and evaluates the U-Nets of one seed and fold, and the GANs that generate their training data.
  *
  * <p>A result depends only on the settings and its {@link TrainingSet}. Finished results are cached in the folder;
  * interrupted training restarts from the beginning. Different baselines may be scored concurrently.
@@ -76,34 +79,47 @@ public final class Comparison {
     }
 
     /**
-     * Trains a U-Net on a baseline training set and returns its score.
+     * Trains a U-Net on a training set and returns its score.
      *
+     * @param synthetic the set's synthetic samples; empty if it has none
      * @param steps receives the number of each step, from 1; an exception thrown by it aborts training
      */
-    public UNetScore score(TrainingSet baseline, LongConsumer steps) {
-        return score(baseline, List.of(), steps);
-    }
-
-    UNetScore score(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+    public UNetScore score(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
         return folder.computeIfAbsent(
-                        UNetResult.file(set, run.seed()), UNetResult.class, () -> trainUNet(set, synthetic, steps))
+                        UNetResult.file(set.name(), run.seed()),
+                        UNetResult.class,
+                        () -> trainUNet(set, synthetic, steps))
                 .score();
     }
 
     private UNetResult trainUNet(TrainingSet set, List<TrainingSample> synthetic, LongConsumer steps) {
+        if (set.isFederated()) {
+            try (FederatedTraining federation = new FederatedTraining(run, real)) {
+                Curve losses = train(set, federation::step, steps);
+                return evaluate(set, federation.global(), losses, federation.exchanged());
+            }
+        }
         List<TrainingSample> realSamples = set.realSites().stream()
                 .flatMap(site -> real.training(site).stream())
                 .toList();
         try (SegmentationTraining uNet = new SegmentationTraining(run, real.validation())) {
             uNet.learnFrom(synthetic, realSamples);
-            List<Double> losses = new ArrayList<>();
-            while (!uNet.isFinished()) {
-                losses.add(uNet.step());
-                steps.accept(uNet.steps());
-            }
-            return new UNetResult(
-                    ofTarget(uNet.score(set.name(), test)), Curve.bySteps(set.name(), losses), segmentations(uNet));
+            return evaluate(set, uNet, train(set, uNet::step, steps), Map.of());
         }
+    }
+
+    private Curve train(TrainingSet set, DoubleSupplier step, LongConsumer steps) {
+        List<Double> losses = new ArrayList<>();
+        while (losses.size() < run.segmentation().steps()) {
+            losses.add(step.getAsDouble());
+            steps.accept(losses.size());
+        }
+        return Curve.bySteps(set.name(), losses);
+    }
+
+    private UNetResult evaluate(
+            TrainingSet set, SegmentationTraining uNet, Curve losses, Map<String, ExchangedBytes> exchanged) {
+        return new UNetResult(ofTarget(uNet.score(set.name(), test)), losses, segmentations(uNet), exchanged);
     }
 
     private UNetScore ofTarget(UNetScore all) {
@@ -112,9 +128,10 @@ public final class Comparison {
         if (target.size() == run.image().labels().size() - 1) {
             return all;
         }
-        Map<String, SegmentationScore> sites = new TreeMap<>();
-        all.sites().forEach((site, score) -> sites.put(site, score.of(target)));
-        return new UNetScore(all.name(), all.samples(), all.score().of(target), sites);
+        Map<String, List<PatientScore>> patients = new TreeMap<>(all.patients());
+        patients.replaceAll(
+                (site, tested) -> tested.stream().map(one -> one.only(target)).toList());
+        return UNetScore.of(all.name(), all.samples(), patients);
     }
 
     /** Renders the segmentations of test images in which the target covers more than 1 % of the pixels. */
@@ -138,35 +155,62 @@ public final class Comparison {
                 .toList();
     }
 
-    List<TrainingSample> synthetic(String gan, ExperimentObserver observer) {
-        String file = "pairs/" + gan + "-seed" + run.seed() + ".json";
-        StoredCase[] stored = folder.computeIfAbsent(file, StoredCase[].class, () -> trainGan(gan, observer));
+    /** Returns the samples of a {@linkplain TrainingSet#synthetic source}; {@code trial} names the seed and fold. */
+    List<TrainingSample> synthetic(String source, String trial, ExperimentObserver observer) {
+        String file = "pairs/" + source + "-seed" + run.seed() + ".json";
+        StoredCase[] stored = folder.computeIfAbsent(
+                file,
+                StoredCase[].class,
+                () -> source.equals(TrainingSet.PAINTED) ? paint(trial, observer) : trainGan(source, trial, observer));
         return Stream.of(stored).map(sample -> sample.decode(run)).toList();
     }
 
-    private StoredCase[] trainGan(String gan, ExperimentObserver observer) {
-        observer.stage("seed " + run.seed() + ": GAN " + gan);
+    private StoredCase[] paint(String trial, ExperimentObserver observer) {
+        observer.stage(trial + ": painting masks");
+        // A site with differential privacy withholds its body masks from the GAN, so the painter has none either.
+        List<SiteDataset> sites = settings.siteFolders().stream()
+                .map(this::load)
+                .map(site -> settings.epsilon().isPresent() ? site.withoutBody() : site)
+                .toList();
+        return store(TrainingSet.PAINTED, PaintedDataset.of(run, sites), List.of(), Map.of(), observer);
+    }
+
+    private StoredCase[] trainGan(String gan, String trial, ExperimentObserver observer) {
+        observer.stage(trial + ": GAN " + gan);
         try (InProcessTraining training = gan.equals(TrainingSet.POOLED_GAN) ? pooledGan() : asyndgan()) {
             List<TrainingSample> samples = training.finish(observer);
-            List<TrainingSample> shown = EvenlySpaced.of(samples, PICTURES);
-            GanResult result = new GanResult(
-                    training.losses(),
-                    KernelDistance.of(TrainingSample.features(real.training()), TrainingSample.features(samples)),
-                    Picture.masksOf(shown),
-                    Picture.imagesOf(shown, run.isRgb(), "synthetic"));
-            folder.writeJson(GanResult.file(gan, run.seed()), result);
-            observer.note(
-                    gan + ", seed " + run.seed() + ": kernel distance " + TextTable.decimal(result.distance(), 4));
             training.copyCheckResults().forEach(observer::note);
-            return samples.stream().map(StoredCase::of).toArray(StoredCase[]::new);
+            return store(gan, samples, training.losses(), training.exchanged(), observer);
         }
+    }
+
+    private StoredCase[] store(
+            String source,
+            List<TrainingSample> samples,
+            List<Curve> losses,
+            Map<String, ExchangedBytes> exchanged,
+            ExperimentObserver observer) {
+        StoredCase[] stored = samples.stream().map(StoredCase::of).toArray(StoredCase[]::new);
+        List<TrainingSample> shown = EvenlySpaced.of(samples, PICTURES);
+        GanResult result = new GanResult(
+                losses,
+                KernelDistance.of(TrainingSample.features(real.training()), TrainingSample.features(samples)),
+                Picture.masksOf(shown),
+                Picture.imagesOf(shown, run.isRgb(), "synthetic"),
+                exchanged,
+                Stream.of(stored)
+                        .mapToLong(one -> (long) one.image.length + one.labels.length)
+                        .sum());
+        folder.writeJson(GanResult.file(source, run.seed()), result);
+        observer.note(source + ": kernel distance " + TextTable.decimal(result.distance(), 4));
+        return stored;
     }
 
     /** Creates the pooled GAN, whose discriminator sees as many images per step as all AsynDGAN sites combined. */
     private InProcessTraining pooledGan() {
         List<SiteDataset> sites =
                 settings.siteFolders().stream().map(this::load).toList();
-        RunSettings pooled = run.with("batchSize", run.batchSize() * sites.size());
+        RunSettings pooled = run.with("batchSize", settings.imagesPerStep());
         return new InProcessTraining(pooled, List.of(SiteDataset.pooled("all", sites)));
     }
 
@@ -202,7 +246,7 @@ public final class Comparison {
     public static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
         RunSettings run = settings.run();
         long bytes = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
-        if (sets.stream().anyMatch(set -> set.gan().isPresent())) {
+        if (sets.stream().anyMatch(set -> set.synthetic().isPresent())) {
             int side = run.image().size();
             int samples = run.generator().samples();
             bytes += (samples > 0 ? samples : settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
@@ -215,22 +259,34 @@ public final class Comparison {
             gan.plusImages(bytes).require();
         }
         SegmentationTraining.memory(run).plusImages(bytes).require();
+        if (sets.stream().anyMatch(TrainingSet::isFederated)) {
+            FederatedTraining.memory(run, settings.sites().size())
+                    .plusImages(bytes)
+                    .require();
+        }
     }
 
     /** The result of one U-Net, with {@linkplain Picture pictures} of some segmented test images. */
-    record UNetResult(UNetScore score, Curve losses, List<String> segmentations) {
+    record UNetResult(
+            UNetScore score, Curve losses, List<String> segmentations, Map<String, ExchangedBytes> exchanged) {
 
-        static String file(TrainingSet set, long seed) {
-            return "unets/" + set.name() + "-seed" + seed + ".json";
+        static String file(String set, long seed) {
+            return "unets/" + set + "-seed" + seed + ".json";
         }
     }
 
     /**
-     * The result of one GAN, with {@linkplain Picture pictures} of some masks and images.
+     * The result of one GAN or the painter, with {@linkplain Picture pictures} of some masks and images.
      *
      * @param distance the kernel distance to the real training samples, computed on {@link RandomFeatures}
      */
-    record GanResult(List<Curve> losses, double distance, List<String> masks, List<String> images) {
+    record GanResult(
+            List<Curve> losses,
+            double distance,
+            List<String> masks,
+            List<String> images,
+            Map<String, ExchangedBytes> exchanged,
+            long datasetBytes) {
 
         static String file(String gan, long seed) {
             return "gans/" + gan + "-seed" + seed + ".json";

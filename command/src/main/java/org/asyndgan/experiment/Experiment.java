@@ -2,14 +2,17 @@ package org.asyndgan.experiment;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.segmentation.FederatedTraining;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison.GanResult;
 import org.asyndgan.experiment.Comparison.UNetResult;
@@ -18,25 +21,31 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 
-/** Runs a {@link Comparison} per seed, and updates {@code table.csv} and {@code report.html} incrementally. */
+/** Runs a {@link Comparison} per seed and fold, and updates the report and its tables incrementally. */
 public final class Experiment {
 
     private static final String POOLED_GAN_NOTE = TrainingSet.POOLED_GAN
             + " has one style and one discriminator, whereas AsynDGAN has one of each per site by default. Their"
             + " difference therefore does not measure the effect of distributed training.";
 
-    private final ExperimentSettings settings;
+    public static final String TRAFFIC_NOTE =
+            "Traffic per training, without headers and before compression. asyndgan exchanges masks, images and gradients at one byte per element."
+                    + " fedavg exchanges float32 weights every " + FederatedTraining.LOCAL_STEPS
+                    + " steps; neither is tuned for traffic.";
+
+    private final List<ExperimentSettings> folds;
     private final List<Long> seeds;
     private final ResultFolder folder;
 
     /**
      * Creates an experiment with one or more seeds, each of which replaces the run's seed.
      *
+     * @param folds the same settings with each split of a cross-validation, or with a single split
      * @throws CodedException ADG-620 if a patient has both training and test cases
      */
-    public Experiment(ExperimentSettings settings, List<Long> seeds, ResultFolder folder) {
-        settings.data().sites().forEach(Experiment::requireDisjointPatients);
-        this.settings = settings;
+    public Experiment(List<ExperimentSettings> folds, List<Long> seeds, ResultFolder folder) {
+        folds.forEach(fold -> fold.data().sites().forEach(Experiment::requireDisjointPatients));
+        this.folds = folds;
         this.seeds = seeds;
         this.folder = folder;
     }
@@ -74,78 +83,144 @@ public final class Experiment {
      */
     public ScoreTable run(List<TrainingSet> sets, ExperimentObserver observer) {
         for (long seed : seeds) {
-            List<TrainingSet> missing =
-                    sets.stream().filter(set -> result(set, seed).isEmpty()).toList();
-            if (!missing.isEmpty()) {
-                compare(missing, settings.run().with("seed", seed), observer);
+            for (int fold = 0; fold < folds.size(); fold++) {
+                compare(sets, seed, fold, observer);
             }
         }
         return report();
     }
 
-    private void compare(List<TrainingSet> sets, RunSettings run, ExperimentObserver observer) {
-        Comparison comparison = new Comparison(settings.with(run), folder, sets);
+    private void compare(List<TrainingSet> sets, long seed, int fold, ExperimentObserver observer) {
+        List<TrainingSet> missing = sets.stream()
+                .filter(set -> folderOf(fold)
+                        .find(UNetResult.file(set.name(), seed), UNetResult.class)
+                        .isEmpty())
+                .toList();
+        if (missing.isEmpty()) {
+            return;
+        }
+        RunSettings run = folds.get(fold).run().with("seed", seed);
+        Comparison comparison = new Comparison(folds.get(fold).with(run), folderOf(fold), missing);
+        String trial = "seed " + seed + (folds.size() > 1 ? ", fold " + (fold + 1) : "");
         long steps = run.segmentation().steps();
-        for (TrainingSet set : sets) {
-            List<TrainingSample> synthetic =
-                    set.gan().map(gan -> comparison.synthetic(gan, observer)).orElse(List.of());
-            observer.stage("seed " + run.seed() + ": U-Net on " + set.name());
+        for (TrainingSet set : missing) {
+            List<TrainingSample> synthetic = set.synthetic()
+                    .map(source -> comparison.synthetic(source, trial, observer))
+                    .orElse(List.of());
+            observer.stage(trial + ": U-Net on " + set.name());
             UNetScore score = comparison.score(set, synthetic, step -> observer.progress("steps", step, steps, ""));
-            observer.note(set.name() + ", seed " + run.seed() + ": Dice " + TextTable.decimal(score.dice(), 4));
-            report();
+            observer.note(set.name() + ", " + trial + ": Dice " + TextTable.decimal(score.dice(), 4));
+            if (fold == folds.size() - 1) {
+                report();
+            }
         }
     }
 
-    private Optional<UNetResult> result(TrainingSet set, long seed) {
-        return folder.find(UNetResult.file(set, seed), UNetResult.class);
+    private ResultFolder folderOf(int fold) {
+        return folds.size() == 1 ? folder : new ResultFolder(folder.path().resolve("fold-" + (fold + 1)));
     }
 
+    /** Reads a file of each fold that has it. */
+    private <T> List<T> results(String file, Class<T> type) {
+        return IntStream.range(0, folds.size())
+                .boxed()
+                .flatMap(fold -> folderOf(fold).find(file, type).stream())
+                .toList();
+    }
+
+    /** Returns the settings as text, keyed by name, with the values of the folds where they differ. */
+    public Map<String, String> describe() {
+        Map<String, Set<String>> values = new TreeMap<>();
+        for (ExperimentSettings fold : folds) {
+            fold.describe().forEach((name, value) -> values.computeIfAbsent(name, key -> new LinkedHashSet<>())
+                    .add(value));
+        }
+        Map<String, String> described = new TreeMap<>(Map.of("folds", Integer.toString(folds.size())));
+        values.forEach((name, ofFolds) -> described.put(name, String.join("; ", ofFolds)));
+        return described;
+    }
+
+    /** Returns the bytes per site of AsynDGAN and FedAvg; it has no rows if neither was trained. */
+    public TextTable traffic() {
+        TrafficTable table = new TrafficTable();
+        for (long seed : seeds) {
+            for (GanResult gan : results(GanResult.file(UNetScore.ASYNDGAN, seed), GanResult.class)) {
+                table.add(UNetScore.ASYNDGAN, gan.exchanged(), gan.datasetBytes());
+            }
+            for (UNetResult uNet : results(UNetResult.file(TrainingSet.FEDAVG, seed), UNetResult.class)) {
+                table.add(TrainingSet.FEDAVG, uNet.exchanged(), 0);
+            }
+        }
+        return table.means();
+    }
+
+    /** Reports each training set with the seeds for which all its folds are finished. */
     private ScoreTable report() {
         List<UNetScore> scores = new ArrayList<>();
         Map<String, List<String>> segmentations = new LinkedHashMap<>();
         Map<String, Curve> losses = new LinkedHashMap<>();
-        for (TrainingSet set : TrainingSet.all(settings.sites())) {
-            seeds.stream().flatMap(seed -> result(set, seed).stream()).forEach(result -> {
-                scores.add(result.score());
-                segmentations.putIfAbsent(set.name(), result.segmentations());
-                losses.putIfAbsent(set.name(), result.losses());
-            });
+        for (TrainingSet set : TrainingSet.all(folds.get(0).sites())) {
+            for (long seed : seeds) {
+                List<UNetResult> results = results(UNetResult.file(set.name(), seed), UNetResult.class);
+                if (results.size() == folds.size()) {
+                    scores.add(UNetScore.ofFolds(
+                            results.stream().map(UNetResult::score).toList()));
+                    segmentations.putIfAbsent(set.name(), results.get(0).segmentations());
+                    losses.putIfAbsent(set.name(), results.get(0).losses());
+                }
+            }
         }
         ScoreTable table = new ScoreTable(scores);
+        write(table, segmentations, losses);
+        return table;
+    }
+
+    private void write(ScoreTable table, Map<String, List<String>> segmentations, Map<String, Curve> losses) {
+        Utility utility = Utility.of(table.scores());
+        TextTable traffic = traffic();
         List<List<String>> described = new ArrayList<>();
-        settings.describe().forEach((name, value) -> described.add(List.of(name, value)));
+        describe().forEach((name, value) -> described.add(List.of(name, value)));
         List<String> elements = List.of(
-                Html.verdict(table.verdict()),
+                Html.verdict(utility.verdict()),
+                utility.html(),
+                folds.get(0).epsilon().isPresent() ? Html.note("Only asyndgan has differential privacy.") : "",
                 Html.heading("Scores on held-out real images"),
                 table.html(),
                 losses.containsKey(TrainingSet.POOLED_GAN) ? Html.note(POOLED_GAN_NOTE) : "",
                 table.claims().html(),
-                Html.heading("U-Nets of the first seed"),
+                traffic.rows().isEmpty() ? "" : Html.heading("Traffic") + traffic.html() + Html.note(TRAFFIC_NOTE),
+                Html.heading("U-Nets of the first seed and fold"),
                 Html.pictures(segmentations),
                 Html.note("Green: true positive. Orange: false negative. Blue: false positive."),
                 Html.grid(List.of(LineChart.figure("Training loss", "step", List.copyOf(losses.values())))),
                 section(UNetScore.ASYNDGAN),
                 section(TrainingSet.POOLED_GAN),
+                section(TrainingSet.PAINTED),
                 Html.heading("Settings"),
                 new TextTable(List.of("setting", "value"), described).html());
         folder.writeText("table.csv", table.csv());
+        folder.writeText("traffic.csv", traffic.csv());
+        folder.writeText("utility.csv", utility.csv());
+        folder.writeJson("utility.json", utility);
         folder.writeText("report.html", Html.page("AsynDGAN experiment", elements));
-        return table;
     }
 
     private String section(String gan) {
         Map<String, List<String>> pictures = new LinkedHashMap<>();
         List<String> charts = new ArrayList<>();
         for (long seed : seeds) {
-            folder.find(GanResult.file(gan, seed), GanResult.class).ifPresent(result -> {
+            folderOf(0).find(GanResult.file(gan, seed), GanResult.class).ifPresent(result -> {
                 pictures.put("seed " + seed + ", masks", result.masks());
                 pictures.put(
                         "seed " + seed + ", kernel distance " + TextTable.decimal(result.distance(), 4),
                         result.images());
-                charts.add(LineChart.figure("Losses of seed " + seed, "step", result.losses()));
+                if (!result.losses().isEmpty()) {
+                    charts.add(LineChart.figure("Losses of seed " + seed, "step", result.losses()));
+                }
             });
         }
         String note = Html.note("The kernel distance to the real samples uses fixed random filters; lower is better.");
-        return charts.isEmpty() ? "" : Html.heading("GAN " + gan) + Html.pictures(pictures) + note + Html.grid(charts);
+        String title = gan.equals(TrainingSet.PAINTED) ? "Painted masks" : "GAN " + gan;
+        return pictures.isEmpty() ? "" : Html.heading(title) + Html.pictures(pictures) + note + Html.grid(charts);
     }
 }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -80,6 +81,11 @@ public record ExperimentSettings(
                 .mapToLong(DatasetSummary.Site::trainImages)
                 .sum();
         return images * run.image().views();
+    }
+
+    /** The number of images per generator step. An async step folds the gradient of one site. */
+    public int imagesPerStep() {
+        return run.batchSize() * (run.mode() == FoldMode.SYNC ? sites.size() : 1);
     }
 
     List<SiteFolder> siteFolders() {

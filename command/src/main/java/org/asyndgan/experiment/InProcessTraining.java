@@ -6,6 +6,7 @@ import java.util.Map;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorObserver;
 import org.asyndgan.core.memory.InProcessRun;
+import org.asyndgan.core.protocol.ExchangedBytes;
 import org.asyndgan.core.protocol.FoldRecord;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -90,6 +91,10 @@ public final class InProcessTraining implements AutoCloseable {
                 + " alarms, highest correlation " + TextTable.decimal(summary.closest(), 2) + " at a threshold of "
                 + TextTable.decimal(summary.threshold(), 2) + "; " + PlantedCopies.found(check, masks) + " of "
                 + PlantedCopies.COUNT + " planted copies found";
+    }
+
+    Map<String, ExchangedBytes> exchanged() {
+        return loops.exchanged();
     }
 
     /** The loss curves, averaged over sites. The discriminator curve is empty under differential privacy. */

@@ -13,6 +13,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.core.checkpoint.TrainingIdentity;
 
 /**
@@ -40,6 +41,18 @@ public record ResultFolder(Path path) {
                     ErrorCode.OTHER_RESULTS,
                     "Folder " + path + " contains results with different settings: " + differences
                             + ". They would not be comparable; use the same options or another --out.");
+        }
+    }
+
+    /** Creates the folder, and lets only its owner enter it. */
+    public void createPrivate() {
+        try {
+            FolderTree.createPrivate(path);
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.RESULT_UNUSABLE,
+                    "Folder " + path + " cannot be created: " + FileErrors.reason(e) + ". Choose another --out.",
+                    e);
         }
     }
 

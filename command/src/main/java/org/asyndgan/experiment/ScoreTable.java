@@ -2,7 +2,6 @@ package org.asyndgan.experiment;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,41 +27,6 @@ public record ScoreTable(List<UNetScore> scores) {
             new ScoreColumn("HD95", 1, SegmentationScore::hd95),
             new ScoreColumn("object Dice", 3, SegmentationScore::objectDice),
             new ScoreColumn("AJI", 3, SegmentationScore::aggregatedJaccard));
-
-    /** Compares AsynDGAN's Dice with that of the baselines, in one or two sentences. */
-    public String verdict() {
-        List<UNetScore> ours = seedsOf(UNetScore.ASYNDGAN);
-        if (ours.isEmpty()) {
-            return "The run has no score for AsynDGAN’s images.";
-        }
-        int sites = ours.get(0).sites().size();
-        String dice = dice(UNetScore.ASYNDGAN);
-        return "A U-Net trained on the synthetic images alone reaches Dice " + dice + " on held-out real images"
-                + (sites > 1 ? " of " + sites + " sites" : "") + foreground()
-                + bestSite(UNetScore.REAL)
-                        .map(this::dice)
-                        .map(best -> "; the best single site’s own images give "
-                                + (best.compareTo(dice) > 0 ? "more, " : "") + best)
-                        .orElse("")
-                + (seedsOf(UNetScore.REAL_ALL).isEmpty()
-                        ? "."
-                        : ", all real images together " + dice(UNetScore.REAL_ALL) + ".")
-                + bestSite(UNetScore.BOTH)
-                        .map(both -> " Together with the real images of " + both.substring(UNetScore.BOTH.length())
-                                + " they give " + dice(both) + ".")
-                        .orElse("");
-    }
-
-    /** The Dice of all classes as one region, if it was scored. */
-    private String foreground() {
-        List<UNetScore> ours = seedsOf(UNetScore.ASYNDGAN);
-        return ours.get(0).score().classes().containsKey(TestSet.FOREGROUND)
-                ? " (mean over classes; "
-                        + TextTable.decimal(
-                                ScoreColumn.diceOf(TestSet.FOREGROUND).mean(ours), 2)
-                        + " for all classes as one region)"
-                : "";
-    }
 
     /** Returns the Dice of each class and region. */
     public TextTable byClass() {
@@ -121,21 +85,12 @@ public record ScoreTable(List<UNetScore> scores) {
                         "asyndgan",
                         "as a fraction of real-all",
                         "mean of single sites (" + sites.size() + ")",
-                        "sites that gain from adding it"),
+                        "sites that gain from adding it, on all patients"),
                 rows);
     }
 
-    private static boolean isOneSite(String name) {
+    static boolean isOneSite(String name) {
         return name.startsWith(UNetScore.REAL) && !name.equals(UNetScore.REAL_ALL);
-    }
-
-    private Optional<String> bestSite(String prefix) {
-        return names().filter(name -> name.startsWith(prefix) && !name.equals(UNetScore.REAL_ALL))
-                .max(Comparator.comparing(this::dice));
-    }
-
-    private String dice(String name) {
-        return TextTable.decimal(MEASURES.get(0).mean(seedsOf(name)), 2);
     }
 
     /** Renders the table, its legend and, if there are several classes, per-class Dice. Requires at least one score. */

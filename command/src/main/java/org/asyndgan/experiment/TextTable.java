@@ -25,6 +25,17 @@ public record TextTable(List<String> header, List<List<String>> rows) {
         return decimal(100 * share, 1) + " %";
     }
 
+    /** Removes the columns that contain only dashes. */
+    TextTable withoutEmptyColumns() {
+        List<Integer> kept = IntStream.range(0, header.size())
+                .filter(column -> rows.stream().anyMatch(row -> !row.get(column).equals("-")))
+                .boxed()
+                .toList();
+        List<List<String>> lines =
+                lines().map(line -> kept.stream().map(line::get).toList()).toList();
+        return new TextTable(lines.get(0), lines.subList(1, lines.size()));
+    }
+
     /** Renders the table as HTML, with all text escaped. AsynDGAN's row is highlighted. */
     public String html() {
         String body = rows.stream().map(row -> html("td", row)).collect(Collectors.joining("\n"));

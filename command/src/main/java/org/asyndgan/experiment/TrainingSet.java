@@ -12,12 +12,19 @@ import org.asyndgan.core.segmentation.UNetScore;
  * The training data of one U-Net in the comparison.
  *
  * @param name used in flags, files and tables, such as {@code real-all} or {@code asyndgan+real-cs}
- * @param gan the source of its synthetic samples: {@code asyndgan}, or {@code syn-all} for the pooled GAN
+ * @param synthetic the source of its synthetic samples: {@code asyndgan}, {@code syn-all} or {@code painted}
  * @param realSites the sites whose real samples it includes
  */
-public record TrainingSet(String name, Optional<String> gan, List<String> realSites) {
+public record TrainingSet(String name, Optional<String> synthetic, List<String> realSites) {
 
     static final String POOLED_GAN = "syn-all";
+    static final String PAINTED = "painted";
+    static final String FEDAVG = "fedavg";
+
+    /** Returns, for each site, AsynDGAN's images together with its own. */
+    public static List<TrainingSet> combined(List<String> sites) {
+        return named(List.of(UNetScore.BOTH + "sites"), sites);
+    }
 
     /** Returns one baseline per site and, if there are several sites, one for all of them. */
     public static List<TrainingSet> baselines(List<String> sites) {
@@ -50,10 +57,16 @@ public record TrainingSet(String name, Optional<String> gan, List<String> realSi
         List<TrainingSet> all = new ArrayList<>();
         all.add(new TrainingSet(UNetScore.REAL_ALL, Optional.empty(), sites));
         sites.forEach(site -> all.add(new TrainingSet(UNetScore.REAL + site, Optional.empty(), List.of(site))));
+        all.add(new TrainingSet(FEDAVG, Optional.empty(), sites));
+        all.add(new TrainingSet(PAINTED, Optional.of(PAINTED), List.of()));
         all.add(new TrainingSet(POOLED_GAN, Optional.of(POOLED_GAN), List.of()));
         all.add(new TrainingSet(UNetScore.ASYNDGAN, asyndgan, List.of()));
         sites.forEach(site -> all.add(new TrainingSet(UNetScore.BOTH + site, asyndgan, List.of(site))));
         return all;
+    }
+
+    boolean isFederated() {
+        return name.equals(FEDAVG);
     }
 
     private boolean matches(String wanted) {

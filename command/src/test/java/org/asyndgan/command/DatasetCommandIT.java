@@ -48,7 +48,7 @@ class DatasetCommandIT {
             List<SiteId> sites = List.of(new SiteId("mercy"), new SiteId("st-mary"));
             RunAdmin.open(link, run, sites);
             Path scores = folder.resolve("score.json");
-            new UNetScore(UNetScore.ASYNDGAN, 3, score(), Map.of()).writeTo(scores);
+            new UNetScore(UNetScore.ASYNDGAN, 3, score(), Map.of(), Map.of()).writeTo(scores);
             String[] dataset = {"dataset", brokers, registry, "--out=" + out, "--scores=" + scores};
 
             assertThat(told(dataset)).contains("has not published", "ADG-712");

@@ -69,6 +69,22 @@ class LocalRunIT {
     }
 
     @Test
+    void aHospitalReproducesItsThreeRowsFromTheDataSet() throws IOException {
+        Path out = folder.resolve("evaluation");
+
+        TinyTraining.succeed(
+                "evaluate",
+                "--synthetic=" + SyntheticFolder.of(first.path()).path(),
+                "--data=" + folder.resolve("data/north"),
+                "--out=" + out);
+
+        JsonNode own =
+                new ObjectMapper().readTree(out.resolve("report.json").toFile()).at("/utility/sites/0/ownPatients");
+        assertThat(own.at("/both/value").isNumber()).isTrue();
+        assertThat(own).isEqualTo(report().at("/utility/sites/1/ownPatients"));
+    }
+
+    @Test
     void aFinishedRunIsNotProlonged() {
         assertThat(TinyTraining.refused(resume("--steps=20"))).contains("steps 10, not 20");
     }

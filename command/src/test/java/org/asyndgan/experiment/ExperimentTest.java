@@ -13,10 +13,13 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison.GanResult;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.backend.Engine;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,14 +61,41 @@ class ExperimentTest {
                         tuple("real-all", 8),
                         tuple("real-east", 4),
                         tuple("real-west", 4),
+                        tuple("fedavg", 8),
+                        tuple("painted", 8),
                         tuple("syn-all", 8),
                         tuple("asyndgan", 8),
                         tuple("asyndgan+real-east", 16),
                         tuple("asyndgan+real-west", 16));
         assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
-        assertThat(observer.stages()).hasSize(7 + 2).doesNotHaveDuplicates();
+        assertThat(observer.stages()).hasSize(9 + 3).doesNotHaveDuplicates();
         assertThat(folder.resolve("a/report.html")).content().contains("asyndgan+real-west", "GAN syn-all", "</html>");
-        assertThat(Files.readAllLines(folder.resolve("a/table.csv"))).hasSize(8);
+        assertThat(Files.readAllLines(folder.resolve("a/table.csv"))).hasSize(10);
+        // A mask or image has 256 bytes, and a gradient 8 more: 4 masks and 2 gradients, 2 images, 8 samples.
+        assertThat(folder.resolve("a/traffic.csv"))
+                .content()
+                .contains("east,asyndgan,2,1552,512,4096\n", "east,fedavg,1,");
+    }
+
+    @Test
+    void paintsTheMasksOfTheGansDataSet() {
+        TestSites.write(folder.resolve("data"), "north", 8);
+        run = run.with("generator.samples", 25);
+        Comparison comparison = Comparison.ofBaselines(run, data(), DatasetSummary.of(data()), folder.resolve("a"));
+
+        List<TrainingSample> painted = comparison.synthetic("painted", "", observer);
+
+        assertThat(painted)
+                .extracting(TrainingSample::labels)
+                .hasSize(25)
+                .isEqualTo(comparison.synthetic("asyndgan", "", observer).stream()
+                        .map(TrainingSample::labels)
+                        .toList());
+        for (TrainingSample sample : painted) {
+            FloatTensor means = sample.classMeans();
+            assertThat(LabelMap.generate(16, 16, 2, p -> means.at(p) > 0 ? 1 : 0))
+                    .isEqualTo(sample.labels());
+        }
     }
 
     @Test
@@ -103,15 +133,16 @@ class ExperimentTest {
         LongConsumer stop = step -> {
             throw new CancellationException();
         };
-        assertThatThrownBy(() -> comparison.score(baselines.get(0), stop)).isInstanceOf(CancellationException.class);
+        assertThatThrownBy(() -> comparison.score(baselines.get(0), List.of(), stop))
+                .isInstanceOf(CancellationException.class);
 
         var running = baselines.stream()
-                .map(set -> CompletableFuture.supplyAsync(() -> comparison.score(set, step -> {})))
+                .map(set -> CompletableFuture.supplyAsync(() -> comparison.score(set, List.of(), step -> {})))
                 .toList();
         List<UNetScore> scores = running.stream().map(CompletableFuture::join).toList();
 
         assertThat(scores).isEqualTo(run("a", 1, "real-all", "real-sites"));
-        assertThat(comparison.score(baselines.get(0), stop)).isEqualTo(scores.get(0));
+        assertThat(comparison.score(baselines.get(0), List.of(), stop)).isEqualTo(scores.get(0));
     }
 
     @Test
@@ -192,7 +223,7 @@ class ExperimentTest {
 
     private List<UNetScore> run(String out, int seeds, String... sets) {
         var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, 0, epsilon);
-        return new Experiment(settings, Experiment.seeds(run, seeds), results(out))
+        return new Experiment(List.of(settings), Experiment.seeds(run, seeds), results(out))
                 .run(TrainingSet.named(List.of(sets), settings.sites()), observer)
                 .scores();
     }

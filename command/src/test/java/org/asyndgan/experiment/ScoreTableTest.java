@@ -29,15 +29,6 @@ class ScoreTableTest {
     }
 
     @Test
-    void saysSoIfASingleSiteIsBetter() {
-        assertThat(table.verdict())
-                .isEqualTo(
-                        "A U-Net trained on the synthetic images alone reaches Dice 0.70 on held-out real images; the"
-                                + " best single site’s own images give more, 0.75, all real images together 0.90. Together with"
-                                + " the real images of cs they give 0.85.");
-    }
-
-    @Test
     void showsEachClassAndADashForOneThatNoImageShows() {
         assertThat(table.html()).contains("<th>Dice of a&lt;b</th>", "<td>0.900</td><td>-</td></tr>");
     }
@@ -82,7 +73,7 @@ class ScoreTableTest {
 
     private static UNetScore score(String name, double dice) {
         var classes = new TreeMap<>(Map.of("a<b", measures(5, dice, Map.of()), "rare", measures(0, 0, Map.of())));
-        return new UNetScore(name, 40, measures(5, dice, classes), Map.of());
+        return new UNetScore(name, 40, measures(5, dice, classes), Map.of(), Map.of());
     }
 
     private static SegmentationScore measures(int images, double dice, Map<String, SegmentationScore> classes) {

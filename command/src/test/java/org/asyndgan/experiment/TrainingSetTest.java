@@ -31,6 +31,8 @@ class TrainingSetTest {
     void refusesAnUnknownName() {
         assertThatThrownBy(() -> TrainingSet.named(List.of("real-xx"), SITES))
                 .hasMessageContainingAll(
-                        "real-xx", "real-all, real-cs, real-du, syn-all, asyndgan, asyndgan+real-cs", "ADG-621");
+                        "real-xx",
+                        "real-all, real-cs, real-du, fedavg, painted, syn-all, asyndgan, asyndgan+real-cs",
+                        "ADG-621");
     }
 }

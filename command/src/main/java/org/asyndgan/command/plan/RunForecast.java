@@ -9,9 +9,10 @@ import org.asyndgan.core.protocol.RunSettings;
  *
  * @param sites number of discriminators
  * @param uNets number of U-Nets
+ * @param laterUNets how many of them need the synthetic images, and so start after the GAN
  * @param cores number of cores shared by the workers, each of which uses one
  */
-public record RunForecast(StepTimes times, int sites, int uNets, int cores) {
+public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets, int cores) {
 
     private static final double START_SECONDS = 60;
 
@@ -54,13 +55,18 @@ public record RunForecast(StepTimes times, int sites, int uNets, int cores) {
     /** The most generator steps with which the whole run takes at most this long; the inverse of {@link #seconds}. */
     long stepsWithin(double seconds, RunSettings run) {
         double left = seconds - START_SECONDS;
-        return (long) Math.min((left - uNet(run)) / step(run), (left * cores - uNets * uNet(run)) / work(run));
+        return (long) Math.min((left - afterGan(run)) / step(run), (left * cores - uNets * uNet(run)) / work(run));
     }
 
-    /** A run takes as long as its GAN and the U-Net that follows it, unless the cores are the limit. */
+    /** A run takes as long as its GAN and the U-Nets that follow it, unless the cores are the limit. */
     private double seconds(RunSettings run) {
         return START_SECONDS
-                + Math.max(run.steps() * step(run) + uNet(run), (run.steps() * work(run) + uNets * uNet(run)) / cores);
+                + Math.max(
+                        run.steps() * step(run) + afterGan(run), (run.steps() * work(run) + uNets * uNet(run)) / cores);
+    }
+
+    private double afterGan(RunSettings run) {
+        return rounds(laterUNets) * uNet(run);
     }
 
     String describe(RunSettings run) {

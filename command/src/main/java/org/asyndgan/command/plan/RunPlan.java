@@ -68,12 +68,13 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                 base -> DataSettings.apply(base, given, data.folder(), images, local.hasDifferentialPrivacy());
         RunSettings run = fitted.apply(requested);
         if (!given.containsAll(SCHEDULE)) {
-            int uNets = 1
+            int laterUNets = 1 + (local.baselines() ? sites : 0);
+            int uNets = laterUNets
                     + (local.baselines()
                             ? TrainingSet.baselines(data.siteNames()).size()
                             : 0);
             int cores = Runtime.getRuntime().availableProcessors();
-            RunForecast forecast = new RunForecast(StepTimes.measure(run), sites, uNets, cores);
+            RunForecast forecast = new RunForecast(StepTimes.measure(run), sites, uNets, laterUNets, cores);
             // The spacing depends on the size, so the data's settings are applied again.
             RunSettings scheduled = withSchedule(run, shorterSide(run, images), forecast);
             run = fitted.apply(requested.with(Map.of(

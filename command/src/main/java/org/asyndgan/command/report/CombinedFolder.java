@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.core.protocol.RunSettings;
@@ -59,14 +58,8 @@ public final class CombinedFolder {
      *     a site's class names contradict the run's
      */
     public List<String> write(DatasetFolder own, Path out, boolean ignoresWarnings) {
-        for (SiteFolder site : own.sites()) {
-            if (!ignoresWarnings && run.classTable().contradicts(site.classNames())) {
-                throw new CodedException(
-                        ErrorCode.DATA_WARNINGS,
-                        "The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
-                                + new TreeMap<>(run.classTable().names())
-                                + ". Remap them with --label-map, or add --ignore-warnings if only the spelling differs.");
-            }
+        if (!ignoresWarnings) {
+            synthetic.requireSameClasses(own);
         }
         SyntheticFolder target = new SyntheticFolder(out);
         try {

@@ -1,6 +1,7 @@
 package org.asyndgan.command.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,6 +14,7 @@ import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.TextTable;
+import org.asyndgan.experiment.Utility;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
 
@@ -56,6 +58,8 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                 ## Contents
 
                 %s
+
+                `samples.bin` holds all samples again, exactly as generated, for `./asyndgan evaluate`.
 
                 ## Sites
 
@@ -199,14 +203,28 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
         if (scores.isEmpty()) {
             return "Not evaluated yet. `./asyndgan segment` trains a U-Net on it and evaluates it on real images.";
         }
+        String tooFew = "fewer than " + UNetScore.MIN_PUBLISHED_PATIENTS + " test patients.";
+        if (!UNetScore.arePublishable(List.of(scores.get(0).score()))) {
+            return "The scores are withheld, because there are " + tooFew;
+        }
+        boolean showsSites = UNetScore.arePublishable(scores.get(0).sites().values());
+        Utility utility = showsSites
+                ? Utility.of(scores).withoutSiteNames()
+                : Utility.of(scores).withoutSites();
+        return utility.verdict() + (showsSites ? "" : " Scores per site are withheld, because a site has " + tooFew)
+                + "\n\n" + utility.markdown() + "\n\n" + scoresOnAllPatients();
+    }
+
+    private String scoresOnAllPatients() {
         return scores.stream()
+                .sorted(Comparator.comparingDouble(UNetScore::dice).reversed())
                 .map(uNet -> "| " + trainedOn(uNet.name()) + " | " + uNet.samples() + " | "
                         + TextTable.decimal(uNet.dice(), 3) + " | "
                         + TextTable.decimal(uNet.score().hd95(), 1) + " |")
                 .collect(Collectors.joining(
                         "\n",
                         """
-                        Scores of the same U-Net on held-out real images, per patient, by training set. Lower HD95 is better.
+                        Scores of the same U-Net on all held-out patients, by training set. Lower HD95 is better.
 
                         | trained on | samples | Dice | HD95, %s |
                         | --- | --- | --- | --- |

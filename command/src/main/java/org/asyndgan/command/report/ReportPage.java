@@ -24,7 +24,8 @@ final class ReportPage {
     static String html(RunReport report, String pictures, SyntheticFolder synthetic) {
         List<String> page = new ArrayList<>();
         page.add(Html.verdict(report.verdict()));
-        page.add(Html.heading("Segmentation scores"));
+        page.add(report.utility().html());
+        page.add(Html.heading("Segmentation scores on all test patients"));
         page.add(new ScoreTable(report.scores()).html());
         page.add(pictures);
         report.training().ifPresent(gan -> {

@@ -1,6 +1,8 @@
 package org.asyndgan.command.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.sun.management.OperatingSystemMXBean;
@@ -17,7 +19,7 @@ import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.segmentation.UNetScore;
-import org.asyndgan.experiment.ScoreTable;
+import org.asyndgan.experiment.Utility;
 
 /**
  * The results of a finished run, as stored in {@code report.json}.
@@ -40,7 +42,8 @@ public record RunReport(
         Optional<ImageArtifacts> flaws,
         Optional<GanSummary> training) {
 
-    private static final ObjectMapper JSON = new ObjectMapper().registerModule(new Jdk8Module());
+    private static final ObjectMapper JSON =
+            new ObjectMapper().registerModule(new Jdk8Module()).addMixIn(UNetScore.class, WithoutPatients.class);
 
     /**
      * Creates a report that ends at the current time and has no GAN summary.
@@ -71,25 +74,33 @@ public record RunReport(
         return new RunReport(run, seed, traffic, scores, wallSeconds, provenance, flaws, Optional.of(gan));
     }
 
+    @JsonProperty
+    public Utility utility() {
+        return Utility.of(scores);
+    }
+
     /** Summarises the result: Dice, image artefacts, the copy check and warnings. */
     public String verdict() {
-
-        return (new ScoreTable(scores).verdict() + " "
+        return (utility().verdict() + " "
                         + flaws.map(ImageArtifacts::text).orElse("")
                         + training.map(GanSummary::text).orElse(""))
                 .strip();
     }
 
     /**
-     * Writes {@code report.json}, then {@code report.html}.
+     * Writes {@code report.json} and {@code utility.csv}, then {@code report.html}.
      *
      * @param pictures sections of the page, as HTML
      * @throws CodedException ADG-703 if a file cannot be written
      */
     public void writeTo(RunFolder folder, String pictures) {
         folder.write("report.json", JSON.valueToTree(this).toPrettyString());
+        folder.write("utility.csv", utility().csv());
         folder.write("report.html", ReportPage.html(this, pictures, SyntheticFolder.of(folder.path())));
     }
+
+    @JsonIgnoreProperties("patients")
+    private interface WithoutPatients {}
 
     /**
      * The Kafka traffic and the share of one site. Bytes are counted as stored by the broker.

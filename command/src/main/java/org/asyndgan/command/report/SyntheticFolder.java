@@ -1,11 +1,14 @@
 package org.asyndgan.command.report;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,13 +25,16 @@ import org.asyndgan.command.plan.RunDisk;
 import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SampleFile;
+import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.CaseWriter;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 
@@ -42,6 +48,10 @@ public record SyntheticFolder(Path path) {
 
     private static final String RUN_FILE = "run.json";
     private static final String ORIGIN_FILE = "origin.txt";
+
+    /** The cases are rescaled or converted to other units, so the samples are also kept exactly as generated. */
+    private static final String SAMPLES_FILE = "samples.bin";
+
     private static final int MAX_BLOCK = 4096;
 
     /** nnU-Net normalises per case, so a case needs enough slices to have the statistics of a volume. */
@@ -81,7 +91,7 @@ public record SyntheticFolder(Path path) {
     public void requireWrittenFrom(SampleFile samples, RunSettings run) {
         IOException cause = null;
         try {
-            if (Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(samples, run))) {
+            if (Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(samples.samples(), run))) {
                 return;
             }
         } catch (IOException e) {
@@ -94,15 +104,57 @@ public record SyntheticFolder(Path path) {
                 cause);
     }
 
-    private static String identity(SampleFile samples, RunSettings run) {
+    /**
+     * Reads the samples into memory, exactly as they were generated.
+     *
+     * @throws CodedException ADG-460 if they are missing or damaged, ADG-610 if they do not fit beside a U-Net
+     */
+    public List<TrainingSample> samples() {
+        RunSettings run = run();
+        Path file = path.resolve(SAMPLES_FILE);
+        try (InputStream in = Files.newInputStream(file)) {
+            int bytes = SampleFile.bytesPerSample(run);
+            long count = Files.size(file) / bytes;
+            SegmentationTraining.memory(run)
+                    .plusImages(count * CaseMemory.bytesPerSample(run.dataset()))
+                    .require();
+            List<TrainingSample> samples = new ArrayList<>();
+            while (samples.size() < count) {
+                samples.add(SampleFile.decode(in.readNBytes(bytes), run));
+            }
+            if (!Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(samples, run))) {
+                throw new IOException("it or " + RUN_FILE + " does not match the checksum in " + ORIGIN_FILE);
+            }
+            return samples;
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CodedException(
+                    ErrorCode.OTHER_DATASET,
+                    file + " cannot be read: " + FileErrors.reason(e) + ". Copy the whole data set again.",
+                    e);
+        }
+    }
+
+    /** Returns one line that identifies a data set: its run, size and checksum. */
+    public static String identity(List<TrainingSample> samples, RunSettings run) {
         CRC32C checksum = new CRC32C();
         checksum.update(run.toJson().getBytes(StandardCharsets.UTF_8));
-        for (TrainingSample sample : samples.samples()) {
-            checksum.update(EightBit.encode(sample.image()));
-            checksum.update(sample.labels().toArray());
+        samples.forEach(sample -> checksum.update(SampleFile.encode(sample)));
+        return "run " + run.name() + ", " + samples.size() + " images, CRC-32C " + Long.toHexString(checksum.getValue())
+                + "\n";
+    }
+
+    /** Fails with ADG-220 if a site's class names contradict the run's. */
+    public void requireSameClasses(DatasetFolder own) {
+        RunSettings run = run();
+        for (SiteFolder site : own.sites()) {
+            if (run.classTable().contradicts(site.classNames())) {
+                throw new CodedException(
+                        ErrorCode.DATA_WARNINGS,
+                        "The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
+                                + new TreeMap<>(run.classTable().names())
+                                + ". Remap them with --label-map, or add --ignore-warnings if only the spelling differs.");
+            }
         }
-        return "run " + run.name() + ", " + samples.expected() + " images, CRC-32C "
-                + Long.toHexString(checksum.getValue()) + "\n";
     }
 
     /** The shell command that trains nnU-Net on this data set. */
@@ -127,12 +179,17 @@ public record SyntheticFolder(Path path) {
         Path origin = partial.resolve(ORIGIN_FILE);
         try {
             requireEmpty();
-            String identity = identity(samples, run);
+            String identity = identity(samples.samples(), run);
             if (!Files.exists(origin) || !Files.readString(origin).equals(identity)) {
                 FolderTree.remove(partial);
                 AtomicFile.write(origin, file -> Files.writeString(file, identity));
             }
             describe(partial, run, writeCases(new CaseWriter(partial, "Tr"), samples.samples(), run));
+            try (OutputStream out = Files.newOutputStream(partial.resolve(SAMPLES_FILE))) {
+                for (TrainingSample sample : samples.samples()) {
+                    out.write(SampleFile.encode(sample));
+                }
+            }
             Files.writeString(partial.resolve(RUN_FILE), run.toJson());
             Files.writeString(partial.resolve("README.md"), new DataCard(run, samples.first(), scores).text());
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
@@ -153,7 +210,7 @@ public record SyntheticFolder(Path path) {
         // An upper bound: the uncompressed pixels, plus one disk block per file.
         long pixels = (count + cases - 1) / cases * size.height() * size.width();
         long bytes = pixels * (run.channels() * (hasVolumes ? 2 : 1) + 1) + (run.channels() + 1L) * MAX_BLOCK;
-        requireRoom(missing.length * bytes, RunDisk.free(path));
+        requireRoom(missing.length * bytes + count * SampleFile.bytesPerSample(run), RunDisk.free(path));
         for (int i : missing) {
             if (hasVolumes) {
                 int from = (int) (i * count / cases);

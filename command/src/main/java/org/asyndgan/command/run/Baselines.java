@@ -14,12 +14,13 @@ import org.asyndgan.core.segmentation.SegmentationTraining;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison;
 import org.asyndgan.experiment.TrainingSet;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.MemoryEstimate;
 
 /**
- * Trains the baseline U-Nets on real images in background threads. They do not depend on the GAN, so they can use the
- * CPU while its workers wait for each other. A resumed run reuses existing scores.
+ * Trains the U-Nets that need real images in background threads. Those on real images alone use the CPU while the GAN's
+ * workers wait for each other. A resumed run reuses existing scores.
  */
 final class Baselines implements AutoCloseable {
 
@@ -27,6 +28,7 @@ final class Baselines implements AutoCloseable {
     private final List<CompletableFuture<UNetScore>> scores = new ArrayList<>();
     private final Map<String, Long> steps = new ConcurrentHashMap<>();
     private final RunSettings run;
+    private Comparison comparison;
 
     Baselines(RunSettings run) {
         this.run = run;
@@ -36,10 +38,17 @@ final class Baselines implements AutoCloseable {
     void start(LocalData data, RunFolder folder) {
         // Use one thread, as the segmentation trainer does, so that scores do not depend on the core count.
         Engine.useThreads(1);
-        Comparison comparison = Comparison.ofBaselines(
+        comparison = Comparison.ofBaselines(
                 run, data.folder(), data.summary(), folder.path().resolve("baselines"));
         for (TrainingSet set : TrainingSet.baselines(data.siteNames())) {
-            scores.add(CompletableFuture.supplyAsync(() -> score(comparison, set), threads));
+            scores.add(CompletableFuture.supplyAsync(() -> score(set, List.of()), threads));
+        }
+    }
+
+    /** Adds each site's U-Net on both kinds of images. The samples must stay readable until this is closed. */
+    void addCombined(LocalData data, List<TrainingSample> synthetic) {
+        for (TrainingSet set : TrainingSet.combined(data.siteNames())) {
+            scores.add(CompletableFuture.supplyAsync(() -> score(set, synthetic), threads));
         }
     }
 
@@ -73,9 +82,9 @@ final class Baselines implements AutoCloseable {
                 .toList();
     }
 
-    private UNetScore score(Comparison comparison, TrainingSet set) {
+    private UNetScore score(TrainingSet set, List<TrainingSample> synthetic) {
         advance(set, 0);
-        UNetScore score = comparison.score(set, step -> advance(set, step));
+        UNetScore score = comparison.score(set, synthetic, step -> advance(set, step));
         advance(set, run.segmentation().steps());
         return score;
     }

@@ -20,6 +20,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.ScoreTable;
+import org.asyndgan.experiment.Utility;
 import org.asyndgan.localstack.ClassArchive;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.link.RunCatalog;
@@ -85,11 +86,15 @@ public final class LocalRun {
                     RunTail<Preview> previews = RunTail.previews(workers.link(), run)) {
                 BooleanSupplier read = () -> recorder.add(events.poll(), previews.poll());
                 trainGan(read);
-                trainUNets(read);
+                // The baselines read the samples, so they must stop first.
+                try (SampleFile samples = PublishedSamples.read(workers.link(), run, folder.path());
+                        baselines) {
+                    trainUNets(read, samples);
+                    report(samples);
+                }
             } finally {
                 endArchiving(); // must run before stop.close() lets the JVM exit
             }
-            report();
             return 0;
         } catch (CancellationException e) {
             return STOPPED;
@@ -139,9 +144,12 @@ public final class LocalRun {
         });
     }
 
-    private void trainUNets(BooleanSupplier read) {
+    private void trainUNets(BooleanSupplier read, SampleFile samples) {
+        if (folder.local().baselines()) {
+            baselines.addCombined(data, samples.samples());
+        }
         screen.stage("Training a U-Net on the synthetic images"
-                + (baselines.count() > 0 ? ", and finishing the baselines" : ""));
+                + (baselines.count() > 0 ? ", and one per site on those and its own" : ""));
         baselines.useCores(Runtime.getRuntime().availableProcessors());
         long each = run.segmentation().steps();
         await(read, () -> {
@@ -174,16 +182,16 @@ public final class LocalRun {
         }
     }
 
-    private void report() {
+    private void report(SampleFile samples) {
         screen.stage("Writing the report");
         List<UNetScore> scores = new ArrayList<>(baselines.finished());
         scores.add(0, UNetScore.read(folder.stateOf(SEGMENTER).resolve("score.json")));
         SyntheticFolder synthetic = SyntheticFolder.of(folder.path());
-        try (SampleFile samples = PublishedSamples.read(workers.link(), run, folder.path())) {
-            synthetic.write(samples, run, scores);
-            screen.note(recorder.writeReport(folder, scores, samples, stack.broker())
-                    .verdict());
-        }
+
+        synthetic.write(samples, run, scores);
+        screen.note(
+                recorder.writeReport(folder, scores, samples, stack.broker()).verdict());
+        Utility.of(scores).markdown().lines().forEach(screen::note);
         if (scores.get(0).score().classes().size() > 1) {
             new ScoreTable(scores).byClass().markdown().lines().forEach(screen::note);
         }

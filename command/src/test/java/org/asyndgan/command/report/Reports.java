@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.experiment.TestScores;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
 /** Made-up reports of three sites. */
@@ -19,8 +20,7 @@ final class Reports {
     private Reports() {}
 
     static UNetScore uNet(String name, double dice) {
-        SegmentationScore score = score(dice, Map.of("255", score(dice, Map.of())));
-        return new UNetScore(name, 96, score, Map.of("mercy", score, "st-mary", score));
+        return TestScores.uNet(name, dice, dice);
     }
 
     static SegmentationScore score(double dice, Map<String, SegmentationScore> classes) {

@@ -2,6 +2,7 @@ package org.asyndgan.command.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static org.asyndgan.command.report.Reports.MERCY;
 import static org.asyndgan.command.report.Reports.OTHER;
 import static org.asyndgan.command.report.Reports.OURS;
@@ -44,7 +45,10 @@ class RunReportTest {
         assertThat(json.at("/scores/0/score").fieldNames())
                 .toIterable()
                 .contains("patients", "dice", "sensitivity", "specificity", "hd95", "classes");
-        assertThat(json.at("/scores/0/score/classes/255/dice").asDouble()).isEqualTo(0.842);
+        assertThat(json.at("/scores/0/score/classes/255/dice").asDouble()).isCloseTo(0.842, within(1e-12));
+        assertThat(json.at("/utility/sites/0/ownPatients/syntheticMinusOwn/low").asDouble())
+                .isCloseTo(0.031, within(1e-9));
+        assertThat(folder.resolve("utility.csv")).content().contains("mercy,own,5,own,0.8110");
         assertThat(json.get("scores"))
                 .extracting(uNet -> uNet.get("name").asText())
                 .containsExactly("asyndgan", "real-all", "real-mercy", "real-st-mary");
@@ -69,7 +73,14 @@ class RunReportTest {
         String html = Files.readString(page);
         assertThat(html.replace("http://www.w3.org/", ""))
                 .doesNotContain("http://", "https://", "<script", "@import", "{{");
-        assertThat(html).contains("<svg", "<p>pictures</p>", "async &lt;default&gt;", "0.842", "stay at the sites");
+        assertThat(html)
+                .contains(
+                        "<svg",
+                        "<p>pictures</p>",
+                        "async &lt;default&gt;",
+                        "0.842",
+                        "Dice on own patients",
+                        "stay at the sites");
     }
 
     @Test
@@ -80,6 +91,7 @@ class RunReportTest {
                 "asyndgan",
                 96,
                 Reports.score(0.5, Map.of("64", Reports.score(0.613, Map.of()), "255", none)),
+                Map.of(),
                 Map.of());
 
         String html = Files.readString(write(Reports.of(uNet)));

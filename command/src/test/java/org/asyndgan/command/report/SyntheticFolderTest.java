@@ -26,6 +26,7 @@ import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.core.segmentation.UNetScore;
+import org.asyndgan.experiment.TestScores;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.volume.Plane;
@@ -145,6 +146,29 @@ class SyntheticFolderTest {
     }
 
     @Test
+    void withholdsScoresFromWhichAPatientsCouldBeDerived() {
+        var patients = Map.of("a", TestScores.patients(0.123), "b", TestScores.patients(0.9, 0.9, 0.9));
+        var first = TestSamples.sample(PICTURES, 0, 1, ORIGIN);
+        var twoSites = List.of(UNetScore.of("asyndgan", 1, patients), UNetScore.of("real-b", 1, patients));
+        var onePatient = List.of(UNetScore.of("asyndgan", 1, Map.of("a", patients.get("a"))));
+
+        assertThat(new DataCard(PICTURES, first, twoSites).text())
+                .contains("0.706", "withheld")
+                .doesNotContain("0.12", "0.90");
+        assertThat(new DataCard(PICTURES, first, onePatient).text())
+                .contains("withheld")
+                .doesNotContain("0.12");
+    }
+
+    @Test
+    void readsBackTheSamplesAsGeneratedAlthoughItsPicturesAreScaled() {
+        RunSettings run = PICTURES.with(Map.of("image.size", 16, "image.sourceSize", 40));
+        var sample = TestSamples.sample(run, 0, 2, ORIGIN).toTrainingSample().inEightBits();
+
+        assertThat(TestSamples.export(root, run, 2).samples()).containsExactly(sample, sample);
+    }
+
+    @Test
     void tellsWhatANetworkLearnsFromItAndNamesNoSite() throws IOException {
         String card = card(ORIGIN, Reports.OURS, Reports.POOLED, Reports.MERCY);
 
@@ -157,6 +181,8 @@ class SyntheticFolderTest {
                         "| this data set | 96 | 0.842 | 6.3 |",
                         "| all sites' real images | 96 | 0.880 | 6.3 |",
                         "| one site's real images | 96 | 0.811 | 6.3 |",
+                        "rank 1 (5)",
+                        "On a site’s own patients",
                         "Masks: they are new",
                         "trained without differential privacy",
                         "run nuclei, seed 7")

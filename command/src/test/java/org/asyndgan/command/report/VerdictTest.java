@@ -13,13 +13,12 @@ import org.junit.jupiter.api.Test;
 class VerdictTest {
 
     private static final String OURS_ALONE =
-            "A U-Net trained on the synthetic images alone reaches Dice 0.84 on held-out real images of 2 sites";
+            "A U-Net trained on the synthetic images alone reaches Dice 0.84 (0.84 to 0.84) on 10 held-out patients";
 
     @Test
-    void beginsWithWhatTheImagesAreWorthBesideTheBestSiteAndAllTogether() {
+    void beginsWithWhatTheImagesAreWorthBesideAllRealImages() {
         assertThat(Reports.of(OURS, POOLED, MERCY, OTHER).verdict())
-                .startsWith(
-                        OURS_ALONE + "; the best single site’s own images give 0.81, all real images together 0.88.");
+                .startsWith(OURS_ALONE + ". All real images together give 0.88, clearly more.");
     }
 
     @Test
@@ -27,8 +26,7 @@ class VerdictTest {
         UNetScore weak = Reports.uNet("asyndgan", 0.7);
 
         assertThat(Reports.of(weak, POOLED, MERCY, OTHER).verdict())
-                .contains("0.70 on held-out real images of 2 sites; the best single site’s own images give more,"
-                        + " 0.81, all real");
+                .contains("own patients, its own images beat the synthetic ones at 2 of 2 sites");
     }
 
     @Test

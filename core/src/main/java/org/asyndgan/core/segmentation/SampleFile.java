@@ -27,7 +27,7 @@ public final class SampleFile implements AutoCloseable {
     private final ScratchFile file;
     private final int channels;
     private final int side;
-    private final int classes;
+    private final RunSettings run;
     private final BitSet stored = new BitSet();
     private int gathered;
     private SyntheticSample first;
@@ -36,8 +36,8 @@ public final class SampleFile implements AutoCloseable {
     public SampleFile(Path folder, RunSettings run) {
         this.channels = run.channels();
         this.side = run.image().size();
-        this.classes = run.image().labels().size();
-        this.file = new ScratchFile(folder, (channels + 1) * side * side, ErrorCode.DATASET_NOT_WRITTEN);
+        this.run = run;
+        this.file = new ScratchFile(folder, bytesPerSample(run), ErrorCode.DATASET_NOT_WRITTEN);
     }
 
     /**
@@ -62,9 +62,7 @@ public final class SampleFile implements AutoCloseable {
             throw new IllegalArgumentException("Sample " + sample.index() + " of " + sample.count() + ", "
                     + sample.image() + ", does not belong to this run's data set");
         }
-        ByteBuffer bytes = ByteBuffer.allocate((channels + 1) * side * side);
-        bytes.put(EightBit.encode(sample.image())).put(sample.labels().toArray());
-        file.write(sample.index(), bytes.array());
+        file.write(sample.index(), encode(sample.toTrainingSample()));
         stored.set(sample.index());
         gathered++;
         if (first == null || sample.index() < first.index()) {
@@ -104,15 +102,33 @@ public final class SampleFile implements AutoCloseable {
         file.close();
     }
 
+    public static int bytesPerSample(RunSettings run) {
+        return (run.channels() + 1) * run.image().size() * run.image().size();
+    }
+
+    /** Returns the image and then the mask, at one byte per element. */
+    public static byte[] encode(TrainingSample sample) {
+        return ByteBuffer.allocate(sample.image().size() + sample.labels().size())
+                .put(EightBit.encode(sample.image()))
+                .put(sample.labels().toArray())
+                .array();
+    }
+
+    /** Inverts {@link #encode} for a sample of this run. */
+    public static TrainingSample decode(byte[] bytes, RunSettings run) {
+        int side = run.image().size();
+        int image = run.channels() * side * side;
+        return new TrainingSample(
+                EightBit.decode(Arrays.copyOf(bytes, image), run.channels(), side, side),
+                LabelMap.adopt(
+                        side, side, run.image().labels().size(), Arrays.copyOfRange(bytes, image, bytes.length)));
+    }
+
     private final class View extends AbstractList<TrainingSample> implements RandomAccess {
 
         @Override
         public TrainingSample get(int index) {
-            byte[] bytes = file.read(Objects.checkIndex(index, size()), (channels + 1) * side * side);
-            int image = channels * side * side;
-            return new TrainingSample(
-                    EightBit.decode(Arrays.copyOf(bytes, image), channels, side, side),
-                    LabelMap.adopt(side, side, classes, Arrays.copyOfRange(bytes, image, bytes.length)));
+            return decode(file.read(Objects.checkIndex(index, size()), bytesPerSample(run)), run);
         }
 
         @Override

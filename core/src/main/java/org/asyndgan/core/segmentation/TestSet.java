@@ -15,7 +15,7 @@ import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.metric.SegmentationScore;
+import org.asyndgan.imaging.metric.PatientScore;
 import org.asyndgan.imaging.metric.SegmentationScorer;
 
 /**
@@ -31,8 +31,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize
 
     /** Scores a network against the label files, on their own grid and per patient. */
     UNetScore score(String name, int samples, Segmenter segmenter) {
-        SegmentationScorer all = scorer(run, minObjectSize);
-        Map<String, SegmentationScore> bySite = new TreeMap<>();
+        Map<String, List<PatientScore>> bySite = new TreeMap<>();
         for (SiteFolder site : sites) {
             SegmentationScorer alone = scorer(run, minObjectSize);
             LabelReader labels = LabelReader.of(site);
@@ -41,18 +40,17 @@ public record TestSet(RunSettings run, List<SiteFolder> sites, int minObjectSize
                         LoadedCase.read(site, files, labels, run.image().plane());
                 Scan scan = loaded.scan();
                 alone.add(
-                        site.name() + "/" + files.group(),
+                        files.group(),
                         loaded.classes(run.classTable()),
                         segmenter.predict(scan),
                         scan.slices(),
                         scan.spacing());
             }
             if (!site.cases(Split.TEST).isEmpty()) {
-                bySite.put(site.name(), alone.score());
-                all.addAll(alone);
+                bySite.put(site.name(), alone.patients());
             }
         }
-        return new UNetScore(name, samples, all.score(), bySite);
+        return UNetScore.of(name, samples, bySite);
     }
 
     /** Returns a scorer for the run's classes, its regions, and {@link #FOREGROUND} unless a region equals that. */

@@ -5,13 +5,17 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.metric.PatientScore;
 import org.asyndgan.imaging.metric.SegmentationScore;
 
 /**
@@ -21,8 +25,17 @@ import org.asyndgan.imaging.metric.SegmentationScore;
  * @param samples number of training samples
  * @param score the score on all test cases
  * @param sites the score on each site's test cases, by site name
+ * @param patients each site's test patients, in the same order for all U-Nets of a comparison; never published
  */
-public record UNetScore(String name, int samples, SegmentationScore score, Map<String, SegmentationScore> sites) {
+public record UNetScore(
+        String name,
+        int samples,
+        SegmentationScore score,
+        Map<String, SegmentationScore> sites,
+        Map<String, List<PatientScore>> patients) {
+
+    /** A mean over fewer patients says too much about each, so it enters neither an event nor a data card. */
+    public static final int MIN_PUBLISHED_PATIENTS = 3;
 
     /** The name of the U-Net trained on synthetic images only. */
     public static final String ASYNDGAN = "asyndgan";
@@ -40,6 +53,34 @@ public record UNetScore(String name, int samples, SegmentationScore score, Map<S
 
     public UNetScore {
         sites = Collections.unmodifiableMap(new TreeMap<>(sites));
+        patients = Collections.unmodifiableMap(new TreeMap<>(patients));
+    }
+
+    /** Averages over the patients of each site, and over all of them. Every site needs at least one. */
+    public static UNetScore of(String name, int samples, Map<String, List<PatientScore>> patients) {
+        Map<String, SegmentationScore> sites = new TreeMap<>();
+        List<PatientScore> all = new ArrayList<>();
+        new TreeMap<>(patients).forEach((site, ofSite) -> {
+            sites.put(site, PatientScore.mean(ofSite));
+            all.addAll(ofSite);
+        });
+        return new UNetScore(name, samples, PatientScore.mean(all), sites, patients);
+    }
+
+    /** Pools the folds of a cross-validation, so that every patient counts once. The sample count is their mean. */
+    public static UNetScore ofFolds(List<UNetScore> folds) {
+        Map<String, List<PatientScore>> patients = new TreeMap<>();
+        for (UNetScore fold : folds) {
+            fold.patients.forEach((site, tested) ->
+                    patients.computeIfAbsent(site, key -> new ArrayList<>()).addAll(tested));
+        }
+        int samples = folds.stream().mapToInt(UNetScore::samples).sum() / folds.size();
+        return of(folds.get(0).name, samples, patients);
+    }
+
+    /** Whether these scores may be published. It is all or none, since a missing one follows from their mean. */
+    public static boolean arePublishable(Collection<SegmentationScore> scores) {
+        return scores.stream().allMatch(one -> one.patients() == 0 || one.patients() >= MIN_PUBLISHED_PATIENTS);
     }
 
     public static UNetScore read(Path file) {

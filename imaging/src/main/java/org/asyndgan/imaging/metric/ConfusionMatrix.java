@@ -1,7 +1,7 @@
 package org.asyndgan.imaging.metric;
 
 /** The pixel confusion matrix of one class. */
-record ConfusionMatrix(long truePositive, long falsePositive, long falseNegative, long trueNegative) {
+public record ConfusionMatrix(long truePositive, long falsePositive, long falseNegative, long trueNegative) {
 
     /** Counts the pixels of one image; the masks have equal length. */
     static ConfusionMatrix of(boolean[] truth, boolean[] prediction) {

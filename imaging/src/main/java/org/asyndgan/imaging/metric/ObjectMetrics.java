@@ -21,7 +21,7 @@ import org.asyndgan.imaging.image.LabelMap;
  *
  * Both are in [0, 1], and NaN if neither mask has an object.
  */
-record ObjectMetrics(double objectDice, double aggregatedJaccard) {
+public record ObjectMetrics(double objectDice, double aggregatedJaccard) {
 
     /**
      * Compares the objects of two masks.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.metric.PatientScore.Result;
 
 /**
  * Scores predicted label maps against the ground truth, per patient and target.
@@ -62,7 +63,7 @@ public final class SegmentationScorer {
             double hd95 = SurfaceDistance.hausdorff95(actual, found, height, width, spacing);
             results.put(name, new Result(ConfusionMatrix.of(actual, found), hd95, objects));
         });
-        casesOf(patient).add(results);
+        patients.computeIfAbsent(patient, key -> new ArrayList<>()).add(results);
     }
 
     private static boolean[] mask(LabelMap labels, Set<Integer> indices) {
@@ -75,15 +76,6 @@ public final class SegmentationScorer {
         return mask;
     }
 
-    /** Adds the cases of a scorer with the same targets. Patients with the same name are one patient. */
-    public void addAll(SegmentationScorer other) {
-        other.patients.forEach((patient, cases) -> casesOf(patient).addAll(cases));
-    }
-
-    private List<Map<String, Result>> casesOf(String patient) {
-        return patients.computeIfAbsent(patient, key -> new ArrayList<>());
-    }
-
     /**
      * Returns the score of all cases added so far.
      *
@@ -93,45 +85,21 @@ public final class SegmentationScorer {
         if (patients.isEmpty()) {
             throw new IllegalStateException("Cannot compute a score without test images; add at least one");
         }
-        Map<String, SegmentationScore> all = new LinkedHashMap<>();
-        targets.keySet().forEach(name -> all.put(name, scoreOf(name)));
-        return SegmentationScore.over(
-                patients.size(), all.values().stream().limit(classes).toList(), all);
+        return PatientScore.mean(patients());
     }
 
-    private SegmentationScore scoreOf(String target) {
-        List<Result> byPatient = patients.values().stream()
-                .map(cases ->
-                        Result.of(cases.stream().map(one -> one.get(target)).toList()))
-                .toList();
-        Result all = Result.of(byPatient);
-        return new SegmentationScore(
-                (int) byPatient.stream()
-                        .filter(one -> !Double.isNaN(one.pixels.sensitivity()))
-                        .count(),
-                SegmentationScore.mean(byPatient, one -> one.pixels.dice()),
-                SegmentationScore.mean(byPatient, one -> one.pixels.sensitivity()),
-                SegmentationScore.mean(byPatient, one -> one.pixels.specificity()),
-                all.hd95,
-                all.pixels.dice(),
-                all.objects.objectDice(),
-                all.objects.aggregatedJaccard(),
-                Map.of());
-    }
-
-    private record Result(ConfusionMatrix pixels, double hd95, ObjectMetrics objects) {
-
-        /** Pools the pixels and averages the other metrics. */
-        static Result of(List<Result> parts) {
-            return new Result(
-                    parts.stream()
-                            .map(Result::pixels)
-                            .reduce(ConfusionMatrix::plus)
-                            .orElseThrow(),
-                    SegmentationScore.mean(parts, Result::hd95),
-                    new ObjectMetrics(
-                            SegmentationScore.mean(parts, one -> one.objects.objectDice()),
-                            SegmentationScore.mean(parts, one -> one.objects.aggregatedJaccard())));
+    /** Returns the score of each patient, in the order in which they were first added. */
+    public List<PatientScore> patients() {
+        List<PatientScore> scores = new ArrayList<>();
+        for (List<Map<String, Result>> cases : patients.values()) {
+            Map<String, Result> results = new LinkedHashMap<>();
+            for (String target : targets.keySet()) {
+                results.put(
+                        target,
+                        Result.of(cases.stream().map(one -> one.get(target)).toList()));
+            }
+            scores.add(new PatientScore(results, classes));
         }
+        return scores;
     }
 }

@@ -108,10 +108,11 @@ class SegmentationScorerTest {
         add(Masks.labels(2, "11.."), Masks.labels(2, "11.."));
         other.add("other", Masks.labels(2, "11.."), Masks.labels(2, "..11"), 1, UNIT);
 
-        scorer.addAll(other);
+        SegmentationScore both = PatientScore.mean(
+                List.of(scorer.patients().get(0), other.patients().get(0)));
 
-        assertThat(score().patients()).isEqualTo(2);
-        assertThat(score().dice()).isEqualTo(0.5);
+        assertThat(both.patients()).isEqualTo(2);
+        assertThat(both.dice()).isEqualTo(0.5);
     }
 
     @Test

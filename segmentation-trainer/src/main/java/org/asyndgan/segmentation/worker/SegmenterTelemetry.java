@@ -103,9 +103,12 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         classes.forEach((name, score) -> log(scored.name(), name, score));
         if (scored.name().equals(UNetScore.ASYNDGAN)) {
             Telemetry.Event event = telemetry.event(SCORED);
-            publish(event, "", ALL, ALL, all);
-            scored.sites().forEach((site, score) -> publish(event, "." + site, site, ALL, score));
-            classes.forEach((name, score) -> publish(event, ".class " + name, ALL, name, score));
+            measure(ALL, ALL, all);
+            scored.sites().forEach((site, score) -> measure(site, ALL, score));
+            classes.forEach((name, score) -> measure(ALL, name, score));
+            publish(event, "", Map.of("", all));
+            publish(event, ".", scored.sites());
+            publish(event, ".class ", classes);
             event.emit();
         }
     }
@@ -117,10 +120,17 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
         line.emit();
     }
 
-    private void publish(Telemetry.Event event, String suffix, String site, String className, SegmentationScore score) {
-        event.with("images" + suffix, score.patients());
+    private static void publish(Telemetry.Event event, String separator, Map<String, SegmentationScore> scores) {
+        if (UNetScore.arePublishable(scores.values())) {
+            scores.forEach((name, score) -> {
+                event.with("images" + separator + name, score.patients());
+                measures(score).forEach((measure, value) -> event.with(measure + separator + name, value));
+            });
+        }
+    }
+
+    private void measure(String site, String className, SegmentationScore score) {
         measures(score).forEach((measure, value) -> {
-            event.with(measure + suffix, value);
             Telemetry.Event gauge = telemetry.event(MEASURED).with("value", value);
             gauge.local("measure", measure)
                     .local("site", site)

@@ -84,6 +84,10 @@ class SegmenterTaskTest implements SampleInbox {
         assertThat(result.scores()).containsExactly(score);
         assertThat(score.samples()).isEqualTo(SAMPLES);
         assertThat(score.score().patients()).isEqualTo(5);
+        assertThat(events.get(events.size() - 1).values())
+                .containsEntry("dice.mercy", score.dice())
+                .containsEntry("images", 5.0)
+                .hasSize(2 * 5);
         assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
         assertThat(meters.get("asyndgan.segmenter.score")
                         .tags("measure", "dice", "site", "mercy")
@@ -126,6 +130,9 @@ class SegmenterTaskTest implements SampleInbox {
                 .extracting(score -> score.name() + " " + score.samples())
                 .containsExactly("asyndgan 3", "real-mercy 4", "asyndgan+real-mercy 7");
         assertThat(events).extracting(RunEvent::type).containsExactly("started", "training", "trained", "scored");
+        assertThat(events.get(3).values())
+                .as("the scores of the only test patient")
+                .isEmpty();
     }
 
     @Test

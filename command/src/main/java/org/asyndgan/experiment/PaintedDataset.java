@@ -1,0 +1,70 @@
+package org.asyndgan.experiment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
+import org.asyndgan.core.generator.DatasetPlan;
+import org.asyndgan.core.painting.ClassStatistics;
+import org.asyndgan.core.painting.Painter;
+import org.asyndgan.core.protocol.MaskUse;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.SharedMasks;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.LabelMap;
+
+/** The baseline without a GAN: the masks and styles of AsynDGAN's data set, painted with the sites' statistics. */
+final class PaintedDataset {
+
+    private PaintedDataset() {}
+
+    /** Returns the samples, quantised to 8 bits like generated ones. */
+    static List<TrainingSample> of(RunSettings run, List<SiteDataset> sites) {
+        Map<SiteId, List<SharedMask>> masks = new TreeMap<>();
+        Map<SiteId, ClassStatistics> statistics = new TreeMap<>();
+        for (SiteDataset images : sites) {
+            SiteId site = new SiteId(images.site());
+            SharedMasks shared = SharedMasks.of(run, images, LocalSite.secretOf(run.seed(), site));
+            masks.put(site, shared.all());
+            statistics.put(site, measure(run, shared, images.patients()));
+        }
+        // A mask may have a class that the site of its style lacks.
+        ClassStatistics fallback = statistics.values().stream()
+                .reduce(ClassStatistics::completedBy)
+                .orElseThrow();
+        statistics.replaceAll((site, own) -> own.completedBy(fallback));
+        Seed seed = new Seed(run.seed()).at(TrainingSet.PAINTED);
+        List<TrainingSample> samples = new ArrayList<>();
+        DatasetPlan.of(run, masks)
+                .render(
+                        (labels, style, first) -> paint(new Painter(statistics.get(style)), labels, seed.at(first)),
+                        (first, painted) -> samples.addAll(painted));
+        return samples;
+    }
+
+    /** Measures the crops that the site's discriminator sees. Without patient ids, each image counts as a patient. */
+    private static ClassStatistics measure(RunSettings run, SharedMasks shared, List<String> patients) {
+        var accumulator = new ClassStatistics.Accumulator(run.classes(), run.channels());
+        List<List<String>> views = shared.idsOfCases();
+        for (int image = 0; image < views.size(); image++) {
+            String patient = patients.isEmpty() ? Integer.toString(image) : patients.get(image);
+            views.get(image).forEach(id -> accumulator.add(patient, shared.sample(new MaskUse(id, 0))));
+        }
+        return accumulator.statistics();
+    }
+
+    private static List<TrainingSample> paint(Painter painter, List<LabelMap> masks, Seed seed) {
+        List<TrainingSample> samples = new ArrayList<>();
+        for (LabelMap mask : masks) {
+            FloatTensor image = painter.paint(mask, seed.at(samples.size())).image();
+            samples.add(new TrainingSample(image, mask).inEightBits());
+        }
+        return samples;
+    }
+}
