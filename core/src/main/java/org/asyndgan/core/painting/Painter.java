@@ -2,6 +2,7 @@ package org.asyndgan.core.painting;
 
 import java.util.Arrays;
 import java.util.Random;
+import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.LabelMap;
@@ -36,11 +37,10 @@ public record Painter(ClassStatistics statistics) {
             throw new IllegalArgumentException(
                     "Statistics of " + statistics.classes() + " classes cannot paint " + mask);
         }
-        // Unlike SplittableRandom's, these normal variates are the same in every JDK.
-        Random random = new Random(seed.at("painting").value());
+        SplittableRandom random = seed.at("noise").random();
         int channels = statistics.channels();
         int plane = mask.size();
-        double[] appearance = sampleAppearance(random);
+        double[] appearance = sampleAppearance(seed.at("appearance"));
         FloatTensor weights = soften(mask, random);
         FloatTensor texture = noise(channels, mask, random, TEXTURE_SCALES);
         float[] image = new float[channels * plane];
@@ -65,7 +65,9 @@ public record Painter(ClassStatistics statistics) {
         return new Painting(FloatTensor.adopt(image, channels, mask.height(), mask.width()), weights);
     }
 
-    private double[] sampleAppearance(Random random) {
+    private double[] sampleAppearance(Seed seed) {
+        // Unlike SplittableRandom's, these normal variates are the same in every JDK.
+        Random random = new Random(seed.value());
         int channels = statistics.channels();
         double[] z = new double[statistics.classes() * channels];
         Arrays.setAll(z, i -> random.nextGaussian());
@@ -78,17 +80,18 @@ public record Painter(ClassStatistics statistics) {
     }
 
     /** Blurs and displaces the borders, because a real annotation never follows an edge exactly. */
-    private static FloatTensor soften(LabelMap mask, Random random) {
+    private static FloatTensor soften(LabelMap mask, SplittableRandom random) {
         float[] weights = blur(mask);
         FloatTensor jitter = noise(mask.classes(), mask, random, BORDER_SCALE);
         int plane = mask.size();
         for (int p = 0; p < plane; p++) {
+            boolean isBorder = weights[mask.at(p) * plane + p] < 1 - BORDER_BLUR / 18;
             float sum = 0;
             for (int i = p; i < weights.length; i += plane) {
-                if (weights[i] > 0) {
+                if (isBorder && weights[i] > 0) {
                     weights[i] *= (float) StrictMath.exp(BORDER_JITTER * jitter.at(i));
-                    sum += weights[i];
                 }
+                sum += weights[i];
             }
             for (int i = p; i < weights.length; i += plane) {
                 weights[i] /= sum;
@@ -114,13 +117,15 @@ public record Painter(ClassStatistics statistics) {
     }
 
     /** Returns [maps, H, W] with about unit variance: the sum of one layer of interpolated white noise per scale. */
-    private static FloatTensor noise(int maps, LabelMap mask, Random random, double... scales) {
+    private static FloatTensor noise(int maps, LabelMap mask, SplittableRandom random, double... scales) {
         Resize size = new Resize(mask.height(), mask.width());
         FloatTensor sum = FloatTensor.zeros(maps, mask.height(), mask.width());
         for (double scale : scales) {
             int rows = (int) Math.ceil(mask.height() / scale);
             int columns = (int) Math.ceil(mask.width() / scale);
-            FloatTensor white = FloatTensor.generate(i -> random.nextGaussian(), maps, rows, columns);
+            // Uniform variates are cheap, and nearly normal once they are interpolated and summed.
+            FloatTensor white =
+                    FloatTensor.generate(i -> (random.nextDouble() - 0.5) * Math.sqrt(12), maps, rows, columns);
             sum = sum.plus(INTERPOLATION_GAIN / Math.sqrt(scales.length), size.of(white));
         }
         return sum;
