@@ -173,7 +173,12 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
     /** Once the site has joined a run, the run is known to fit, and the centre would treat a decline as a withdrawal. */
     private Participation cannotLoad(RunSettings run, ErrorCode code) {
         if (decisions.log().history().sharedData(SiteDecisions.sha256(run)).isPresent()) {
-            return new Participation(ParticipationState.LEFT, "cannot load its data at the moment (" + code + ")");
+            return switch (code) {
+                // The folder is readable, but some of its files have been deleted.
+                case UNPAIRED_FILE, MANIFEST_FILE_MISSING, TOO_FEW_CASES, CHANNEL_MISMATCH -> SiteRuns.DATA_CHANGED;
+                default ->
+                    new Participation(ParticipationState.LEFT, "cannot load its data at the moment (" + code + ")");
+            };
         }
         return new Participation(
                 ParticipationState.DECLINED, "the run does not fit the site's data or machine (" + code + ")");
@@ -181,17 +186,19 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
 
     /** Most failures are only logged, because a run whose topics were deleted must not stop work on another run. */
     @Override
-    public void publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
+    public boolean publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
         try (SiteLink topics = new SiteLink(link, run, properties.site())) {
             if (!onlyIfFirst || !topics.hasManifest()) {
                 topics.present(announcement.manifest(properties.site(), session));
                 decisions.published(run, announcement.participation());
             }
+            return true;
         } catch (TransportException e) {
             if (e.isRetriable() || e.code() == ErrorCode.WORKER_FENCED) {
                 throw e;
             }
             LOG.warn("Cannot publish the site's state run={} because={}", run.name(), e.getMessage());
+            return false;
         }
     }
 

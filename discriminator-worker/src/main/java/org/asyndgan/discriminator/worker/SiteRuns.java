@@ -46,7 +46,7 @@ final class SiteRuns implements RunSelector {
     /** The term of an {@link Offer} that identifies the images and labels. */
     static final String DATA_FINGERPRINT = "data.fingerprint";
 
-    private static final Participation DATA_CHANGED =
+    static final Participation DATA_CHANGED =
             new Participation(DECLINED, "withdrawn, because the site's data has changed since it joined");
 
     /** Errors that affect only one run and would recur on every restart. */
@@ -201,8 +201,9 @@ final class SiteRuns implements RunSelector {
                 ? RunFacts.DECLINED_BY_PERSON
                 : new Participation(LEFT, "the site's worker was started for another run");
         if (!state.equals(otherRuns.get(run.name())) && (isDeclined || otherRuns.size() < MAX_OTHER_RUNS)) {
-            site.publish(run, new Announcement(state, history.hasCopyAlarm()), !isDeclined);
-            otherRuns.put(run.name(), state);
+            if (publish(run, new Announcement(state, history.hasCopyAlarm()), !isDeclined)) {
+                otherRuns.put(run.name(), state);
+            }
         }
     }
 
@@ -307,9 +308,16 @@ final class SiteRuns implements RunSelector {
         var next = new Announcement(state, log.history().hasCopyAlarm());
         if (!next.equals(announced.get(run))) {
             recordState(run, state);
-            site.publish(run, next, false);
-            announced.put(run, next);
+            if (publish(run, next, false)) {
+                announced.put(run, next);
+            }
         }
+    }
+
+    /** Returns false if the manifest must be sent again: it was rejected, and the centre has data of this site. */
+    private boolean publish(RunSettings run, Announcement announcement, boolean onlyIfFirst) {
+        return site.publish(run, announcement, onlyIfFirst)
+                || log.history().sharedData(SiteDecisions.sha256(run)).isEmpty();
     }
 
     private void recordState(RunSettings run, Participation state) {
@@ -459,8 +467,12 @@ final class SiteRuns implements RunSelector {
         /** Reads the site's files, never from a cache, and checks a run against its policy, data, memory and budget. */
         Review review(RunSettings run);
 
-        /** Publishes a state-only manifest. With {@code onlyIfFirst}, does nothing if the site has already sent one. */
-        void publish(RunSettings run, Announcement announcement, boolean onlyIfFirst);
+        /**
+         * Publishes a state-only manifest. With {@code onlyIfFirst}, does nothing if the site has already sent one.
+         *
+         * @return false if the brokers or the registry have rejected it
+         */
+        boolean publish(RunSettings run, Announcement announcement, boolean onlyIfFirst);
     }
 
     /** The content of a state-only manifest. */

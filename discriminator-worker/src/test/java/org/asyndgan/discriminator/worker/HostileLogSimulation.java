@@ -315,8 +315,9 @@ class HostileLogSimulation {
         }
 
         @Override
-        public void publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
+        public boolean publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
             assertThat(announcement.participation()).isNotEqualTo(Participation.JOINED);
+            return true;
         }
 
         @Override

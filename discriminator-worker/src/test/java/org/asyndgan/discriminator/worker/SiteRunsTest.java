@@ -52,6 +52,7 @@ class SiteRunsTest implements SiteRuns.Site {
     private Runnable duringReview = () -> {};
     private int reviews;
     private boolean isUnreadable;
+    private boolean rejectsManifests;
     private Instant now = Instant.now();
     private final InstantSource clock = () -> now;
 
@@ -88,6 +89,21 @@ class SiteRunsTest implements SiteRuns.Site {
         terms = approved;
         assertThat(start(Approval.MANUAL).select(List.of(sameName))).isEmpty();
         assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContaining("ADG-436");
+    }
+
+    @Test
+    void aWithdrawalIsSentAgainUntilTheBrokersAcceptIt() {
+        SiteRuns runs = joined(OLD);
+        runs.deactivate();
+        person().decline("old", "Ada", "");
+        rejectsManifests = true;
+        runs.select(List.of(OLD));
+
+        rejectsManifests = false;
+        now = now.plusSeconds(5);
+        runs.select(List.of(OLD));
+
+        assertThat(published).endsWith("old " + RunFacts.DECLINED_BY_PERSON);
     }
 
     @Test
@@ -560,8 +576,12 @@ class SiteRunsTest implements SiteRuns.Site {
     }
 
     @Override
-    public void publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
+    public boolean publish(RunSettings run, SiteRuns.Announcement announcement, boolean onlyIfFirst) {
+        if (rejectsManifests) {
+            return false;
+        }
         published.add(run.name() + " " + announcement.participation() + (announcement.hasCopyAlarm() ? " ALARM" : ""));
         person().published(run, announcement.participation());
+        return true;
     }
 }

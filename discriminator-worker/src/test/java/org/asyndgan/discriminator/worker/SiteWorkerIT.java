@@ -190,7 +190,7 @@ class SiteWorkerIT {
     }
 
     @Test
-    void aDataFolderThatIsMissingForAWhileDoesNotWithdrawTheSite() throws IOException {
+    void aDeletedImageWithdrawsTheSiteButAnUnmountedFolderDoesNot() throws IOException {
         RunSettings run = open(RUN);
         Started site = answer(start(Map.of()), run, 0, 1);
         person().log().append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
@@ -203,6 +203,15 @@ class SiteWorkerIT {
 
         Files.move(folder.resolve("unmounted"), folder.resolve("data"));
         answer(site, run, 1, 2);
+
+        person().log().append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
+        site.until(() -> presences(run).size() > 4);
+        try (Stream<Path> images = Files.list(folder.resolve("data/images"))) {
+            Files.delete(images.findAny().orElseThrow());
+        }
+        person().log().append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
+        site.until(() -> presences(run).size() > 5);
+        assertThat(presences(run)).endsWith(ParticipationState.PAUSED, ParticipationState.DECLINED);
     }
 
     @Test
