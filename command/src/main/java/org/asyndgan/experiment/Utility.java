@@ -23,10 +23,14 @@ import org.asyndgan.imaging.metric.PatientScore;
  */
 public record Utility(int patients, List<Overall> overall, List<Site> sites) {
 
-    public static final String LEGEND =
+    private static final String LEGEND =
             "Dice is the mean over classes. Brackets give a 95 % bootstrap interval over the test patients,"
                     + " paired for differences and ratios. It needs " + PatientBootstrap.MIN_PATIENTS
-                    + " patients, tends to be too narrow with few, and does not cover the variation between training runs.";
+                    + " patients with foreground and 2 per class, and does not cover the variation between training runs."
+                    + " An image without a patient id counts as a patient; if several show the same person, the interval is too narrow.";
+
+    private static final String FEDAVG_LEGEND =
+            " fedavg takes all steps at each of the N sites, so it has N times the training of real-all.";
 
     /** Compares U-Nets that were scored on the same patients. Scores with the same name come from different seeds. */
     public static Utility of(List<UNetScore> scores) {
@@ -127,12 +131,16 @@ public record Utility(int patients, List<Overall> overall, List<Site> sites) {
     }
 
     public String html() {
-        return tables().stream().map(TextTable::html).collect(Collectors.joining()) + Html.note(LEGEND);
+        return tables().stream().map(TextTable::html).collect(Collectors.joining()) + Html.note(legend());
     }
 
     /** Returns the tables and their legend as Markdown. */
     public String markdown() {
-        return tables().stream().map(table -> table.markdown() + "\n").collect(Collectors.joining()) + LEGEND;
+        return tables().stream().map(table -> table.markdown() + "\n").collect(Collectors.joining()) + legend();
+    }
+
+    private String legend() {
+        return overall.stream().anyMatch(one -> one.name.equals(TrainingSet.FEDAVG)) ? LEGEND + FEDAVG_LEGEND : LEGEND;
     }
 
     /** Returns one line per estimate. */

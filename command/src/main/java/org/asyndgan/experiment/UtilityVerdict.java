@@ -32,7 +32,7 @@ final class UtilityVerdict {
         }
         StringBuilder text = new StringBuilder("A U-Net trained on the synthetic images alone reaches Dice "
                 + ours.get().dice().text(2) + " on " + utility.patients() + " held-out "
-                + (utility.patients() == 1 ? "patient." : "patients."));
+                + (utility.patients() == 1 ? "patient (or image" : "patients (or images") + " without a patient id).");
         for (Overall other : utility.overall()) {
             if (ALTERNATIVES.containsKey(other.name())) {
                 text.append(" " + ALTERNATIVES.get(other.name()) + " "

@@ -34,6 +34,12 @@ class UtilityTest {
     }
 
     @Test
+    void saysThatFedAvgTrainsMoreOnlyIfItIsShown() {
+        assertThat(List.of(utility.markdown(), utility.html())).allMatch(text -> text.contains("N times"));
+        assertThat(Utility.of(List.of(uNet("asyndgan", 1, 1))).markdown()).doesNotContain("fedavg");
+    }
+
+    @Test
     void hasThreeRowsPerSite() {
         assertThat(utility.tables().get(1).rows())
                 .extracting(row -> String.join("|", row).replaceAll(" \\(.*?\\)", ""))

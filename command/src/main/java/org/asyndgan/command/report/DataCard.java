@@ -203,7 +203,7 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
         if (scores.isEmpty()) {
             return "Not evaluated yet. `./asyndgan segment` trains a U-Net on it and evaluates it on real images.";
         }
-        String tooFew = "fewer than " + UNetScore.MIN_PUBLISHED_PATIENTS + " test patients.";
+        String tooFew = "fewer than " + UNetScore.MIN_PUBLISHED_PATIENTS + " test patients with foreground.";
         if (!UNetScore.arePublishable(List.of(scores.get(0).score()))) {
             return "The scores are withheld, because there are " + tooFew;
         }

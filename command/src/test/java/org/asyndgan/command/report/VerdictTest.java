@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class VerdictTest {
 
     private static final String OURS_ALONE =
-            "A U-Net trained on the synthetic images alone reaches Dice 0.84 (0.84 to 0.84) on 10 held-out patients";
+            "A U-Net trained on the synthetic images alone reaches Dice 0.84 (0.84 to 0.84) on 10 held-out patients"
+                    + " (or images without a patient id)";
 
     @Test
     void beginsWithWhatTheImagesAreWorthBesideAllRealImages() {

@@ -80,7 +80,19 @@ public record UNetScore(
 
     /** Whether these scores may be published. It is all or none, since a missing one follows from their mean. */
     public static boolean arePublishable(Collection<SegmentationScore> scores) {
-        return scores.stream().allMatch(one -> one.patients() == 0 || one.patients() >= MIN_PUBLISHED_PATIENTS);
+        return scores.stream().allMatch(one -> isEnough(one.patients()) && isEnough(withForeground(one)));
+    }
+
+    private static boolean isEnough(int patients) {
+        return patients == 0 || patients >= MIN_PUBLISHED_PATIENTS;
+    }
+
+    /** A healthy patient's Dice is undefined or 0, so it hides no other. One target always covers all foreground. */
+    private static int withForeground(SegmentationScore score) {
+        return score.classes().values().stream()
+                .mapToInt(SegmentationScore::patients)
+                .max()
+                .orElse(score.patients());
     }
 
     public static UNetScore read(Path file) {

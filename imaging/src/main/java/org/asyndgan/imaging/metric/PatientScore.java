@@ -51,6 +51,11 @@ public record PatientScore(Map<String, Result> targets, int classes) {
         return targets.values().stream().limit(classes).toList();
     }
 
+    /** Whether any class is annotated. */
+    public boolean hasGroundTruth() {
+        return ofClasses().stream().anyMatch(Result::hasGroundTruth);
+    }
+
     /** Keeps only the named classes. */
     public PatientScore only(Collection<String> names) {
         Map<String, Result> chosen = new LinkedHashMap<>(targets);
