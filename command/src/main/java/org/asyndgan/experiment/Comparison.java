@@ -102,10 +102,15 @@ public final class Comparison {
         List<TrainingSample> realSamples = set.realSites().stream()
                 .flatMap(site -> real.training(site).stream())
                 .toList();
-        try (SegmentationTraining uNet = new SegmentationTraining(run, real.validation())) {
+        try (SegmentationTraining uNet = new SegmentationTraining(run, validation(set))) {
             uNet.learnFrom(synthetic, realSamples);
             return evaluate(set, uNet, train(set, uNet::step, steps), Map.of());
         }
+    }
+
+    /** The samples that select a U-Net's weights. A single site has only its own. */
+    List<TrainingSample> validation(TrainingSet set) {
+        return set.isOfOneSite() ? real.validation(set.realSites().get(0)) : real.validation();
     }
 
     private Curve train(TrainingSet set, DoubleSupplier step, LongConsumer steps) {

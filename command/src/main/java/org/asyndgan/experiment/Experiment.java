@@ -13,6 +13,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.FederatedTraining;
+import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison.GanResult;
 import org.asyndgan.experiment.Comparison.UNetResult;
@@ -82,12 +83,21 @@ public final class Experiment {
      * @throws CodedException ADG-610 before training if memory is short, ADG-624 if {@link ResultFolder} I/O fails
      */
     public ScoreTable run(List<TrainingSet> sets, ExperimentObserver observer) {
+        folds.stream().skip(1).forEach(Experiment::requireTestForeground);
         for (long seed : seeds) {
             for (int fold = 0; fold < folds.size(); fold++) {
                 compare(sets, seed, fold, observer);
             }
         }
         return report();
+    }
+
+    /** Loads the held-out cases of a later fold, so that ADG-214 comes before any training. */
+    private static void requireTestForeground(ExperimentSettings fold) {
+        List<SiteFolder> tested = fold.data().sites().stream()
+                .filter(site -> !site.cases(Split.TEST).isEmpty())
+                .toList();
+        SegmentationData.load(fold.run(), tested, List.of());
     }
 
     private void compare(List<TrainingSet> sets, long seed, int fold, ExperimentObserver observer) {

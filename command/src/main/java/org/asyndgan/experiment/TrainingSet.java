@@ -65,6 +65,10 @@ public record TrainingSet(String name, Optional<String> synthetic, List<String> 
         return all;
     }
 
+    boolean isOfOneSite() {
+        return ScoreTable.isOneSite(name) || name.startsWith(UNetScore.BOTH);
+    }
+
     boolean isFederated() {
         return name.equals(FEDAVG);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,10 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
+import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison.GanResult;
+import org.asyndgan.imaging.dataset.CrossValidation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -188,6 +191,33 @@ class ExperimentTest {
                 "file,site,patient,split\n00.png,east,p1,train\n01.png,east,p1,test\n00.png,west,p2,train\n");
 
         assertThatThrownBy(() -> run("a", 1, "all")).hasMessageContainingAll("site east, 1 patient", "ADG-620");
+    }
+
+    @Test
+    void aSiteSelectsItsWeightsWithoutTheValidationImagesOfOthers() throws IOException {
+        String manifest = "file,site,split\n00.png,east,train\n01.png,east,test\n02.png,west,train\n";
+        Files.writeString(folder.resolve("data/manifest.csv"), manifest + "03.png,west,validation\n");
+        Comparison comparison = Comparison.ofBaselines(run, data(), DatasetSummary.of(data()), folder.resolve("a"));
+
+        assertThat(TrainingSet.all(List.of("east", "west")))
+                .filteredOn(set -> comparison.validation(set).isEmpty())
+                .extracting(TrainingSet::name)
+                .containsExactly("real-east", "asyndgan+real-east");
+    }
+
+    @Test
+    void refusesALaterFoldWithoutForegroundBeforeTraining() throws IOException {
+        var background = new BufferedImage(TestSites.SIDE, TestSites.SIDE, BufferedImage.TYPE_BYTE_GRAY);
+        ImageIO.write(
+                background, "png", folder.resolve("data/west/labels/00.png").toFile());
+        List<ExperimentSettings> folds = CrossValidation.folds(data(), 10).stream()
+                .map(fold -> new ExperimentSettings(run, fold, DatasetSummary.of(fold), sites, target, 0, epsilon))
+                .toList();
+        Experiment experiment = new Experiment(folds, List.of(1L), results("a"));
+
+        assertThatThrownBy(() -> experiment.run(TrainingSet.baselines(List.of("east")), observer))
+                .hasMessageContainingAll("west", "ADG-214");
+        assertThat(observer.stages()).isEmpty();
     }
 
     @Test

@@ -22,13 +22,13 @@ import org.asyndgan.imaging.dataset.TrainingSample;
  * The real samples of some sites at a run's scale. Maps are keyed by site and omit sites without samples.
  *
  * @param trainingBySite {@code image.views} crops per training image, quantised to 8 bits like synthetic images
- * @param validation samples for model selection; empty unless a manifest lists some
+ * @param validationBySite samples for model selection; empty unless a manifest lists some
  * @param examples tiles of the test images, for pictures in reports; scores come from a {@link TestSet}
  * @param trainingHash a hash of the training images; never published
  */
 public record SegmentationData(
         Map<String, List<TrainingSample>> trainingBySite,
-        List<TrainingSample> validation,
+        Map<String, List<TrainingSample>> validationBySite,
         Map<String, List<TrainingSample>> examples,
         String trainingHash) {
 
@@ -41,24 +41,26 @@ public record SegmentationData(
         DatasetSettings settings = run.with("image.body", false).dataset();
         Map<String, List<TrainingSample>> training = new TreeMap<>();
         Map<String, List<TrainingSample>> examples = new TreeMap<>();
-        List<TrainingSample> validation = new ArrayList<>();
+        Map<String, List<TrainingSample>> validation = new TreeMap<>();
         List<String> hashes = new ArrayList<>();
         for (SiteFolder site : sites) {
             SiteFolder used = toTrainOn.contains(site.name()) ? site : site.only(Set.of(Split.VALIDATION, Split.TEST));
             SiteDataset data = SiteDataset.load(used, run.classTable(), settings);
-            validation.addAll(data.validationSamples());
+            validation.put(site.name(), data.validationSamples());
             examples.put(site.name(), data.testSamples());
             if (data.trainSize() > 0) {
                 training.put(site.name(), windows(run, data));
                 hashes.add(data.fingerprint());
             }
         }
+        validation.values().removeIf(List::isEmpty);
         examples.values().removeIf(List::isEmpty);
         if (examples.values().stream().flatMap(List::stream).noneMatch(TrainingSample::hasForeground)) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
                     "The labels of the test images of " + String.join(", ", examples.keySet())
-                            + " contain only background and cannot be scored. At least one must contain foreground.");
+                            + " contain only background and cannot be scored. At least one must contain foreground."
+                            + " Change the split or, in a cross-validation, use fewer --folds.");
         }
         return new SegmentationData(training, validation, examples, Integer.toHexString(hashes.hashCode()));
     }
@@ -87,6 +89,15 @@ public record SegmentationData(
             reading = Math.max(reading, CaseMemory.of(site, run.dataset()).loading());
         }
         return kept + reading;
+    }
+
+    /** The validation samples of all sites, ordered by site name. */
+    public List<TrainingSample> validation() {
+        return validationBySite.values().stream().flatMap(List::stream).toList();
+    }
+
+    public List<TrainingSample> validation(String site) {
+        return validationBySite.getOrDefault(site, List.of());
     }
 
     /** The training samples of all sites, ordered by site name. */

@@ -34,7 +34,7 @@ class FederatedTrainingTest {
     @Test
     void averagesBySampleCountAfterTenStepsAndAfterTheLast() {
         var sites = Map.of("a", List.of(sample(3)), "b", Collections.nCopies(3, sample(5)));
-        try (var federation = new FederatedTraining(RUN, new SegmentationData(sites, List.of(), Map.of(), ""));
+        try (var federation = new FederatedTraining(RUN, new SegmentationData(sites, Map.of(), Map.of(), ""));
                 var a = new SegmentationTraining(RUN, List.of());
                 var b = new SegmentationTraining(RUN, List.of())) {
             a.learnFrom(sites.get("a"));
@@ -64,8 +64,8 @@ class FederatedTrainingTest {
     void withOneSiteIsOrdinaryTrainingWithModelSelection() {
         RunSettings run = RUN.with(Map.of("segmentation.steps", 60, "segmentation.augmentation", "strong"));
         List<TrainingSample> samples = List.of(sample(3), sample(5));
-        try (var federation =
-                        new FederatedTraining(run, new SegmentationData(Map.of("a", samples), samples, Map.of(), ""));
+        try (var federation = new FederatedTraining(
+                        run, new SegmentationData(Map.of("a", samples), Map.of("a", samples), Map.of(), ""));
                 var alone = new SegmentationTraining(run, samples)) {
             alone.learnFrom(samples);
 
