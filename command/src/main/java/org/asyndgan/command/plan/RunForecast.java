@@ -22,6 +22,11 @@ public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets,
     /** Overhead factor for augmentation and evaluation. */
     private static final double U_NET_OVERHEAD = 1.2;
 
+    /** Omits the U-Nets on synthetic plus real images, so that only one follows the GAN. */
+    RunForecast withoutCombinedUNets() {
+        return new RunForecast(times, sites, uNets - laterUNets + 1, 1, cores);
+    }
+
     /** Seconds per generator step. The generator and the sites compute concurrently only in async mode. */
     public double step(RunSettings run) {
         double generator = (times.generation() + times.generator()) * run.batchSize() * pixels(run);

@@ -106,15 +106,21 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         return run;
     }
 
-    /** Picks the largest image size at which the default steps fit the budget: steps matter more than resolution. */
+    /** The combined U-Nets count towards the time budget, but have no influence on the image size. */
     RunSettings withSchedule(RunSettings requested, int shorterSide, RunForecast forecast) {
+        RunSettings sized = schedule(requested, sizes(requested, shorterSide), forecast.withoutCombinedUNets());
+        return schedule(requested, List.of(sized.image().size()), forecast);
+    }
+
+    /** Picks the largest image size at which the default steps fit the budget: steps matter more than resolution. */
+    private RunSettings schedule(RunSettings requested, List<Integer> sizes, RunForecast forecast) {
         long defaultSteps = requested.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
         // Under differential privacy, more steps require more noise per step.
         long maxSteps =
                 hours.isPresent() && !local.hasDifferentialPrivacy() ? MAX_STEP_FACTOR * defaultSteps : defaultSteps;
         double seconds = hours.orElse(1) * 3600;
         RunSettings run = requested;
-        for (int size : sizes(requested, shorterSide)) {
+        for (int size : sizes) {
             run = choose(requested, "image.size", size);
             long uNetSteps = forecast.uNetStepsWithin(MAX_U_NET_SHARE * seconds, run);
             run = choose(

@@ -95,6 +95,17 @@ class RunPlanTest {
     }
 
     @Test
+    void theCombinedUNetsDoNotLowerTheImageSize() {
+        RunForecast forecast = new RunForecast(new StepTimes(0, 0.001 / PIXELS, 0, 0.006 / PIXELS), 3, 8, 4, 2);
+
+        RunSettings run = plan(1).withSchedule(SYNC, 128, forecast);
+
+        // A U-Net takes 461 s at 128 x 128 pixels. Three turns fit into 0.45 x 3600 s; four must be shortened.
+        assertThat(run.image().size()).isEqualTo(128);
+        assertThat(run.segmentation().steps()).isEqualTo(878);
+    }
+
+    @Test
     void augmentsWhereDiscriminatorsSeeEachImageOften() {
         assertThat(augments(plan(1), 10)).isTrue();
         assertThat(augments(plan(1), 100)).isFalse();
