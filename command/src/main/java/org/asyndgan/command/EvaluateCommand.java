@@ -99,7 +99,22 @@ public final class EvaluateCommand implements Runnable {
             screen.stage("Done: " + folder.report());
             report.utility().markdown().lines().forEach(screen::note);
             screen.note(report.verdict());
+            caveats(settings.run().segmentation().steps()).forEach(screen::note);
         }
+    }
+
+    static List<String> caveats(long uNetSteps) {
+        String split = "The test patients must be those held out during the run, which this command cannot check."
+                + " Patients who trained the generator favour the synthetic images.";
+        long defaultSteps = RunSettings.DEFAULT.segmentation().steps();
+        if (uNetSteps >= defaultSteps) {
+            return List.of(split);
+        }
+        return List.of(
+                split,
+                "The U-Nets took only " + uNetSteps + " of the default " + defaultSteps
+                        + " steps, so if adding images hurts, the cause may be undertraining. Repeat with --segmentation-steps "
+                        + defaultSteps + " and another --out.");
     }
 
     private ExperimentSettings settings(SyntheticFolder dataset, Screen screen) {

@@ -34,7 +34,7 @@ final class LocalOptions {
     @Option(names = "--resume", description = "Resumes an interrupted run with its original settings.")
     boolean resume;
 
-    @Option(names = "--no-baselines", description = "Skips the baseline U-Nets trained on real images.")
+    @Option(names = "--no-baselines", description = "Trains only the U-Net on synthetic images alone.")
     private boolean noBaselines;
 
     @Option(

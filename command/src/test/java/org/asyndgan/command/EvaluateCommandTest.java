@@ -53,6 +53,13 @@ class EvaluateCommandTest {
     }
 
     @Test
+    void warnsOfUndertrainingOnlyBelowTheDefaultSteps() {
+        assertThat(String.join(" ", EvaluateCommand.caveats(200)))
+                .contains("held out during the run", "only 200", "--segmentation-steps 1000");
+        assertThat(EvaluateCommand.caveats(1000)).singleElement().asString().contains("held out during the run");
+    }
+
+    @Test
     void refusesATruncatedDataSet() throws IOException {
         SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
         Path file = dataset.path().resolve("samples.bin");

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  *
  * @param data absolute path of the folder that contains the site folders
  * @param labelMap rules for label values, such as {@code mercy:255=1}
- * @param baselines whether to train baseline U-Nets on real images
+ * @param baselines whether to train the baseline U-Nets
  * @param properties worker properties by full name, such as {@code asyndgan.site.copy-check}
  */
 public record LocalSettings(String data, List<String> labelMap, boolean baselines, Map<String, String> properties) {
