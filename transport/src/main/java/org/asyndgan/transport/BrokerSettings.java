@@ -43,6 +43,11 @@ public record BrokerSettings(String bootstrapServers, Duration timeout, Map<Stri
     /** Returns settings whose timeout is extended in proportion to the size of the largest record. */
     public BrokerSettings forRecordsOf(int maxBytes) {
         long scaled = Math.min(timeout.toMillis() * maxBytes / BYTES_PER_TIMEOUT, MAX_SCALED_TIMEOUT.toMillis());
+        // A request and its retry must fit into a delivery timeout that the user has set.
+        String delivery = client.getOrDefault("delivery.timeout.ms", "").strip();
+        if (delivery.matches("\\d{1,10}")) {
+            scaled = Math.min(scaled, Long.parseLong(delivery) / 2);
+        }
         return new BrokerSettings(bootstrapServers, Duration.ofMillis(Math.max(timeout.toMillis(), scaled)), client);
     }
 

@@ -33,6 +33,14 @@ class ClientSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"16000, 15000", "100000, 50000"})
+    void keepRequestsWithinTheUsersDeliveryTimeout(String deliveryMillis, int requestMillis) {
+        BrokerSettings broker = broker(15, Map.of("delivery.timeout.ms", deliveryMillis));
+
+        assertThat(LogWriter.properties(broker, "t", 16 << 20)).containsEntry("request.timeout.ms", requestMillis);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"client.id", "group.id", "max.poll.records", "transaction.timeout.ms"})
     void refuseWhatTheWorkerSetsItself(String setting) {
         assertThatThrownBy(() ->
