@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.generator.GeneratorInput;
+import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.image.LabelMap;
@@ -51,8 +52,13 @@ public record StepTimes(double generation, double generator, double discriminato
             int side = Math.max(SIDE, Math.max(run.sizeMultiple(), architecture.minSize()));
             LabelMap mask = stripes(run.classes(), side);
             long[] seeds = new long[BATCH];
-            Supplier<NamedTensors> inputs =
-                    () -> GeneratorInput.of(run, Collections.nCopies(BATCH, mask), new SiteId("site"), seeds);
+            Supplier<NamedTensors> inputs = () -> GeneratorInput.of(
+                            run,
+                            Collections.nCopies(BATCH, mask),
+                            new SiteId("site"),
+                            ClassStatistics.withheld(run.classes(), run.channels()),
+                            seeds)
+                    .tensors();
             NamedTensors both = architecture.inputs(
                     FloatTensor.stack(Collections.nCopies(2 * BATCH, mask.oneHot())),
                     images(2 * BATCH, run.channels(), side));

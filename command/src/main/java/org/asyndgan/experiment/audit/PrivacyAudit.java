@@ -16,7 +16,6 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorLoss;
-import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
 
 /**
@@ -73,8 +72,8 @@ public record PrivacyAudit(
         DiscriminatorLoss loss = run.discriminatorNetwork()
                 .loss(AdversarialLoss.CROSS_ENTROPY, site.masks().pixels());
         return Attack.of("discriminator", site.members(), site.heldOut(), sample -> {
-            NamedTensors input = DiscriminatorInput.real(run, List.of(sample)).tensors();
-            return loss.realness(site.trained().forward(input));
+            DiscriminatorInput input = DiscriminatorInput.real(run, List.of(sample));
+            return loss.realness(site.trained().forward(input.tensors()), input.masks());
         });
     }
 

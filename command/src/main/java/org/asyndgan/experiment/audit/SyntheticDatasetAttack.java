@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.generator.GeneratorInput;
+import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -45,7 +46,9 @@ final class SyntheticDatasetAttack {
         List<double[]> real = Stream.concat(members.stream(), site.heldOut().stream())
                 .map(this::of)
                 .toList();
-        int count = site.run().generator().dropout() > 0 ? IMAGES_PER_MASK : 1;
+        boolean varies =
+                site.run().generatorNetwork().paints() || site.run().generator().dropout() > 0;
+        int count = varies ? IMAGES_PER_MASK : 1;
         return Attack.of("synthetic data", members, site.heldOut(), sample -> {
             // Skip the first distance, which is the candidate's distance to itself.
             double median = sortedDistances(of(sample), real.stream())[(real.size() + 1) / 2];
@@ -92,8 +95,14 @@ final class SyntheticDatasetAttack {
     /** Returns the generator's image for a mask, [C, H, W]. */
     FloatTensor generate(LabelMap mask) {
         long seed = noise.nextLong();
-        NamedTensors inputs =
-                GeneratorInput.of(site.run(), List.of(mask), site.masks().site(), seed);
+        NamedTensors inputs = GeneratorInput.of(
+                        site.run(),
+                        List.of(mask),
+                        site.masks().site(),
+                        ClassStatistics.withheld(
+                                site.run().classes(), site.run().channels()),
+                        seed)
+                .tensors();
         return generator.forward(inputs, seed).get(GeneratorArchitecture.IMAGE).row(0);
     }
 

@@ -5,6 +5,7 @@ import static org.asyndgan.core.checkpoint.Snapshot.WEIGHTS;
 import static org.asyndgan.nn.architecture.GeneratorArchitecture.IMAGE;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.Snapshot;
+import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -66,6 +68,10 @@ public final class CentralGenerator {
     private final ActivationCache passes;
     private final WeightVersions versions = new WeightVersions();
     private final Distillation distillation;
+
+    /** The gradient of the centre's own loss, for each open batch whose forward pass may be cached. */
+    private final Map<BatchId, NamedTensors> penalties = new HashMap<>();
+
     private StoredVector average;
     private RunState state = RunState.INITIAL;
 
@@ -123,6 +129,7 @@ public final class CentralGenerator {
         Set<BatchId> foldable = state.foldable(run.allowedStaleness(members().size()));
         versions.keep(foldable.stream().map(state::generatedAt).collect(Collectors.toSet()));
         passes.keep(foldable);
+        penalties.keySet().retainAll(foldable);
         distillation.update(state, average);
         return record.withChecksum(checksum());
     }
@@ -163,7 +170,10 @@ public final class CentralGenerator {
         } else {
             forward(batches);
         }
-        network.accumulateGradients(NamedTensors.of(IMAGE, step.weighted(pass)));
+        NamedTensors penalty = NamedTensors.concatRows(pass.stream()
+                .map(fold -> penalties.get(fold.batch()).times(fold.weight()))
+                .toList());
+        network.accumulateGradients(penalty.with(IMAGE, step.weighted(pass)));
         passes.endLast();
     }
 
@@ -176,7 +186,7 @@ public final class CentralGenerator {
                 .random()
                 .longs(uses.size())
                 .toArray();
-        NamedTensors inputs = GeneratorInput.of(run, masks.labels(site, uses), site, seeds);
+        NamedTensors inputs = input(masks.labels(site, uses), site, seeds).tensors();
         passes.begin(List.of());
         network.parameters().assign(lesson.teacher());
         FloatTensor target = network.forward(inputs, seeds).get(IMAGE);
@@ -213,7 +223,7 @@ public final class CentralGenerator {
 
     /** Masks and noise are derived from the seed and the batch id, so a pass can be recomputed at any time. */
     private FloatTensor forward(List<BatchId> batches) {
-        List<NamedTensors> inputs = new ArrayList<>();
+        List<GeneratorInput> inputs = new ArrayList<>();
         LongStream.Builder allSeeds = LongStream.builder();
         for (BatchId batch : batches) {
             List<LabelMap> labels = masks.labels(batch.site(), masks.choose(batch, run.batchSize()));
@@ -221,13 +231,24 @@ public final class CentralGenerator {
             long[] seeds = IntStream.range(0, run.batchSize())
                     .mapToLong(row -> seed.at(row).value())
                     .toArray();
-            inputs.add(GeneratorInput.of(run, labels, batch.site(), seeds));
+            inputs.add(input(labels, batch.site(), seeds));
             LongStream.of(seeds).forEach(allSeeds);
         }
         passes.begin(batches);
         network.parameters().assign(versions.at(state.generatedAt(batches.get(0))));
-        return network.forward(NamedTensors.concatRows(inputs), allSeeds.build().toArray())
-                .get(IMAGE);
+        NamedTensors outputs = network.forward(
+                NamedTensors.concatRows(
+                        inputs.stream().map(GeneratorInput::tensors).toList()),
+                allSeeds.build().toArray());
+        for (int i = 0; i < batches.size(); i++) {
+            NamedTensors ofBatch = outputs.rows(i * run.batchSize(), (i + 1) * run.batchSize());
+            penalties.put(batches.get(i), inputs.get(i).penaltyGradient(ofBatch));
+        }
+        return outputs.get(IMAGE);
+    }
+
+    private GeneratorInput input(List<LabelMap> labels, SiteId style, long[] seeds) {
+        return GeneratorInput.of(run, labels, style, ClassStatistics.withheld(run.classes(), run.channels()), seeds);
     }
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */
@@ -251,8 +272,7 @@ public final class CentralGenerator {
     public FloatTensor sample(List<LabelMap> labels, SiteId style, long[] noise) {
         passes.begin(List.of());
         network.parameters().assign(average);
-        return network.forward(GeneratorInput.of(run, labels, style, noise), noise)
-                .get(IMAGE);
+        return network.forward(input(labels, style, noise).tensors(), noise).get(IMAGE);
     }
 
     public RunSettings run() {

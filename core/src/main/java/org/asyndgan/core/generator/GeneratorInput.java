@@ -4,33 +4,66 @@ import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.painting.ClassStatistics;
+import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.graph.NamedTensors;
 
-/** Makes the input tensors of a run's generator from masks, a site and seeds. */
-public final class GeneratorInput {
-
-    private GeneratorInput() {}
+/**
+ * The input of one forward pass of a generator.
+ *
+ * @param conditions one per image
+ */
+public record GeneratorInput(GeneratorArchitecture architecture, List<Condition> conditions) {
 
     /**
-     * Returns the inputs for a batch.
+     * Returns the input for a batch, with paintings if the run's generator takes them.
      *
      * @param style the site whose style the images should have
+     * @param statistics of that site
      * @param seeds one per mask
      */
-    public static NamedTensors of(RunSettings run, List<LabelMap> masks, SiteId style, long... seeds) {
+    public static GeneratorInput of(
+            RunSettings run, List<LabelMap> masks, SiteId style, ClassStatistics statistics, long... seeds) {
         GeneratorArchitecture architecture = run.generatorNetwork();
         float[] code = new SiteCode(new Seed(run.seed()), run.generator().siteCode()).of(style);
         FloatTensor siteCode = FloatTensor.adopt(code, 1, code.length, 1, 1);
-        List<NamedTensors> rows = new ArrayList<>();
+        List<Condition> conditions = new ArrayList<>();
         for (int row = 0; row < masks.size(); row++) {
-            LabelMap mask = masks.get(row);
-            FloatTensor oneHot = mask.oneHot().reshape(1, mask.classes(), mask.height(), mask.width());
-            rows.add(architecture.inputs(new GeneratorArchitecture.Condition(oneHot, siteCode, seeds[row])));
+            if (architecture.paints()) {
+                Painter.Painting painting = new Painter(statistics).paint(masks.get(row), new Seed(seeds[row]));
+                conditions.add(new Condition(
+                        asRow(painting.softMask()),
+                        asRow(painting.image()),
+                        statistics::isKnown,
+                        siteCode,
+                        seeds[row]));
+            } else {
+                conditions.add(new Condition(asRow(masks.get(row).oneHot()), siteCode, seeds[row]));
+            }
         }
-        return NamedTensors.concatRows(rows);
+        return new GeneratorInput(architecture, conditions);
+    }
+
+    private static FloatTensor asRow(FloatTensor maps) {
+        return maps.reshape(1, maps.dim(0), maps.dim(1), maps.dim(2));
+    }
+
+    public NamedTensors tensors() {
+        return NamedTensors.concatRows(
+                conditions.stream().map(architecture::inputs).toList());
+    }
+
+    /** Returns the gradient of the centre's own loss, which like the sites' is a mean over the batch. */
+    NamedTensors penaltyGradient(NamedTensors outputs) {
+        List<NamedTensors> rows = new ArrayList<>();
+        for (int row = 0; row < conditions.size(); row++) {
+            rows.add(architecture.penaltyGradient(conditions.get(row), outputs.rows(row, row + 1)));
+        }
+        return NamedTensors.concatRows(rows).times(1.0 / rows.size());
     }
 }

@@ -31,6 +31,15 @@ public final class ClassStatistics {
         this.withinClasses = withinClasses;
     }
 
+    /** Returns statistics in which no class is known. */
+    public static ClassStatistics withheld(int classes, int channels) {
+        return new Accumulator(classes, channels).statistics();
+    }
+
+    public boolean isKnown(int k, int channel) {
+        return patients[k] > 0;
+    }
+
     public int classes() {
         return patients.length;
     }

@@ -1,25 +1,32 @@
 package org.asyndgan.core.painting;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
-import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.Resize;
 
 /**
  * Paints masks with measured intensities, as SynthSeg (Billot et al. 2023) does with random ones.
  *
- * <p>A pixel is Σ_k w_k (μ_k + L_k z), clipped to [-1, 1]. The appearance μ is sampled once per image, w is the mask
- * with soft and slightly displaced borders, z is smooth noise of about unit variance, and L_k L_kᵀ is the covariance
- * within class k. A painting depends only on the statistics, the mask and the seed. Thread-safe.
+ * <p>A pixel is Σ_k w_k (μ_k + L_k z_k), clipped to [-1, 1]. The appearance μ is sampled once per image, w is the mask
+ * with soft and slightly displaced borders, z_k is a {@link RandomField#texture}, and L_k L_kᵀ is the covariance within
+ * class k. Where the statistics are unknown, the painting is mid-grey with a faint texture. A painting depends only on
+ * the statistics, the mask and the seed. Thread-safe.
  */
 public record Painter(ClassStatistics statistics) {
 
-    /** The distances between independent values in each layer of noise, in pixels. */
-    private static final double[] TEXTURE_SCALES = {16, 8, 4, 2, 4.0 / 3};
+    /** The part of a texture's mean over its class that is removed. The rest is the variation between slices. */
+    private static final double CENTRING = 0.8;
 
+    /** The standard deviation of a class without statistics. */
+    private static final float PRIOR_DEVIATION = 0.1f;
+
+    /** The distance between independent displacements of a border, in pixels. */
     private static final double BORDER_SCALE = 8.0 / 3;
 
     /** The standard deviation of the logarithm of a class's weight at a border. */
@@ -28,41 +35,62 @@ public record Painter(ClassStatistics statistics) {
     /** The part of a pixel's weight that is spread over its 3 × 3 neighbourhood. */
     private static final float BORDER_BLUR = 0.7f;
 
-    /** Bilinear interpolation reduces the standard deviation of white noise to about 2/3. */
-    private static final double INTERPOLATION_GAIN = 1.5;
-
     /** Paints a mask; throws {@link IllegalArgumentException} if its number of classes is not the statistics'. */
     public Painting paint(LabelMap mask, Seed seed) {
         if (mask.classes() != statistics.classes()) {
             throw new IllegalArgumentException(
                     "Statistics of " + statistics.classes() + " classes cannot paint " + mask);
         }
-        SplittableRandom random = seed.at("noise").random();
+        var field =
+                new RandomField(mask.height(), mask.width(), seed.at("noise").random());
         int channels = statistics.channels();
         int plane = mask.size();
         double[] appearance = sampleAppearance(seed.at("appearance"));
-        FloatTensor weights = soften(mask, random);
-        FloatTensor texture = noise(channels, mask, random, TEXTURE_SCALES);
+        FloatTensor weights = soften(mask, field);
+        float[][] textures = new float[channels][];
+        Arrays.setAll(textures, c -> field.texture());
         float[] image = new float[channels * plane];
-        double[] z = new double[channels];
-        for (int p = 0; p < plane; p++) {
+        for (int k = 0; k < mask.classes(); k++) {
+            addClass(k, weights.row(k), appearance, textures, field.shift(), image);
+        }
+        return new Painting(
+                FloatTensor.generate(i -> Math.max(-1, Math.min(1, image[i])), channels, mask.height(), mask.width()),
+                weights);
+    }
+
+    /** Each class reads the textures at its own cyclic shift, so that they do not continue across its border. */
+    private void addClass(
+            int k,
+            FloatTensor weights,
+            double[] appearance,
+            float[][] textures,
+            IntUnaryOperator shift,
+            float[] image) {
+        int channels = textures.length;
+        int plane = weights.size();
+        int[] pixels = IntStream.range(0, plane).filter(p -> weights.at(p) > 0).toArray();
+        int[] sources = Arrays.stream(pixels).map(shift).toArray();
+        double[] centre = new double[channels];
+        for (int source : sources) {
             for (int c = 0; c < channels; c++) {
-                z[c] = texture.at(c * plane + p);
-            }
-            for (int c = 0; c < channels; c++) {
-                double value = 0;
-                for (int k = 0; k < mask.classes(); k++) {
-                    float weight = weights.at(k * plane + p);
-                    if (weight > 0) {
-                        value += weight
-                                * (appearance[k * channels + c]
-                                        + statistics.withinClass(k).correlate(c, z));
-                    }
-                }
-                image[c * plane + p] = (float) Math.max(-1, Math.min(1, value));
+                centre[c] += CENTRING / pixels.length * textures[c][source];
             }
         }
-        return new Painting(FloatTensor.adopt(image, channels, mask.height(), mask.width()), weights);
+        Covariance covariance = statistics.withinClass(k);
+        double[] z = new double[channels];
+        for (int i = 0; i < pixels.length; i++) {
+            int p = pixels[i];
+            int source = sources[i];
+            for (int c = 0; c < channels; c++) {
+                z[c] = textures[c][source] - centre[c];
+            }
+            for (int c = 0; c < channels; c++) {
+                double value = statistics.isKnown(k, c)
+                        ? appearance[k * channels + c] + covariance.correlate(c, z)
+                        : PRIOR_DEVIATION * textures[0][source];
+                image[c * plane + p] += (float) (weights.at(p) * value);
+            }
+        }
     }
 
     private double[] sampleAppearance(Seed seed) {
@@ -80,16 +108,19 @@ public record Painter(ClassStatistics statistics) {
     }
 
     /** Blurs and displaces the borders, because a real annotation never follows an edge exactly. */
-    private static FloatTensor soften(LabelMap mask, SplittableRandom random) {
+    private static FloatTensor soften(LabelMap mask, RandomField field) {
         float[] weights = blur(mask);
-        FloatTensor jitter = noise(mask.classes(), mask, random, BORDER_SCALE);
+        float[] jitter = field.smooth(BORDER_SCALE);
+        List<IntUnaryOperator> shifts =
+                Stream.generate(field::shift).limit(mask.classes()).toList();
         int plane = mask.size();
         for (int p = 0; p < plane; p++) {
             boolean isBorder = weights[mask.at(p) * plane + p] < 1 - BORDER_BLUR / 18;
             float sum = 0;
             for (int i = p; i < weights.length; i += plane) {
                 if (isBorder && weights[i] > 0) {
-                    weights[i] *= (float) StrictMath.exp(BORDER_JITTER * jitter.at(i));
+                    weights[i] *= (float) StrictMath.exp(
+                            BORDER_JITTER * jitter[shifts.get(i / plane).applyAsInt(p)]);
                 }
                 sum += weights[i];
             }
@@ -114,21 +145,6 @@ public record Painter(ClassStatistics statistics) {
             }
         }
         return weights;
-    }
-
-    /** Returns [maps, H, W] with about unit variance: the sum of one layer of interpolated white noise per scale. */
-    private static FloatTensor noise(int maps, LabelMap mask, SplittableRandom random, double... scales) {
-        Resize size = new Resize(mask.height(), mask.width());
-        FloatTensor sum = FloatTensor.zeros(maps, mask.height(), mask.width());
-        for (double scale : scales) {
-            int rows = (int) Math.ceil(mask.height() / scale);
-            int columns = (int) Math.ceil(mask.width() / scale);
-            // Uniform variates are cheap, and nearly normal once they are interpolated and summed.
-            FloatTensor white =
-                    FloatTensor.generate(i -> (random.nextDouble() - 0.5) * Math.sqrt(12), maps, rows, columns);
-            sum = sum.plus(INTERPOLATION_GAIN / Math.sqrt(scales.length), size.of(white));
-        }
-        return sum;
     }
 
     /**

@@ -144,12 +144,12 @@ final class DpSgdStep {
             List<NamedTensors> gradients = new ArrayList<>();
             for (int row = 0; row < rowsPerPass; row++) {
                 NamedTensors own = logits.rows(row, row + 1);
-                DiscriminatorLoss.Result result =
-                        loss.ofDiscriminator(own, input.masks().rows(row, row + 1), true);
+                FloatTensor mask = input.masks().rows(row, row + 1);
+                DiscriminatorLoss.Result result = loss.ofDiscriminator(own, mask, true);
                 gradients.add(result.gradient());
                 if (first + row < samples.size()) {
                     value += result.value() / samples.size();
-                    realness += loss.realness(own) / samples.size();
+                    realness += loss.realness(own, mask) / samples.size();
                 }
             }
             int counting = samples.size() - first;

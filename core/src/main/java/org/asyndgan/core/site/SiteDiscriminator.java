@@ -193,7 +193,7 @@ public final class SiteDiscriminator {
         NamedTensors logits = network.forward(input.tensors());
         DiscriminatorLoss.Result result = loss.ofDiscriminator(logits, input.masks(), isReal);
         network.accumulateGradients(result.gradient().times(0.5));
-        return new HalfLoss(result.value(), loss.realness(logits));
+        return new HalfLoss(result.value(), loss.realness(logits, input.masks()));
     }
 
     /** Whether {@link #answer} would give a gradient instead of a refusal. */

@@ -11,6 +11,7 @@ import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Add;
 import org.asyndgan.nn.layer.AveragePool;
+import org.asyndgan.nn.layer.BinomialFilter;
 import org.asyndgan.nn.layer.Concat;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.ConvTranspose2d;
@@ -85,6 +86,9 @@ final class ForwardPass {
             return concat(x, operands.get(1));
         } else if (operator instanceof AveragePool) {
             return squares(x, 2).sum(3, 5).mul(new Scalar(0.25));
+        } else if (operator instanceof BinomialFilter filter) {
+            Tensor blurred = binomialSum(binomialSum(x, HEIGHT), WIDTH).mul(new Scalar(filter.blur() / 16));
+            return blurred.add(x.mul(new Scalar(filter.identity())));
         } else if (operator instanceof MaxPool) {
             return maxPool(x);
         } else if (operator instanceof Upsample) {
@@ -108,6 +112,13 @@ final class ForwardPass {
         Tensor before = x.narrow(axis, 1, padding).flip(axis);
         Tensor after = x.narrow(axis, x.size(axis) - 1 - padding, padding).flip(axis);
         return torch.cat(new TensorVector(before, x, after), axis);
+    }
+
+    /** Filters one axis with [1 2 1], replicating the border. */
+    private static Tensor binomialSum(Tensor x, int axis) {
+        long size = x.size(axis);
+        Tensor padded = torch.cat(new TensorVector(x.narrow(axis, 0, 1), x, x.narrow(axis, size - 1, 1)), axis);
+        return padded.narrow(axis, 0, size).add(x.add(x)).add(padded.narrow(axis, 2, size));
     }
 
     private Tensor convolveTransposed(ConvTranspose2d layer, Tensor x) {
@@ -169,6 +180,7 @@ final class ForwardPass {
             case NONE -> x;
             case RELU -> torch.relu_(x);
             case LEAKY_RELU, SLIGHTLY_LEAKY_RELU -> torch.leaky_relu_(x, new Scalar(activation.slope()));
+            case HARD_TANH -> torch.hardtanh_(x);
             case TANH -> torch.tanh_(x);
         };
     }

@@ -136,6 +136,7 @@ class AutogradGraphTest {
                 new TestedLayer("shuffling", 4, x -> x.apply(
                                 new Conv2d(x.parameters(), "a", Geometry.same(CHANNELS, 8, 3), true, WEIGHTS))
                         .apply(new PixelShuffle())),
+                new TestedLayer("binomial filters", 4, x -> conv(x).blur(0.5f).concat(x.highPass(2))),
                 new TestedLayer("dropout", 6, x -> conv(x).apply(new Dropout(0.5, 3))),
                 new TestedLayer("noise", 6, x -> conv(x.apply(new Noise(2, 1)))));
     }

@@ -4,6 +4,8 @@ import java.util.function.Function;
 
 /** The discriminators that a run can select. */
 public enum DiscriminatorKind {
+    /** Scores each class at three scales: {@link MultiScaleDiscriminator}. */
+    MULTI_SCALE(MultiScaleDiscriminator::new),
     /** Conditional PatchGAN on mask and image: {@link PatchDiscriminator}. */
     PATCH(PatchDiscriminator::new),
     /** Classifies each pixel as one of K mask classes or as synthetic: {@link SegmentingDiscriminator}. */

@@ -18,7 +18,7 @@ public interface DiscriminatorLoss {
     Result ofGenerator(NamedTensors outputs, FloatTensor masks);
 
     /** The mean predicted probability that the images are real, in [0, 1]. */
-    double realness(NamedTensors outputs);
+    double realness(NamedTensors outputs, FloatTensor masks);
 
     /**
      * A loss and its gradient.

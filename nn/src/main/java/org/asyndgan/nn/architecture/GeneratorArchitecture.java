@@ -1,6 +1,8 @@
 package org.asyndgan.nn.architecture;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Architecture;
@@ -14,6 +16,20 @@ public interface GeneratorArchitecture extends Architecture {
     /** Makes the inputs for one image, with B = 1. Must be a pure function, so that a run can be replayed. */
     NamedTensors inputs(Condition condition);
 
+    /**
+     * Returns the gradient of a loss that the centre adds to the sites' losses, for one image. By default there is none.
+     *
+     * @return by output name; it must not include {@link #IMAGE}
+     */
+    default NamedTensors penaltyGradient(Condition condition, NamedTensors outputs) {
+        return new NamedTensors(Map.of());
+    }
+
+    /** Whether the generator takes a painting, for which the sites are asked for their class statistics. */
+    default boolean paints() {
+        return false;
+    }
+
     /** The power of 2 by which height and width must be divisible. */
     int sizeMultiple();
 
@@ -25,11 +41,24 @@ public interface GeneratorArchitecture extends Architecture {
     /**
      * What one image is generated from.
      *
-     * @param mask one-hot, [1, K, H, W]
+     * @param mask [1, K, H, W]; one-hot, or with the soft borders of the painting
+     * @param painting [1, C, H, W] in [−1, 1]; C is 0 unless the generator {@link #paints}
+     * @param isMeasured by class and channel, whether it was painted from a site's statistics instead of a prior
      * @param siteCode the embedding of the site whose style the image should have, [1, E, 1, 1]
      * @param seed the only source of randomness
      */
-    record Condition(FloatTensor mask, FloatTensor siteCode, long seed) {}
+    record Condition(
+            FloatTensor mask,
+            FloatTensor painting,
+            BiPredicate<Integer, Integer> isMeasured,
+            FloatTensor siteCode,
+            long seed) {
+
+        /** Creates a condition without a painting. */
+        public Condition(FloatTensor mask, FloatTensor siteCode, long seed) {
+            this(mask, mask.channels(0, 0), (k, channel) -> false, siteCode, seed);
+        }
+    }
 
     /**
      * The settings of a run from which a generator is built.
@@ -38,7 +67,7 @@ public interface GeneratorArchitecture extends Architecture {
      * @param siteCode length E of the site embedding, possibly 0
      * @param channels image channels C
      * @param width feature maps of the first convolution
-     * @param blocks residual blocks
+     * @param blocks blocks at the lowest resolution
      * @param dropout rate in [0, 1)
      */
     record Options(int classes, int siteCode, int channels, int width, int blocks, double dropout) {

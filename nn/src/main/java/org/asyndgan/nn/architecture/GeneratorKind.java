@@ -4,6 +4,8 @@ import java.util.function.Function;
 
 /** The generators that a run can select. */
 public enum GeneratorKind {
+    /** Refines a painting of the mask: {@link Refiner}. */
+    REFINER(Refiner::new),
     /** The paper's {@link ResnetGenerator}, with transposed convolutions. */
     TRANSPOSED(options -> new ResnetGenerator(options, ResnetGenerator.Decoder.TRANSPOSED)),
     /** A {@link ResnetGenerator} with nearest-neighbour upsampling and the mask at each resolution. */

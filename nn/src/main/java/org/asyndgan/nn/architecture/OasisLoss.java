@@ -77,7 +77,7 @@ public final class OasisLoss implements DiscriminatorLoss {
     }
 
     @Override
-    public double realness(NamedTensors outputs) {
+    public double realness(NamedTensors outputs, FloatTensor masks) {
         FloatTensor logits = classLogits(outputs);
         int plane = logits.dim(2) * logits.dim(3);
         int pixels = logits.dim(0) * plane;

@@ -22,7 +22,7 @@ public record PatchLoss(AdversarialLoss loss) implements DiscriminatorLoss {
     }
 
     @Override
-    public double realness(NamedTensors outputs) {
+    public double realness(NamedTensors outputs, FloatTensor masks) {
         return AdversarialLoss.mean(outputs.get(PATCHES), loss::realness);
     }
 }

@@ -5,6 +5,7 @@ import org.asyndgan.nn.kernel.ParameterVector;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Add;
 import org.asyndgan.nn.layer.AveragePool;
+import org.asyndgan.nn.layer.BinomialFilter;
 import org.asyndgan.nn.layer.Concat;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
@@ -46,6 +47,15 @@ public final class Value {
         return apply(new Conv2d(parameters(), name, geometry, true, weights));
     }
 
+    /**
+     * Declares and applies a zero-padded convolution that divides height and width by its stride. The weights are
+     * sampled from N(0, 2 / fan-in) (He et al. 2015).
+     */
+    public Value conv(String name, int outputs, int kernel, int stride) {
+        var weights = new Initializer.Normal(0, Math.sqrt(2.0 / (channels * kernel * kernel)));
+        return conv(name, Geometry.strided(channels, outputs, kernel, stride, (kernel - 1) / 2), weights);
+    }
+
     /** Declares and applies an {@link InstanceNorm}. */
     public Value norm(String name, Activation activation, Initializer scales) {
         return apply(new InstanceNorm(parameters(), name, channels, activation, scales));
@@ -72,6 +82,16 @@ public final class Value {
     /** Doubles height and width by nearest neighbour. */
     public Value upsample() {
         return graph.add(new Upsample(), channels, this);
+    }
+
+    /** Blurs with a 3 × 3 {@link BinomialFilter} and scales. After {@link #upsample} this is bilinear interpolation. */
+    public Value blur(float gain) {
+        return graph.add(new BinomialFilter(0, gain), channels, this);
+    }
+
+    /** Returns gain · (x − blur x), the finest detail. */
+    public Value highPass(float gain) {
+        return graph.add(new BinomialFilter(gain, -gain), channels, this);
     }
 
     /** Halves height and width by averaging. */

@@ -43,6 +43,23 @@ public enum Activation {
     /** y = max(x, 0.01 · x), with the slope used by nnU-Net (Isensee et al. 2021). */
     SLIGHTLY_LEAKY_RELU(0.01f),
 
+    /** y = x, clipped to [−1, 1]. */
+    HARD_TANH(1) {
+        @Override
+        void forward(float[] x, int at, int length) {
+            for (int i = at; i < at + length; i++) {
+                x[i] = Math.max(-1, Math.min(1, x[i]));
+            }
+        }
+
+        @Override
+        void backward(float[] y, float[] dy, int at, int length) {
+            for (int i = at; i < at + length; i++) {
+                dy[i] *= Math.min(1, (1 - Math.abs(y[i])) * HUGE);
+            }
+        }
+    },
+
     /** y = tanh x, dy/dx = 1 − y². */
     TANH(1) {
         @Override

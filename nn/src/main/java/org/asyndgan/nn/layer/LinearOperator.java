@@ -4,7 +4,7 @@ import java.util.List;
 import org.asyndgan.nn.kernel.FeatureMaps;
 
 /** A linear function without parameters. Its backward pass reads neither its operands nor its result. */
-public sealed interface LinearOperator extends Operator permits Add, AveragePool, Concat, Upsample {
+public sealed interface LinearOperator extends Operator permits Add, AveragePool, BinomialFilter, Concat, Upsample {
 
     /**
      * Returns the size of the result.

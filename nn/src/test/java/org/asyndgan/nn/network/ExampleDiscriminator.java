@@ -66,8 +66,8 @@ public record ExampleDiscriminator(DiscriminatorArchitecture.Options options) im
         }
 
         @Override
-        public double realness(NamedTensors outputs) {
-            return new PatchLoss(loss).realness(NamedTensors.of(PatchLoss.PATCHES, outputs.get("coarse")));
+        public double realness(NamedTensors outputs, FloatTensor masks) {
+            return new PatchLoss(loss).realness(NamedTensors.of(PatchLoss.PATCHES, outputs.get("coarse")), masks);
         }
     }
 }

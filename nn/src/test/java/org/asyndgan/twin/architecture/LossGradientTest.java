@@ -67,11 +67,16 @@ class LossGradientTest {
     }
 
     @Test
-    void rareClassesWeighMoreButAtMostTwenty() {
-        var loss = new OasisLoss(/* isClasswise= */ false, new long[] {960, 39, 1, 0}, AdversarialLoss.LEAST_SQUARES);
+    void projectionWeighsEachLogitByItsClassesAreaAndRarity() {
+        // Frequencies 0.001 and 0.999 give weights in the ratio 1 / √0.002 : 1.
+        var loss = new ProjectionLoss(AdversarialLoss.LEAST_SQUARES, new long[] {999, 1, 0});
+        double rare = Math.sqrt(500);
+        DoubleTensor masks = DoubleTensor.of(new double[] {1, 1, 1, 0, 0, 0, 0, 1, 0, 0, 0, 0}, 1, 3, 2, 2);
+        var logits = NamedTensors.of("cell", DoubleTensor.of(new double[] {0.2, 0.6, 9}, 1, 3, 1, 1));
 
-        // 1000 / (3 · count): 0.347, and 8.547 and 333 capped at 5; the last class does not occur.
-        assertThat(loss.weights()).containsExactly(new double[] {1000 / 2880.0, 5, 5, 1}, within(1e-12));
+        assertThat(loss.ofDiscriminator(logits, masks, false).value())
+                .isCloseTo((0.75 * 0.04 + 0.25 * rare * 0.36) / (0.999 + 0.001 * rare), within(1e-12));
+        assertThat(loss.realness(logits, masks)).isCloseTo(0.75 * 0.2 + 0.25 * 0.6, within(1e-12));
     }
 
     @ParameterizedTest
@@ -83,37 +88,26 @@ class LossGradientTest {
     void patchRealnessFollowsTheTargetsOfTheLoss(AdversarialLoss loss, double logit, double expected) {
         DoubleTensor logits = DoubleTensor.of(new double[] {logit, logit}, 1, 1, 1, 2);
 
-        assertThat(new PatchLoss(loss).realness(NamedTensors.of(PatchLoss.PATCHES, logits)))
+        assertThat(new PatchLoss(loss)
+                        .realness(NamedTensors.of(PatchLoss.PATCHES, logits), DoubleTensor.zeros(1, 2, 8, 16)))
                 .isCloseTo(expected, within(1e-12));
     }
 
     @Test
-    void realnessIsTheProbabilityOfNotBeingSynthetic() {
-        var ofOneClass = new OasisLoss(/* isClasswise= */ false, new long[] {1, 1}, AdversarialLoss.LEAST_SQUARES);
-        var ofEach = new OasisLoss(/* isClasswise= */ true, new long[] {1, 1}, AdversarialLoss.LEAST_SQUARES);
+    void ofTheRefinersPenalty() {
+        GeneratorArchitecture refiner = GeneratorKind.REFINER.architecture(2, 0, 2, 4, 1, 0);
+        DoubleTensor mask = DoubleTensor.of(new double[] {1, 0.25, 0, 0.75}, 1, 2, 1, 2);
+        DoubleTensor residual = logits(1, 2, 1, 2);
+        var condition = new GeneratorArchitecture.Condition(mask, residual, Integer::equals, DoubleTensor.zeros(0), 0);
 
-        // Odds 1 : 1 : 2, and 1 : 1 : 2 : 4. The first logit is the patch head's, which does not count.
-        assertThat(ofOneClass.realness(pixel(9, 0, 0, Math.log(2)))).isCloseTo(0.5, within(1e-12));
-        assertThat(ofEach.realness(pixel(9, 0, 0, Math.log(2), Math.log(4)))).isCloseTo(0.25, within(1e-12));
-    }
+        NamedTensors gradient = refiner.penaltyGradient(condition, NamedTensors.of("residual", residual));
 
-    /** If a class looks the same in real and synthetic images, the optimal discriminator has equal logits for both. */
-    @Test
-    void classByClassAsksForNoMoreThanRealImagesHave() {
-        var loss = new OasisLoss(/* isClasswise= */ true, new long[] {1, 3}, AdversarialLoss.LEAST_SQUARES);
-        DoubleTensor second = DoubleTensor.of(new double[] {0, 1}, 1, 2, 1, 1);
-
-        // Real and synthetic have odds 1 : 1 however sure the class is; the second's weight is 4 / (2 · 3).
-        // The patch logit is at its target of 1, so it adds nothing.
-        for (double sureness : new double[] {-3, 0, 5}) {
-            NamedTensors logits = pixel(1, 0.3, sureness, -0.7, sureness);
-            DiscriminatorLoss.Result result = loss.ofGenerator(logits, second);
-
-            assertThat(result.value()).isCloseTo(2 / 3.0 * Math.log(2), within(1e-12));
-            assertThat(result.gradient().get(OasisLoss.CLASSES).toArray())
-                    .containsExactly(new double[] {0, -1 / 3.0, 0, 1 / 3.0}, within(1e-12));
-            assertThat(result.gradient().get(PatchLoss.PATCHES).norm()).isZero();
-        }
+        // Class 0 is measured only in channel 0, and class 1 only in channel 1.
+        compare(residual, gradient.get("residual"), r -> {
+            double first = (r.at(0) + 0.25 * r.at(1)) / 4.25;
+            double second = 0.75 * r.at(3) / 3.75;
+            return (first * first + second * second) / 2 + 0.1 * r.norm() * r.norm() / 4;
+        });
     }
 
     @Test
@@ -124,11 +118,6 @@ class LossGradientTest {
         assertThat(AdversarialLoss.CROSS_ENTROPY.value(logits, true)).isEqualTo(500);
         assertThat(AdversarialLoss.CROSS_ENTROPY.gradient(logits, true).toArray())
                 .containsExactly(new double[] {0, -0.5}, within(0.0));
-    }
-
-    private static NamedTensors pixel(double patchLogit, double... classLogits) {
-        return NamedTensors.of(OasisLoss.CLASSES, DoubleTensor.of(classLogits, 1, classLogits.length, 1, 1))
-                .with(PatchLoss.PATCHES, DoubleTensor.of(new double[] {patchLogit}, 1, 1, 1, 1));
     }
 
     private static void compareEach(NamedTensors outputs, Function<NamedTensors, DiscriminatorLoss.Result> loss) {

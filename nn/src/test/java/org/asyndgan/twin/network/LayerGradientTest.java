@@ -93,6 +93,12 @@ class LayerGradientTest {
         check(x -> conv(x).activate(activation), 5, 5);
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, 4", "1, 1"})
+    void binomialFilters(int height, int width) {
+        check(x -> conv(x).blur(0.5f).concat(x.highPass(2)).concat(x.blur(1)), height, width);
+    }
+
     @Test
     void dropout() {
         check(x -> conv(x).apply(new Dropout(0.5, 3)), new long[] {5, 6}, 5, 5);
