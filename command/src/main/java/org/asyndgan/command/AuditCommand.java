@@ -14,8 +14,11 @@ import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.core.checkpoint.Snapshot;
+import org.asyndgan.core.checkpoint.SnapshotFile;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.GeneratorSnapshot;
+import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -124,10 +127,13 @@ public final class AuditCommand implements Runnable {
 
         try (Network generator = CentralGenerator.network(run);
                 Network discriminator = run.discriminatorNetwork().open(0)) {
-            generator.parameters().assign(snapshot(folder.stateOf("generator")).tensor(Snapshot.AVERAGE));
+            SnapshotFile ofGenerator = snapshot(folder.stateOf("generator"));
+            generator.parameters().assign(ofGenerator.read(Object.class).tensor(Snapshot.AVERAGE));
             discriminator
                     .parameters()
-                    .assign(snapshot(folder.stateOf("site-" + images.site())).tensor(Snapshot.WEIGHTS));
+                    .assign(snapshot(folder.stateOf("site-" + images.site()))
+                            .read(Object.class)
+                            .tensor(Snapshot.WEIGHTS));
             var site = new AuditedSite(
                     run,
                     images,
@@ -139,16 +145,18 @@ public final class AuditCommand implements Runnable {
             return PrivacyAudit.of(
                     site,
                     generator,
+                    GeneratorSnapshot.read(ofGenerator)
+                            .styles()
+                            .getOrDefault(site.masks().site(), Painter.neutral(run.channels())),
                     reconstructed,
                     loader,
                     attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack));
         }
     }
 
-    private Snapshot<Object> snapshot(Path state) {
+    private SnapshotFile snapshot(Path state) {
         return SnapshotFolder.latestIn(state, spec.commandLine().getErr()::println)
                 .orElseThrow(() -> new CodedException(
-                        ErrorCode.NOTHING_TO_EXPORT, state + " contains no snapshot. Let the run finish first."))
-                .read(Object.class);
+                        ErrorCode.NOTHING_TO_EXPORT, state + " contains no snapshot. Let the run finish first."));
     }
 }

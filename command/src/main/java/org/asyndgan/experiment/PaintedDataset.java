@@ -1,6 +1,7 @@
 package org.asyndgan.experiment;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,7 +10,6 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.core.generator.DatasetPlan;
 import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.painting.Painter;
-import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
@@ -18,6 +18,7 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.architecture.GeneratorKind;
 
 /** The baseline without a GAN: the masks and styles of AsynDGAN's data set, painted with the sites' statistics. */
 final class PaintedDataset {
@@ -32,31 +33,25 @@ final class PaintedDataset {
             SiteId site = new SiteId(images.site());
             SharedMasks shared = SharedMasks.of(run, images, LocalSite.secretOf(run.seed(), site));
             masks.put(site, shared.all());
-            statistics.put(site, measure(run, shared, images.patients()));
+            statistics.put(
+                    site,
+                    shared.withStatistics(run.with("generator.kind", GeneratorKind.REFINER))
+                            .statistics());
         }
         // A mask may have a class that the site of its style lacks.
-        ClassStatistics fallback = statistics.values().stream()
+        ClassStatistics fallback = masks.keySet().stream()
+                .sorted(Comparator.comparingInt(site -> -masks.get(site).size()))
+                .map(statistics::get)
                 .reduce(ClassStatistics::completedBy)
                 .orElseThrow();
-        statistics.replaceAll((site, own) -> own.completedBy(fallback));
         Seed seed = new Seed(run.seed()).at(TrainingSet.PAINTED);
         List<TrainingSample> samples = new ArrayList<>();
         DatasetPlan.of(run, masks)
                 .render(
-                        (labels, style, first) -> paint(new Painter(statistics.get(style)), labels, seed.at(first)),
+                        (labels, style, first) -> paint(
+                                new Painter(run.channels(), statistics.get(style), fallback), labels, seed.at(first)),
                         (first, painted) -> samples.addAll(painted));
         return samples;
-    }
-
-    /** Measures the crops that the site's discriminator sees. Without patient ids, each image counts as a patient. */
-    private static ClassStatistics measure(RunSettings run, SharedMasks shared, List<String> patients) {
-        var accumulator = new ClassStatistics.Accumulator(run.classes(), run.channels());
-        List<List<String>> views = shared.idsOfCases();
-        for (int image = 0; image < views.size(); image++) {
-            String patient = patients.isEmpty() ? Integer.toString(image) : patients.get(image);
-            views.get(image).forEach(id -> accumulator.add(patient, shared.sample(new MaskUse(id, 0))));
-        }
-        return accumulator.statistics();
     }
 
     private static List<TrainingSample> paint(Painter painter, List<LabelMap> masks, Seed seed) {

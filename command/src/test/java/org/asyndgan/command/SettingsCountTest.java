@@ -37,7 +37,7 @@ class SettingsCountTest {
 
     /** A name that several parties have, such as labelMap, counts once. */
     @Test
-    void partiesHave27AndTheirProcesses11() {
+    void partiesHave28AndTheirProcesses11() {
         Set<String> names = new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests())
                         .withImportOption(location -> location.contains("Properties.class"))
@@ -48,6 +48,6 @@ class SettingsCountTest {
                         .map(RecordComponent::getName)
                         .collect(Collectors.toSet());
 
-        assertThat(names).containsAll(OF_A_PROCESS).hasSize(27 + 11);
+        assertThat(names).containsAll(OF_A_PROCESS).hasSize(28 + 11);
     }
 }

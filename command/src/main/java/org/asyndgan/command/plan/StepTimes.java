@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.generator.GeneratorInput;
-import org.asyndgan.core.painting.ClassStatistics;
+import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.image.LabelMap;
@@ -56,7 +56,7 @@ public record StepTimes(double generation, double generator, double discriminato
                             run,
                             Collections.nCopies(BATCH, mask),
                             new SiteId("site"),
-                            ClassStatistics.withheld(run.classes(), run.channels()),
+                            Painter.neutral(run.channels()),
                             seeds)
                     .tensors();
             NamedTensors both = architecture.inputs(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.experiment.Html;
@@ -41,6 +42,7 @@ public record PrivacyAudit(
      *
      * @param site a site with at least 4 training cases and 2 held-out ones
      * @param generator the generator, with the weights that generated the synthetic data set
+     * @param painter the generator's painter for this site
      * @param images number of training images to reconstruct; 0 for none
      * @param loader loads the site's images for a run that an attacker opens
      * @param progress receives the name of each reconstruction attack before it starts
@@ -48,10 +50,11 @@ public record PrivacyAudit(
     public static PrivacyAudit of(
             AuditedSite site,
             Network generator,
+            Painter painter,
             int images,
             Function<RunSettings, SiteDataset> loader,
             Consumer<String> progress) {
-        SyntheticDatasetAttack synthetic = new SyntheticDatasetAttack(site, generator);
+        SyntheticDatasetAttack synthetic = new SyntheticDatasetAttack(site, generator, painter);
         CuriousGenerator curious = new CuriousGenerator(site);
         List<Attack> membership = new ArrayList<>(List.of(synthetic.byDistance()));
         synthetic.byDensity().ifPresent(membership::add);

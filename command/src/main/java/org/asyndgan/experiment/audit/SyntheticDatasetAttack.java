@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.generator.GeneratorInput;
-import org.asyndgan.core.painting.ClassStatistics;
+import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
@@ -26,13 +26,15 @@ final class SyntheticDatasetAttack {
 
     private final AuditedSite site;
     private final Network generator;
+    private final Painter painter;
     private final RandomFeatures features;
     private final SplittableRandom noise = new SplittableRandom(1);
 
-    SyntheticDatasetAttack(AuditedSite site, Network generator) {
+    SyntheticDatasetAttack(AuditedSite site, Network generator, Painter painter) {
         RunSettings run = site.run();
         this.site = site;
         this.generator = generator;
+        this.painter = painter;
         this.features = new RandomFeatures(run.channels(), run.classes());
     }
 
@@ -96,12 +98,7 @@ final class SyntheticDatasetAttack {
     FloatTensor generate(LabelMap mask) {
         long seed = noise.nextLong();
         NamedTensors inputs = GeneratorInput.of(
-                        site.run(),
-                        List.of(mask),
-                        site.masks().site(),
-                        ClassStatistics.withheld(
-                                site.run().classes(), site.run().channels()),
-                        seed)
+                        site.run(), List.of(mask), site.masks().site(), painter, seed)
                 .tensors();
         return generator.forward(inputs, seed).get(GeneratorArchitecture.IMAGE).row(0);
     }

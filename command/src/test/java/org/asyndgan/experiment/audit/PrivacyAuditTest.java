@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.LocalSite;
@@ -141,7 +142,8 @@ class PrivacyAuditTest {
     @Test
     void reportsEveryAttackAndFindsNothingInAnUntrainedGenerator() {
         try (Network generator = CentralGenerator.network(RUN)) {
-            PrivacyAudit audit = PrivacyAudit.of(site(), generator, 0, run -> dataset(), attack -> {});
+            PrivacyAudit audit =
+                    PrivacyAudit.of(site(), generator, Painter.neutral(1), 0, run -> dataset(), attack -> {});
 
             assertThat(audit.membership()).hasSize(7);
             assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();

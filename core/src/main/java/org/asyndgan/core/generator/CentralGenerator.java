@@ -22,7 +22,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.Snapshot;
-import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -124,7 +123,12 @@ public final class CentralGenerator {
         if (!record.folds().isEmpty()) {
             descend(step);
         }
+        RunState before = state;
         state = state.after(record);
+        if (!record.members().isEmpty() && !before.pooledStatistics().equals(state.pooledStatistics())) {
+            // A replay has no cached passes, and would paint the open batches with the new statistics.
+            passes.clear();
+        }
         record.members().forEach(change -> masks.freeze(change.site(), change.masksEnd()));
         Set<BatchId> foldable = state.foldable(run.allowedStaleness(members().size()));
         versions.keep(foldable.stream().map(state::generatedAt).collect(Collectors.toSet()));
@@ -248,7 +252,7 @@ public final class CentralGenerator {
     }
 
     private GeneratorInput input(List<LabelMap> labels, SiteId style, long[] seeds) {
-        return GeneratorInput.of(run, labels, style, ClassStatistics.withheld(run.classes(), run.channels()), seeds);
+        return GeneratorInput.of(run, labels, style, state.painter(style, run.channels()), seeds);
     }
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -24,22 +23,22 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
      * Returns the input for a batch, with paintings if the run's generator takes them.
      *
      * @param style the site whose style the images should have
-     * @param statistics of that site
+     * @param painter of that site
      * @param seeds one per mask
      */
     public static GeneratorInput of(
-            RunSettings run, List<LabelMap> masks, SiteId style, ClassStatistics statistics, long... seeds) {
+            RunSettings run, List<LabelMap> masks, SiteId style, Painter painter, long... seeds) {
         GeneratorArchitecture architecture = run.generatorNetwork();
         float[] code = new SiteCode(new Seed(run.seed()), run.generator().siteCode()).of(style);
         FloatTensor siteCode = FloatTensor.adopt(code, 1, code.length, 1, 1);
         List<Condition> conditions = new ArrayList<>();
         for (int row = 0; row < masks.size(); row++) {
             if (architecture.paints()) {
-                Painter.Painting painting = new Painter(statistics).paint(masks.get(row), new Seed(seeds[row]));
+                Painter.Painting painting = painter.paint(masks.get(row), new Seed(seeds[row]));
                 conditions.add(new Condition(
                         asRow(painting.softMask()),
                         asRow(painting.image()),
-                        statistics::isKnown,
+                        painter::isMeasured,
                         siteCode,
                         seeds[row]));
             } else {

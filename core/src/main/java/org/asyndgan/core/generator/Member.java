@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -17,6 +18,7 @@ import org.asyndgan.core.protocol.PrivacyStatement;
  * @param copyCheck the combination of all copy check statuses that the site has reported in this run
  * @param privacyOrNull {@link #privacy} in nullable form, for JSON
  * @param masksEnd offset after the site's last mask that is used for training
+ * @param statistics those with which it first joined
  * @param since step at which it first joined
  * @param until if its status does not allow the use of its masks, the last step at which it did
  * @param nextSequence number of its next batch
@@ -29,6 +31,7 @@ public record Member(
         CopyCheckStatus copyCheck,
         PrivacyStatement privacyOrNull,
         long masksEnd,
+        ClassStatistics statistics,
         long since,
         long until,
         long nextSequence,
@@ -48,6 +51,7 @@ public record Member(
                 change.copyCheck(),
                 change.privacy().orElse(null),
                 change.masksEnd(),
+                before.map(Member::statistics).orElse(change.statistics()),
                 before.map(Member::since).orElse(step),
                 wasOutOfUse ? before.get().until() : step,
                 before.map(Member::nextSequence).orElse(0L),
@@ -95,6 +99,7 @@ public record Member(
     }
 
     private Member with(long next, SortedMap<Long, Long> batches, Contribution folded) {
-        return new Member(status, images, copyCheck, privacyOrNull, masksEnd, since, until, next, batches, folded);
+        return new Member(
+                status, images, copyCheck, privacyOrNull, masksEnd, statistics, since, until, next, batches, folded);
     }
 }

@@ -114,7 +114,13 @@ final class Membership {
         SiteManifest manifest = manifests.get(site);
         long masksEnd = generator.masks().end(site);
         var change = new MemberChange(
-                site, Status.JOINED, manifest.images(), copyChecks.get(site), manifest.privacy(), masksEnd);
+                site,
+                Status.JOINED,
+                manifest.images(),
+                copyChecks.get(site),
+                manifest.privacy(),
+                masksEnd,
+                manifest.statistics());
         return statusOf(site) == Status.JOINED ? Optional.of(change) : Optional.empty();
     }
 

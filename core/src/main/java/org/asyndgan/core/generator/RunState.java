@@ -1,6 +1,7 @@
 package org.asyndgan.core.generator;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.asyndgan.core.painting.ClassStatistics;
+import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -80,6 +83,19 @@ record RunState(
                 .map(Member::privacy)
                 .reduce(PrivacyStatement::weaker)
                 .map(weakest -> WeightsOrigin.ofRun(members.size(), version.step(), weakest));
+    }
+
+    Painter painter(SiteId style, int channels) {
+        return new Painter(channels, members.get(style).statistics(), pooledStatistics());
+    }
+
+    /** Takes each class and channel from the largest site that has published it and whose data may be used. */
+    ClassStatistics pooledStatistics() {
+        return members.values().stream()
+                .filter(member -> member.status().allowsUse())
+                .sorted(Comparator.comparingInt(Member::images).reversed())
+                .map(Member::statistics)
+                .reduce(ClassStatistics.NONE, ClassStatistics::completedBy);
     }
 
     boolean has(SiteId site, Status status) {

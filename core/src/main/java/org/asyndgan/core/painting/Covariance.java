@@ -1,18 +1,34 @@
 package org.asyndgan.core.painting;
 
-/** A covariance matrix Σ, which may be singular, with its Cholesky factor L: Σ = L Lᵀ. Immutable. */
-public final class Covariance {
+/** A covariance matrix Σ, which may be singular, built as a sum. Not thread-safe. */
+final class Covariance {
 
     /** A pivot below this is rounding error: the coordinate is constant, or follows from the earlier ones. */
-    private static final double MIN_PIVOT = 1e-10;
+    private static final double MIN_PIVOT = 1e-9;
 
+    /** Only the lower triangle is used. */
     private final double[][] matrix;
-    private final double[][] factor;
 
-    /** Takes ownership of a symmetric, positive semi-definite matrix. */
-    Covariance(double[][] matrix) {
-        this.matrix = matrix;
-        this.factor = new double[matrix.length][matrix.length];
+    Covariance(int size) {
+        this.matrix = new double[size][size];
+    }
+
+    /** Adds weight · x xᵀ. */
+    void add(double weight, double[] x) {
+        for (int i = 0; i < matrix.length; i++) {
+            for (int j = 0; j <= i; j++) {
+                matrix[i][j] += weight * x[i] * x[j];
+            }
+        }
+    }
+
+    double variance(int coordinate) {
+        return matrix[coordinate][coordinate];
+    }
+
+    /** Returns the Cholesky factor L, with Σ = L Lᵀ. */
+    double[][] factor() {
+        double[][] factor = new double[matrix.length][matrix.length];
         for (int i = 0; i < matrix.length; i++) {
             for (int j = 0; j <= i; j++) {
                 double rest = matrix[i][j];
@@ -26,18 +42,6 @@ public final class Covariance {
                 }
             }
         }
-    }
-
-    public double at(int row, int column) {
-        return matrix[row][column];
-    }
-
-    /** Returns one coordinate of L z, which has this covariance if z has the identity. */
-    double correlate(int coordinate, double[] z) {
-        double sum = 0;
-        for (int j = 0; j <= coordinate; j++) {
-            sum += factor[coordinate][j] * z[j];
-        }
-        return sum;
+        return factor;
     }
 }

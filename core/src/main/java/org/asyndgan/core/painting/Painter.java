@@ -1,24 +1,32 @@
 package org.asyndgan.core.painting;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.painting.ClassStatistics.Entry;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
  * Paints masks with measured intensities, as SynthSeg (Billot et al. 2023) does with random ones.
  *
- * <p>A pixel is Σ_k w_k (μ_k + L_k z_k), clipped to [-1, 1]. The appearance μ is sampled once per image, w is the mask
- * with soft and slightly displaced borders, z_k is a {@link RandomField#texture}, and L_k L_kᵀ is the covariance within
- * class k. Where the statistics are unknown, the painting is mid-grey with a faint texture. A painting depends only on
- * the statistics, the mask and the seed. Thread-safe.
+ * <p>Each image is a new patient, sampled from the {@link ClassStatistics}. The classes are blended with soft and
+ * slightly displaced borders, and the result is clipped to [-1, 1]. A painting depends only on the statistics, the
+ * mask and the seed. Thread-safe.
+ *
+ * @param own the statistics of the site whose style is painted
+ * @param fallback other sites' statistics, for what {@code own} lacks. What both lack is mid-grey with a faint texture
  */
-public record Painter(ClassStatistics statistics) {
+public record Painter(int channels, ClassStatistics own, ClassStatistics fallback) {
+
+    /** Fine detail is painted weaker than measured, because much of it is structure that the generator has to add. */
+    private static final double GRAIN_GAIN = 0.6;
 
     /** The part of a texture's mean over its class that is removed. The rest is the variation between slices. */
     private static final double CENTRING = 0.8;
@@ -35,76 +43,83 @@ public record Painter(ClassStatistics statistics) {
     /** The part of a pixel's weight that is spread over its 3 × 3 neighbourhood. */
     private static final float BORDER_BLUR = 0.7f;
 
-    /** Paints a mask; throws {@link IllegalArgumentException} if its number of classes is not the statistics'. */
+    /** Returns a painter without any statistics. */
+    public static Painter neutral(int channels) {
+        return new Painter(channels, ClassStatistics.NONE, ClassStatistics.NONE);
+    }
+
+    /** Whether a channel of a class is painted from the site's own statistics. */
+    public boolean isMeasured(int classIndex, int channel) {
+        return own.find(classIndex, channel).isPresent();
+    }
+
     public Painting paint(LabelMap mask, Seed seed) {
-        if (mask.classes() != statistics.classes()) {
-            throw new IllegalArgumentException(
-                    "Statistics of " + statistics.classes() + " classes cannot paint " + mask);
-        }
         var field =
                 new RandomField(mask.height(), mask.width(), seed.at("noise").random());
-        int channels = statistics.channels();
-        int plane = mask.size();
-        double[] appearance = sampleAppearance(seed.at("appearance"));
-        FloatTensor weights = soften(mask, field);
-        float[][] textures = new float[channels][];
-        Arrays.setAll(textures, c -> field.texture());
-        float[] image = new float[channels * plane];
+        // Unlike SplittableRandom's, these normal variates are the same in every JDK.
+        Random random = new Random(seed.at("appearance").value());
+        FloatTensor softMask = soften(mask, field);
+        List<float[]> textures = Stream.generate(field::texture).limit(channels).toList();
+        List<float[]> grains = Stream.generate(field::grain).limit(channels).toList();
+        double[] common = factors(random);
+        float[] image = new float[channels * mask.size()];
         for (int k = 0; k < mask.classes(); k++) {
-            addClass(k, weights.row(k), appearance, textures, field.shift(), image);
+            FloatTensor weights = softMask.row(k);
+            int[] pixels = IntStream.range(0, mask.size())
+                    .filter(p -> weights.at(p) > 0)
+                    .toArray();
+            // Each class reads the textures at its own shift, so that they do not continue across its border.
+            int[] sources = Arrays.stream(pixels).map(field.shift()).toArray();
+            double[] specific = factors(random);
+            for (int c = 0; c < channels && pixels.length > 0; c++) {
+                Entry entry = entry(k, c);
+                double mean = entry.mean() + dot(entry.common(), common) + dot(entry.specific(), specific);
+                double[] texture = texture(entry, textures, grains, sources);
+                for (int i = 0; i < pixels.length; i++) {
+                    image[c * mask.size() + pixels[i]] += (float) (weights.at(pixels[i]) * (mean + texture[i]));
+                }
+            }
         }
         return new Painting(
                 FloatTensor.generate(i -> Math.max(-1, Math.min(1, image[i])), channels, mask.height(), mask.width()),
-                weights);
+                softMask);
     }
 
-    /** Each class reads the textures at its own cyclic shift, so that they do not continue across its border. */
-    private void addClass(
-            int k,
-            FloatTensor weights,
-            double[] appearance,
-            float[][] textures,
-            IntUnaryOperator shift,
-            float[] image) {
-        int channels = textures.length;
-        int plane = weights.size();
-        int[] pixels = IntStream.range(0, plane).filter(p -> weights.at(p) > 0).toArray();
-        int[] sources = Arrays.stream(pixels).map(shift).toArray();
-        double[] centre = new double[channels];
-        for (int source : sources) {
-            for (int c = 0; c < channels; c++) {
-                centre[c] += CENTRING / pixels.length * textures[c][source];
-            }
-        }
-        Covariance covariance = statistics.withinClass(k);
-        double[] z = new double[channels];
-        for (int i = 0; i < pixels.length; i++) {
-            int p = pixels[i];
-            int source = sources[i];
-            for (int c = 0; c < channels; c++) {
-                z[c] = textures[c][source] - centre[c];
-            }
-            for (int c = 0; c < channels; c++) {
-                double value = statistics.isKnown(k, c)
-                        ? appearance[k * channels + c] + covariance.correlate(c, z)
-                        : PRIOR_DEVIATION * textures[0][source];
-                image[c * plane + p] += (float) (weights.at(p) * value);
-            }
-        }
+    private double[] factors(Random random) {
+        return DoubleStream.generate(random::nextGaussian).limit(channels).toArray();
     }
 
-    private double[] sampleAppearance(Seed seed) {
-        // Unlike SplittableRandom's, these normal variates are the same in every JDK.
-        Random random = new Random(seed.value());
-        int channels = statistics.channels();
-        double[] z = new double[statistics.classes() * channels];
-        Arrays.setAll(z, i -> random.nextGaussian());
-        double[] appearance = new double[z.length];
-        Arrays.setAll(
-                appearance,
-                i -> statistics.mean(i / channels, i % channels)
-                        + statistics.betweenPatients().correlate(i, z));
-        return appearance;
+    private Entry entry(int k, int channel) {
+        return own.find(k, channel).or(() -> fallback.find(k, channel)).orElseGet(() -> {
+            List<Float> zeros = Collections.nCopies(channels, 0f);
+            List<Float> texture = Collections.nCopies(channels, PRIOR_DEVIATION / (float) Math.sqrt(channels));
+            return new Entry(k, channel, 0, zeros, zeros, texture, 0.5f);
+        });
+    }
+
+    private static double dot(List<Float> loadings, double[] factors) {
+        return IntStream.range(0, factors.length)
+                .mapToDouble(i -> loadings.get(i) * factors[i])
+                .sum();
+    }
+
+    private static double[] texture(Entry entry, List<float[]> textures, List<float[]> grains, int[] sources) {
+        double[] values = new double[sources.length];
+        double sum = 0;
+        for (int factor = 0; factor < textures.size(); factor++) {
+            double coarse = entry.texture().get(factor) * Math.sqrt(entry.coarseness());
+            double fine = entry.texture().get(factor) * Math.sqrt(1 - entry.coarseness()) * GRAIN_GAIN;
+            float[] texture = textures.get(factor);
+            float[] grain = grains.get(factor);
+            for (int i = 0; i < values.length; i++) {
+                double value = coarse * texture[sources[i]] + fine * grain[sources[i]];
+                values[i] += value;
+                sum += value;
+            }
+        }
+        double centre = CENTRING * sum / values.length;
+        Arrays.setAll(values, i -> values[i] - centre);
+        return values;
     }
 
     /** Blurs and displaces the borders, because a real annotation never follows an edge exactly. */

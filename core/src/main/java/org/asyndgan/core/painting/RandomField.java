@@ -46,6 +46,14 @@ record RandomField(int height, int width, SplittableRandom random) {
         return texture;
     }
 
+    /** Samples noise that is uncorrelated beyond a few pixels. */
+    float[] grain() {
+        float[] grain = new float[height * width];
+        addSmooth(grain, 8.0 / 3, Math.sqrt(0.5));
+        addSmooth(grain, 1.6, Math.sqrt(0.5));
+        return grain;
+    }
+
     /** Samples a cyclic shift, as a function from each pixel to its source. */
     IntUnaryOperator shift() {
         int down = random.nextInt(height);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.asyndgan.core.painting.ClassStatistics;
 
 /**
  * A journal record with every decision of one step. Together with the gradients that it references, it determines the
@@ -93,6 +94,7 @@ public record FoldRecord(
      * @param copyCheck all statuses that the site has reported in this run, {@linkplain CopyCheckStatus#and combined}
      * @param privacy the weakest guarantee that the site has declared in this run; empty if it ever joined without one
      * @param masksEnd offset after the last mask in use, in the site's mask topic
+     * @param statistics of a site that joins for the first time; otherwise none
      */
     public record MemberChange(
             SiteId site,
@@ -100,7 +102,20 @@ public record FoldRecord(
             int images,
             CopyCheckStatus copyCheck,
             Optional<PrivacyStatement> privacy,
-            long masksEnd) {}
+            long masksEnd,
+            ClassStatistics statistics) {
+
+        /** Creates a change without class statistics. */
+        public MemberChange(
+                SiteId site,
+                Status status,
+                int images,
+                CopyCheckStatus copyCheck,
+                Optional<PrivacyStatement> privacy,
+                long masksEnd) {
+            this(site, status, images, copyCheck, privacy, masksEnd, ClassStatistics.NONE);
+        }
+    }
 
     /** Status of a site. */
     public enum Status {

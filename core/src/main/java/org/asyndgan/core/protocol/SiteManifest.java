@@ -1,6 +1,7 @@
 package org.asyndgan.core.protocol;
 
 import java.util.Optional;
+import org.asyndgan.core.painting.ClassStatistics;
 
 /**
  * A site's state in a run and, once it has joined, a summary of its data. A joining site sends it after its masks.
@@ -9,6 +10,7 @@ import java.util.Optional;
  * @param images n_j, real training images at the site; 1 … {@code masks}, or 0 in a {@link #stateOnly} manifest
  * @param copyCheck the status of the copy check since the site last joined
  * @param privacy the differential privacy of its discriminator, if any
+ * @param statistics of a joined site, unless it withholds them; never with {@code privacy}
  */
 public record SiteManifest(
         SiteId site,
@@ -17,7 +19,8 @@ public record SiteManifest(
         int images,
         int masks,
         CopyCheckStatus copyCheck,
-        Optional<PrivacyStatement> privacy) {
+        Optional<PrivacyStatement> privacy,
+        ClassStatistics statistics) {
 
     public SiteManifest {
         boolean isStateOnly = images == 0 && masks == 0 && !participation.is(ParticipationState.JOINED);
@@ -25,6 +28,22 @@ public record SiteManifest(
             throw new IllegalArgumentException("Site " + site + " claims " + images + " images and " + masks
                     + " masks; it needs at least 1 image, and at least one mask per image");
         }
+        if (privacy.isPresent() && !statistics.equals(ClassStatistics.NONE)) {
+            throw new IllegalArgumentException(
+                    "Site " + site + " claims differential privacy, which does not cover its class statistics");
+        }
+    }
+
+    /** Creates a manifest without class statistics. */
+    public SiteManifest(
+            SiteId site,
+            String session,
+            Participation participation,
+            int images,
+            int masks,
+            CopyCheckStatus copyCheck,
+            Optional<PrivacyStatement> privacy) {
+        this(site, session, participation, images, masks, copyCheck, privacy, ClassStatistics.NONE);
     }
 
     /** Creates a manifest that omits the site's data and settings. Before approval, a site sends only this kind. */

@@ -28,17 +28,33 @@ public record LocalSite(SharedMasks masks, Network network, SiteDiscriminator di
      * @param account the site's differential privacy account, if any
      */
     public static LocalSite of(RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account) {
-        long weights = keyedRandomOf(run, new SiteId(dataset.site()), secret)
+        return of(run, shared(run, dataset, secret, account), secret, account);
+    }
+
+    /** Creates a site that shares exactly these masks and their statistics. */
+    public static LocalSite of(RunSettings run, SharedMasks masks, byte[] secret, Optional<PrivacyAccount> account) {
+        long weights = keyedRandomOf(run, masks.site(), secret)
                 .at("initial weights", 0)
                 .nextLong();
-        return of(run, dataset, secret, account, run.discriminatorNetwork().open(weights));
+        return assemble(run, masks, secret, account, run.discriminatorNetwork().open(weights));
     }
 
     /** Creates a site with a custom network. Under differential privacy it must not have seen the site's images. */
     public static LocalSite of(
             RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account, Network network) {
-        // A body mask is derived from the image, and differential privacy does not cover it.
-        SharedMasks masks = SharedMasks.of(run, account.isPresent() ? dataset.withoutBody() : dataset, secret);
+        return assemble(run, shared(run, dataset, secret, account), secret, account, network);
+    }
+
+    /** Body masks and class statistics are derived from the images, and differential privacy does not cover them. */
+    private static SharedMasks shared(
+            RunSettings run, SiteDataset dataset, byte[] secret, Optional<PrivacyAccount> account) {
+        return account.isPresent()
+                ? SharedMasks.of(run, dataset.withoutBody(), secret)
+                : SharedMasks.of(run, dataset, secret).withStatistics(run);
+    }
+
+    private static LocalSite assemble(
+            RunSettings run, SharedMasks masks, byte[] secret, Optional<PrivacyAccount> account, Network network) {
         Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
         KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
         RealSamples real = RealSamples.of(run, masks, keyedRandom);

@@ -14,10 +14,13 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.core.painting.ClassStatistics;
+import org.asyndgan.core.painting.StatisticsEstimator;
 import org.asyndgan.core.privacy.KeyedRandom;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.Participation;
+import org.asyndgan.core.protocol.ParticipationState;
 import org.asyndgan.core.protocol.PrivacyStatement;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
@@ -43,6 +46,7 @@ public final class SharedMasks {
     private final SiteId site;
     private final SiteDataset dataset;
     private final Map<String, View> views = new TreeMap<>();
+    private final ClassStatistics statistics;
 
     /**
      * Assigns an id to each view of the training cases.
@@ -55,6 +59,7 @@ public final class SharedMasks {
     public SharedMasks(SiteId site, SiteDataset dataset, byte[] secret, int viewsPerCase, Seed seed) {
         this.site = site;
         this.dataset = dataset;
+        this.statistics = ClassStatistics.NONE;
 
         for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
             for (int view = 0; view < viewsPerCase; view++) {
@@ -66,6 +71,13 @@ public final class SharedMasks {
         }
     }
 
+    private SharedMasks(SharedMasks masks, ClassStatistics statistics) {
+        this.site = masks.site;
+        this.dataset = masks.dataset;
+        this.views.putAll(masks.views);
+        this.statistics = statistics;
+    }
+
     /** Returns the masks that a site shares. Crop positions are secret, so no run seed can single out an image. */
     public static SharedMasks of(RunSettings run, SiteDataset dataset, byte[] secret) {
         SiteId site = new SiteId(dataset.site());
@@ -74,6 +86,31 @@ public final class SharedMasks {
                 : new KeyedRandom(secret).at("windows", run.seed()).nextLong();
         Seed windows = new Seed(seed).at(dataset.site()).at("windows");
         return new SharedMasks(site, dataset, secret, run.image().views(), windows);
+    }
+
+    /** Returns a copy whose manifest also has the class statistics, if the run's generator uses them. */
+    public SharedMasks withStatistics(RunSettings run) {
+        return run.generatorNetwork().paints() ? new SharedMasks(this, measure(run)) : this;
+    }
+
+    /** Measures the crops that the discriminator sees. Without patient ids, each image counts as a patient. */
+    private ClassStatistics measure(RunSettings run) {
+        List<String> patients = dataset.patients();
+        Map<String, List<MaskUse>> byPatient = new TreeMap<>();
+        views.forEach((id, view) -> {
+            String patient = patients.isEmpty() ? Integer.toString(view.caseIndex()) : patients.get(view.caseIndex());
+            byPatient.computeIfAbsent(patient, first -> new ArrayList<>()).add(new MaskUse(id, 0));
+        });
+        var estimator = new StatisticsEstimator(run.classes(), run.channels());
+        for (List<MaskUse> uses : byPatient.values()) {
+            estimator.addPatient(() -> uses.stream().map(this::sample));
+        }
+        return estimator.estimate(dataset::hasChannel);
+    }
+
+    /** The class statistics that the site publishes with these masks. */
+    public ClassStatistics statistics() {
+        return statistics;
     }
 
     private static String id(String purpose, byte[] secret, int number) {
@@ -107,7 +144,8 @@ public final class SharedMasks {
             Participation participation,
             CopyCheckStatus copyCheck,
             Optional<PrivacyStatement> privacy) {
-        return new SiteManifest(site, session, participation, images(), count(), copyCheck, privacy);
+        ClassStatistics published = participation.is(ParticipationState.JOINED) ? statistics : ClassStatistics.NONE;
+        return new SiteManifest(site, session, participation, images(), count(), copyCheck, privacy, published);
     }
 
     /** Returns a hexadecimal hash of the mask ids and all real samples. The hash never leaves the site. */

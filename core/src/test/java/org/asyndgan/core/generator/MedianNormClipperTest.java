@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.FoldRecord.Status;
 import org.asyndgan.core.protocol.GeneratorVersion;
@@ -53,7 +54,8 @@ class MedianNormClipperTest {
 
     private void add(Status status, Double... norms) {
         var folded = new Contribution(norms.length, norms.length, List.of(norms));
-        var member = new Member(status, 1, CopyCheckStatus.OFF, null, 1, 0, 0, 0, new TreeMap<>(), folded);
+        var member = new Member(
+                status, 1, CopyCheckStatus.OFF, null, 1, ClassStatistics.NONE, 0, 0, 0, new TreeMap<>(), folded);
         members.put(new SiteId("site-" + members.size()), member);
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.core.painting.ClassStatistics;
+import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
@@ -59,7 +59,7 @@ class SiteCodeTest {
 
     private static FloatTensor input(int siteCode) {
         RunSettings run = RunSettings.DEFAULT.with("seed", 1L).with("generator.siteCode", siteCode);
-        return GeneratorInput.of(run, List.of(MASK.labels()), MERCY, ClassStatistics.withheld(2, 1), 0)
+        return GeneratorInput.of(run, List.of(MASK.labels()), MERCY, Painter.neutral(1), 0)
                 .tensors()
                 .get(ResnetGenerator.MASK);
     }

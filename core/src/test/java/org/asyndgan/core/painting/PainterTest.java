@@ -2,11 +2,13 @@ package org.asyndgan.core.painting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.asyndgan.core.painting.ClassStatisticsTest.sample;
 
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.painting.ClassStatistics.Entry;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
@@ -24,19 +26,30 @@ class PainterTest {
 
     @Test
     void variesTheClassMeansLikeThePatients() {
-        ClassStatistics found = measure(painter(0), 1, 10_000);
+        Entry found = measure(painter(0), 2, 10_000).find(1, 0).orElseThrow();
 
-        assertThat(found.mean(1, 0)).isCloseTo(0.4, within(0.005));
-        assertThat(found.betweenPatients().at(2, 3)).isCloseTo(-0.02, within(0.001));
+        // With one class, all variation is common: √(0.06² + 0.08²).
+        assertThat(found.mean()).isCloseTo(0.4f, within(0.005f));
+        assertThat(found.common().get(0)).isCloseTo(0.1f, within(0.003f));
     }
 
     @Test
     void addsTextureWithTheCovarianceOfTheClassAlthoughItIsSingular() {
         ClassStatistics found = measure(painter(0.05f), 64, 10);
 
-        assertThat(found.withinClass(1).at(0, 0)).isCloseTo(0.0025, within(0.0004));
-        assertThat(found.withinClass(1).at(0, 1))
-                .isCloseTo(-found.withinClass(1).at(0, 0), within(1e-6));
+        float deviation = found.find(1, 0).orElseThrow().texture().get(0);
+        assertThat(deviation).isCloseTo(0.05f, within(0.004f));
+        assertThat(found.find(1, 1).orElseThrow().texture()).containsExactly(-deviation, 0f);
+    }
+
+    @Test
+    void usesTheFallbackAndThenANeutralPrior() {
+        var borrowing = new Painter(2, ClassStatistics.NONE, painter(0.1f).own());
+
+        assertThat(borrowing.paint(HALVES, new Seed(1))).isEqualTo(painter(0.1f).paint(HALVES, new Seed(1)));
+        assertThat(borrowing.isMeasured(1, 0)).isFalse();
+        assertThat(measure(Painter.neutral(2), 16, 10).find(1, 0).orElseThrow().mean())
+                .isCloseTo(0, within(0.01f));
     }
 
     @Test
@@ -60,20 +73,21 @@ class PainterTest {
 
     private static ClassStatistics measure(Painter painter, int side, int paintings) {
         LabelMap mask = LabelMap.generate(side, side, 3, p -> 1);
-        var measured = new ClassStatistics.Accumulator(3, 2);
+        var measured = new StatisticsEstimator(3, 2);
         for (int i = 0; i < paintings; i++) {
-            measured.add(
-                    "p" + i, new TrainingSample(painter.paint(mask, new Seed(i)).image(), mask));
+            var sample = new TrainingSample(painter.paint(mask, new Seed(i)).image(), mask);
+            measured.addPatient(() -> Stream.of(sample));
         }
-        return measured.statistics();
+        return measured.estimate(channel -> true);
     }
 
-    /** Class 0 is -0.5. Class 1 is 0.3 in one patient and 0.5 in another, with this standard deviation. */
+    /** In the first channel, class 0 is -0.5, and class 1 is about 0.4 with a texture of this standard deviation. */
     private static Painter painter(float texture) {
-        var site = new ClassStatistics.Accumulator(3, 2);
-        site.add("a", sample(0, -0.5f));
-        site.add("a", sample(1, 0.3f - texture, 0.3f + texture));
-        site.add("b", sample(1, 0.5f - texture, 0.5f + texture));
-        return new Painter(site.statistics());
+        List<Float> none = List.of(0f, 0f);
+        var statistics = new ClassStatistics(List.of(
+                new Entry(0, 0, -0.5f, none, none, none, 1),
+                new Entry(1, 0, 0.4f, List.of(0.06f, 0f), List.of(0.08f, 0f), List.of(texture, 0f), 1),
+                new Entry(1, 1, -0.4f, none, none, List.of(-texture, 0f), 1)));
+        return new Painter(2, statistics, ClassStatistics.NONE);
     }
 }

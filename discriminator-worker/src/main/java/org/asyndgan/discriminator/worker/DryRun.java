@@ -23,6 +23,7 @@ import org.apache.avro.specific.SpecificRecord;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.privacy.LedgerState;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.PrivacyStatement;
@@ -90,7 +91,7 @@ final class DryRun {
     String write(Path folder) {
         SiteImages images = SiteImages.read(properties, state, run, 0);
         byte[] secret = SiteSecret.keptIn(SiteSecret.file(state, site));
-        SharedMasks masks = SharedMasks.of(run, images.dataset(), secret);
+        SharedMasks masks = images.shared(properties, secret);
         Optional<PrivacyStatement> privacy = properties
                 .ledger()
                 .map(LedgerState::readOrEmpty)
@@ -200,7 +201,8 @@ final class DryRun {
                                 ? "; manifest.csv does not name a patient for each. The policy therefore counts each image as one patient"
                                 : " of " + counted(images.patientCount(), "patient"))
                         + ". Each mask is " + size + " x " + size + " pixels with " + run.classes() + " classes.",
-                body(properties, images) + "It would also publish these counts of masks and images, and its state."
+                body(properties, images) + statistics(properties, run, manifest.statistics())
+                        + "It would also publish these counts of masks and images, and its state."
                         + (images.dataset().missingChannels().isEmpty()
                                 ? ""
                                 : " Its gradients are zero in the channels that it lacks, which reveals them: "
@@ -248,6 +250,25 @@ final class DryRun {
                         .orElse("");
     }
 
+    private static String statistics(SiteProperties properties, RunSettings run, ClassStatistics statistics) {
+        if (!run.generatorNetwork().paints()) {
+            return "";
+        }
+        if (!properties.sharesStatistics()) {
+            return "The run asks for class statistics, but the site withholds them (withhold-statistics, or differential privacy).\n";
+        }
+        long classes = statistics.entries().stream()
+                .map(ClassStatistics.Entry::classIndex)
+                .distinct()
+                .count();
+        return "It would publish CLASS STATISTICS, derived from the images' pixels: "
+                + counted(statistics.numbers(), "number")
+                + " for the mean intensity of " + classes + " of " + run.classes()
+                + " classes, and how it varies between and within patients."
+                + " Classes that fewer than " + ClassStatistics.MIN_PATIENTS + " patients have are left out."
+                + " A dry run lists the numbers in manifest.json. --withhold-statistics keeps them at the site.\n";
+    }
+
     private static String privacy(SiteManifest manifest) {
         return manifest.privacy()
                 .map(statement -> "Its images are protected by differential privacy: " + statement.description()
@@ -289,6 +310,9 @@ final class DryRun {
                 fields.put(field.name(), plain(record.get(field.pos()), file));
             }
             return fields;
+        }
+        if (value instanceof List<?> items) {
+            return items.stream().map(item -> plain(item, file)).toList();
         }
         if (value instanceof ByteBuffer) {
             return file;

@@ -10,6 +10,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.generator.MaskLibrary;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelMapping;
@@ -176,6 +177,12 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
                 "The files in " + properties.data()
                         + " cannot be used, or do not fit the run. Logs omit patient file names. For details, run"
                         + " `asyndgan inspect`, or `asyndgan site --dry-run` with the run file.");
+    }
+
+    /** Returns the masks that the site would share, with the class statistics if it allows that. */
+    SharedMasks shared(SiteProperties properties, byte[] secret) {
+        SharedMasks masks = SharedMasks.of(run, dataset, secret);
+        return properties.sharesStatistics() ? masks.withStatistics(run) : masks;
     }
 
     /** The patient id of each training image; empty if any is missing. */

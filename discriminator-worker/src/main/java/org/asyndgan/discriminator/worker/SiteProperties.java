@@ -34,6 +34,9 @@ public record SiteProperties(
         @Flag("Does not share body masks, which show each patient's outline. Synthetic anatomy is then worse.")
                 @Bindable(defaultValue = "false")
                 boolean withholdBody,
+        @Flag("Does not share the mean and spread of each class's intensities. Synthetic images then vary less.")
+                @Bindable(defaultValue = "false")
+                boolean withholdStatistics,
         @Flag("Also sends losses and scores of real images, and compute times.") @Bindable(defaultValue = "false")
                 boolean sendRealScores,
         @Flag("What the site does if a synthetic image copies a real one. The check is off under differential privacy.")
@@ -94,6 +97,11 @@ public record SiteProperties(
     /** Whether body masks may leave the site. They are derived from the images, so epsilon would not cover them. */
     boolean sharesBody() {
         return !withholdBody && privacyEpsilon == null;
+    }
+
+    /** Whether class statistics may leave the site. Epsilon would not cover them either. */
+    boolean sharesStatistics() {
+        return !withholdStatistics && privacyEpsilon == null;
     }
 
     /** The copy check status that the site reports when it joins. */

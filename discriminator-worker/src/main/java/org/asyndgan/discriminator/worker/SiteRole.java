@@ -138,7 +138,7 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
             policy.check(run);
             run.requireNetworksFit();
             SiteImages images = readImages(run);
-            SharedMasks masks = SharedMasks.of(run, images.dataset(), secret);
+            SharedMasks masks = images.shared(properties, secret);
             policy.check(images, masks, properties.effectiveCopyCheck());
             Optional<PrivacyStatement> privacy = properties.ledger().map(folder -> plan(images, folder)
                     .statement(book(folder).epsilon(properties.privacyDelta())));
@@ -233,8 +233,8 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
         account = properties
                 .ledger()
                 .map(ledger -> context.own(new LedgerAccount(ledger, run.name(), plan(images, ledger))));
-        LocalSite site =
-                context.own(LocalSite.of(run, images.dataset(), secret, account.map(PrivacyAccount.class::cast)));
+        LocalSite site = context.own(
+                LocalSite.of(run, images.shared(properties, secret), secret, account.map(PrivacyAccount.class::cast)));
         view.opened(
                 run, site.masks(), site.network().parameters().count(), properties.sendRealScores(), settings.line());
 
@@ -248,7 +248,12 @@ final class SiteRole implements WorkerRole, SiteRuns.Site {
                 site.discriminator()::privacy,
                 next -> runs.changing(run, next),
                 () -> runs.sending(run),
-                new SentCounts(decisions, run, site.masks().count(), sent::count)::record,
+                new SentCounts(
+                        decisions,
+                        run,
+                        site.masks().count(),
+                        site.masks().statistics().numbers(),
+                        sent::count)::record,
                 alarm -> view.refusedRun(
                         run.name(),
                         SiteTelemetry.explain(

@@ -104,7 +104,19 @@ class LedgerAccountTest {
         RunSettings run = RunSettings.DEFAULT.with(Map.of("name", name, "steps", 100, "image.size", 8));
         SiteDataset dataset = SiteDataset.load(site(patients), run.classTable(), run.dataset());
         var properties = new SiteProperties(
-                "mercy", "data", null, false, false, false, CopyCheck.Mode.PAUSE, epsilon, 1e-5, unit, 2, "ledger");
+                "mercy",
+                "data",
+                null,
+                false,
+                false,
+                false,
+                false,
+                CopyCheck.Mode.PAUSE,
+                epsilon,
+                1e-5,
+                unit,
+                2,
+                "ledger");
         return LedgerAccount.plan(
                 properties,
                 new SiteImages(

@@ -154,6 +154,7 @@ class SiteImagesTest {
                 true,
                 false,
                 false,
+                false,
                 CopyCheck.Mode.PAUSE,
                 null,
                 1e-5,

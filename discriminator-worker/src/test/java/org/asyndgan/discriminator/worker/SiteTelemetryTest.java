@@ -65,7 +65,19 @@ class SiteTelemetryTest {
     private SiteTelemetry telemetry(boolean sends) {
         return new SiteTelemetry(
                 new SiteProperties(
-                        "mercy", "data", null, false, false, sends, CopyCheck.Mode.PAUSE, null, 1e-5, null, 8, null),
+                        "mercy",
+                        "data",
+                        null,
+                        false,
+                        false,
+                        false,
+                        sends,
+                        CopyCheck.Mode.PAUSE,
+                        null,
+                        1e-5,
+                        null,
+                        8,
+                        null),
                 new Telemetry("site/mercy", events::add, new Meters(meters), new WorkerHealth()),
                 new SiteView(),
                 Optional::empty,

@@ -221,6 +221,10 @@ public final class SiteDataset {
         return FloatTensor.adopt(values, images.shape());
     }
 
+    public boolean hasChannel(int channel) {
+        return !missingChannels.contains(channel);
+    }
+
     /** The heap that the images and masks occupy, in bytes. */
     public long heapBytes() {
         long pixels = cases.values().stream()

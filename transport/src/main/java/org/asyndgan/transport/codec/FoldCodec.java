@@ -16,7 +16,7 @@ import org.asyndgan.schemas.MemberStatus;
 
 record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
 
-    /** Each site needs less than 8 KiB per record, even with the longest name and reasons. */
+    /** Each site needs less than 8 KiB per record, and up to 120 KiB of class statistics when it joins. */
     private static final int MAX_BYTES = 16 << 20;
 
     @Override
@@ -76,7 +76,8 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 change.images(),
                 CopyCheckField.valueOf(change.copyCheck().name()),
                 Fields.encode(change.privacy()),
-                change.masksEnd());
+                change.masksEnd(),
+                Fields.encode(change.statistics()));
     }
 
     private static BatchIdField field(BatchId batch) {
@@ -105,7 +106,8 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 (int) Fields.atLeast(0, "images", member.getImages()),
                 CopyCheckStatus.valueOf(member.getCopyCheck().name()),
                 Fields.decode(member.getPrivacy()),
-                Fields.atLeast(0, "masksEnd", member.getMasksEnd()));
+                Fields.atLeast(0, "masksEnd", member.getMasksEnd()),
+                Fields.decode(member.getStatistics()));
     }
 
     private static BatchId value(BatchIdField batch) {

@@ -1,15 +1,17 @@
 package org.asyndgan.transport.codec;
 
+import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.Participation;
 import org.asyndgan.core.protocol.ParticipationState;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
 import org.asyndgan.schemas.CopyCheckField;
 import org.asyndgan.schemas.ManifestMessage;
 import org.asyndgan.schemas.ParticipationField;
 
-record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage> {
+record ManifestCodec(SiteId site, RunSettings run) implements Codec<SiteManifest, ManifestMessage> {
 
     @Override
     public ManifestMessage encode(SiteManifest manifest) {
@@ -20,11 +22,14 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 manifest.images(),
                 manifest.masks(),
                 CopyCheckField.valueOf(manifest.copyCheck().name()),
-                Fields.encode(manifest.privacy()));
+                Fields.encode(manifest.privacy()),
+                Fields.encode(manifest.statistics()));
     }
 
     @Override
     public SiteManifest decode(ManifestMessage message) {
+        ClassStatistics statistics = Fields.decode(message.getStatistics());
+        statistics.requireShape(run.classes(), run.channels());
         return new SiteManifest(
                 site,
                 Fields.name("session", message.getSession()),
@@ -32,7 +37,14 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 message.getImages(),
                 message.getMasks(),
                 CopyCheckStatus.valueOf(message.getCopyCheck().name()),
-                Fields.decode(message.getPrivacy()));
+                Fields.decode(message.getPrivacy()),
+                statistics);
+    }
+
+    /** An entry of the statistics has 2 + 3 C floats. Its indices and lengths take less than three more. */
+    @Override
+    public long payloadBytes() {
+        return (long) run.classes() * run.channels() * (5 + 3L * run.channels()) * Float.BYTES;
     }
 
     @Override

@@ -99,7 +99,7 @@ class InvalidMessagesTest {
     void manifests() {
         var manifest = new Sample(
                 TOPICS.sites(MERCY),
-                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, null));
+                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, null, List.of()));
 
         manifest.refuses("images", 0, "claims 0 images");
         manifest.refuses("images", Integer.MAX_VALUE, "claims 2147483647 images and 1 masks");
