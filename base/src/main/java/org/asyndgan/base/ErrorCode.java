@@ -52,6 +52,9 @@ public enum ErrorCode {
     DATA_WARNINGS(220),
     DATASET_JSON_INVALID(221),
     STYLE_WITHOUT_CHANNEL(223),
+    REFERENCE_INVALID(224),
+    REFERENCE_MISFIT(225),
+    REFERENCE_CHANGED(226),
 
     // Snapshots, replay and audits
     SNAPSHOT_NOT_WRITTEN(301),

@@ -18,6 +18,7 @@ import org.asyndgan.core.checkpoint.SnapshotFile;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorSnapshot;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
@@ -78,6 +79,7 @@ public final class AuditCommand implements Runnable {
         RunFolder folder = RunFolder.existing(runs, name);
         LocalData data = LocalData.of(folder);
         PrintWriter out = spec.commandLine().getOut();
+        References references = References.of(folder.run(), folder.local().referenceFolder());
         List<PrivacyAudit> audits = new ArrayList<>();
         List<LabelMap> masks = new ArrayList<>();
         List<String> patients = new ArrayList<>();
@@ -94,7 +96,7 @@ public final class AuditCommand implements Runnable {
                 patients.addAll(Collections.nCopies(ids.get(i).size(), site.name() + "/" + owners.get(i)));
             }
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                PrivacyAudit audit = attack(folder, images, secret, loader);
+                PrivacyAudit audit = attack(folder, references, images, secret, loader);
                 out.println(site.name());
                 out.println(audit.membershipTable().markdown());
                 out.println(Hits.table(audit.other()).markdown());
@@ -121,7 +123,11 @@ public final class AuditCommand implements Runnable {
     }
 
     private PrivacyAudit attack(
-            RunFolder folder, SiteDataset images, byte[] secret, Function<RunSettings, SiteDataset> loader) {
+            RunFolder folder,
+            References references,
+            SiteDataset images,
+            byte[] secret,
+            Function<RunSettings, SiteDataset> loader) {
         LocalSettings local = folder.local();
         RunSettings run = folder.run();
 
@@ -136,6 +142,7 @@ public final class AuditCommand implements Runnable {
                             .tensor(Snapshot.WEIGHTS));
             var site = new AuditedSite(
                     run,
+                    references,
                     images,
                     images.testSamples(),
                     local.hasDifferentialPrivacy(),

@@ -14,6 +14,7 @@ import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.progress.Screen;
 import org.asyndgan.command.report.RunReport;
 import org.asyndgan.command.report.SyntheticFolder;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison;
@@ -131,7 +132,7 @@ public final class EvaluateCommand implements Runnable {
         }
         DatasetSummary summary = DatasetSummary.of(own, run.image().plane());
         screen.show(Inspection.of(own, summary), warnings.areIgnored);
-        return new ExperimentSettings(run, own, summary, List.of(), List.of(), 0, Optional.empty());
+        return new ExperimentSettings(run, own, summary, List.of(), List.of(), 0, Optional.empty(), References.NONE);
     }
 
     private static List<UNetScore> train(

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.command.plan.DataSettings;
+import org.asyndgan.command.plan.LocalReferences;
 import org.asyndgan.command.plan.RunForecast;
 import org.asyndgan.command.plan.StepTimes;
 import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.progress.Screen;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorAugmentation;
@@ -109,6 +111,9 @@ public final class ExperimentCommand implements Runnable {
                     + " patients.")
     private Optional<Double> epsilon = Optional.empty();
 
+    @Option(names = "--reference", paramLabel = "DIR", description = References.HELP)
+    private Optional<Path> reference = Optional.empty();
+
     @Option(names = "--threads", paramLabel = "N", description = "Number of compute threads; affects results (1).")
     private int threads = 1;
 
@@ -175,18 +180,20 @@ public final class ExperimentCommand implements Runnable {
         DatasetFolder all = DatasetFolder.open(data).with(labels.mapping());
         DatasetFolder files = tuning ? all.forTuning() : all;
         DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
-        RunSettings run = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
-        screen.note(DataSettings.describe(run));
+        RunSettings fitted = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
+        screen.note(DataSettings.describe(fitted));
         screen.show(Inspection.of(files, summary), warnings.areIgnored);
+        References references = LocalReferences.read(fitted, reference, all, epsilon.isPresent(), screen::note);
+        RunSettings run = references.pinnedIn(fitted);
         List<ExperimentSettings> splits = new ArrayList<>();
         if (folds.isEmpty()) {
-            splits.add(ofSplit(run, files, summary));
+            splits.add(ofSplit(run, files, summary, references));
         } else {
             for (DatasetFolder fold : CrossValidation.folds(files, folds.get())) {
                 DatasetSummary ofFold = DatasetSummary.of(fold, run.image().plane());
                 // A new split can separate duplicates, or a patient whom two sites share.
                 Inspection.of(fold, ofFold).requireAccepted(warnings.areIgnored, "--ignore-warnings");
-                splits.add(ofSplit(run, fold, ofFold));
+                splits.add(ofSplit(run, fold, ofFold, references));
             }
         }
         if (!flags.isGiven(AUGMENTED)) {
@@ -198,14 +205,15 @@ public final class ExperimentCommand implements Runnable {
         return splits;
     }
 
-    private ExperimentSettings ofSplit(RunSettings run, DatasetFolder files, DatasetSummary summary) {
+    private ExperimentSettings ofSplit(
+            RunSettings run, DatasetFolder files, DatasetSummary summary, References references) {
         if (sizeGroups.isEmpty()) {
-            return new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon);
+            return new ExperimentSettings(run, files, summary, sites, target, minObjectSize, epsilon, references);
         }
         files.sites().forEach(Experiment::requireDisjointPatients);
         DatasetFolder groups = LesionSizeSplit.of(files, sizeGroups.get(), target);
         DatasetSummary ofGroups = DatasetSummary.of(groups, run.image().plane());
-        return new ExperimentSettings(run, groups, ofGroups, sites, target, minObjectSize, epsilon);
+        return new ExperimentSettings(run, groups, ofGroups, sites, target, minObjectSize, epsilon, references);
     }
 
     private static String forecast(ExperimentSettings settings) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalDouble;
 import org.asyndgan.command.plan.LocalData;
+import org.asyndgan.command.plan.LocalReferences;
 import org.asyndgan.command.plan.LocalSettings;
 import org.asyndgan.command.plan.RunDisk;
 import org.asyndgan.command.plan.RunFolder;
@@ -16,6 +17,7 @@ import org.asyndgan.command.progress.LogFile;
 import org.asyndgan.command.progress.Screen;
 import org.asyndgan.command.run.LivePage;
 import org.asyndgan.command.run.LocalRun;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.localstack.LocalStack;
@@ -89,6 +91,10 @@ final class LocalOptions {
                 return 0;
             }
             screen.stage("Reading the images in " + (resume ? folder.data() : data));
+            if (resume) {
+                // Fails here, before any worker starts, if the scans have changed.
+                References.of(folder.run(), folder.local().referenceFolder());
+            }
             LocalData images = resume ? LocalData.of(folder) : prepare(requested, plan, folder, screen);
             LogFile.at(folder.log("command"));
             return new LocalRun(folder, images, screen, page).execute();
@@ -102,7 +108,11 @@ final class LocalOptions {
                     LocalData.of(plan.local(), folder, requested.image().plane());
             screen.note(data.describe());
             screen.show(data.inspection(), warnings.areIgnored);
-            RunSettings run = RunFlags.checked(plan.settle(requested, data, screen::note));
+            RunSettings settled = RunFlags.checked(plan.settle(requested, data, screen::note));
+            LocalSettings local = plan.local();
+            RunSettings run = LocalReferences.read(
+                            settled, local.referenceFolder(), data.folder(), local.withholdsBody(), screen::note)
+                    .pinnedIn(settled);
             if (data.summary().images().lacksChannels()
                     || plan.given().stream().anyMatch(RunFlags.FROM_DATA::contains)) {
                 // Loading fails if a label value or a channel does not fit the run.

@@ -1,6 +1,8 @@
 package org.asyndgan.command;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.command.plan.RunFolder;
 import org.asyndgan.command.progress.LogFile;
@@ -44,6 +46,9 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "The run's initial weights, if they are not in --state.")
     private String initialWeights;
 
+    @Option(names = "--reference", paramLabel = "DIR", description = "The run's reference scans, if it has any.")
+    private Optional<Path> reference = Optional.empty();
+
     @Mixin
     private final WorkerFlags flags = WorkerFlags.of();
 
@@ -54,11 +59,12 @@ public final class ReplayCommand implements Callable<Integer> {
             GeneratorReplay.run(
                     flags.arguments(),
                     initialWeights,
+                    reference,
                     fromSnapshot,
                     spec.commandLine().getOut()::println);
             return 0;
         }
-        if (flags.isGiven() || initialWeights != null) {
+        if (flags.isGiven() || initialWeights != null || reference.isPresent()) {
             throw new ParameterException(
                     spec.commandLine(),
                     "Run " + local.name

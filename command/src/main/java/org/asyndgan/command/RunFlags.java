@@ -68,6 +68,8 @@ public final class RunFlags {
         this.defaults = defaults;
         this.shownDefaults = defaults.values();
         this.withoutFlag = Set.of(withoutFlag);
+        shownDefaults.put("reference.channel", "T1 if there is one, else the first");
+        shownDefaults.put("reference.checksum", "computed from --reference");
     }
 
     /** Shows {@code text} in the help in place of the default value of the given settings. */

@@ -1,8 +1,11 @@
 package org.asyndgan.command;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
+import org.asyndgan.command.plan.LocalSettings;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.worker.InitialWeights;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +39,9 @@ public final class TrainCommand implements Callable<Integer> {
             description = "Initial weights of the generator, from the export command (default: random).")
     private Path initialWeights;
 
+    @Option(names = "--reference", paramLabel = "DIR", description = References.HELP)
+    private Optional<Path> reference = Optional.empty();
+
     @Mixin
     private final LocalOptions options = new LocalOptions();
 
@@ -54,6 +60,8 @@ public final class TrainCommand implements Callable<Integer> {
                     "asyndgan.generator.initial-weights",
                     initialWeights.toAbsolutePath().toString());
         }
+        reference.ifPresent(folder -> options.properties.put(
+                LocalSettings.REFERENCE, folder.toAbsolutePath().normalize().toString()));
         return options.execute(flags.given(), data, hours == null ? OptionalDouble.empty() : OptionalDouble.of(hours));
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.ExchangedBytes;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -74,7 +75,8 @@ public final class Comparison {
      * @throws CodedException ADG-610 if the samples and a U-Net do not fit into memory
      */
     public static Comparison ofBaselines(RunSettings run, DatasetFolder data, DatasetSummary summary, Path results) {
-        var settings = new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, Optional.empty());
+        var settings =
+                new ExperimentSettings(run, data, summary, List.of(), List.of(), 0, Optional.empty(), References.NONE);
         return new Comparison(settings, new ResultFolder(results), TrainingSet.baselines(settings.sites()));
     }
 
@@ -177,7 +179,12 @@ public final class Comparison {
                 .map(this::load)
                 .map(site -> settings.epsilon().isPresent() ? site.withoutBody() : site)
                 .toList();
-        return store(TrainingSet.PAINTED, PaintedDataset.of(run, sites), List.of(), Map.of(), observer);
+        return store(
+                TrainingSet.PAINTED,
+                PaintedDataset.of(run, settings.references(), sites),
+                List.of(),
+                Map.of(),
+                observer);
     }
 
     private StoredCase[] trainGan(String gan, String trial, ExperimentObserver observer) {
@@ -216,7 +223,7 @@ public final class Comparison {
         List<SiteDataset> sites =
                 settings.siteFolders().stream().map(this::load).toList();
         RunSettings pooled = run.with("batchSize", settings.imagesPerStep());
-        return new InProcessTraining(pooled, List.of(SiteDataset.pooled("all", sites)));
+        return new InProcessTraining(pooled, settings.references(), List.of(SiteDataset.pooled("all", sites)));
     }
 
     private InProcessTraining asyndgan() {
@@ -230,7 +237,7 @@ public final class Comparison {
             CopyCheck.of(mode, run, masks, images.get(i).patients())
                     .ifPresent(check -> copyChecks.put(masks.site(), check));
         }
-        return new InProcessTraining(run, CentralGenerator.network(run), sites, copyChecks);
+        return new InProcessTraining(run, settings.references(), CentralGenerator.network(run), sites, copyChecks);
     }
 
     private LocalSite open(SiteDataset images) {

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -112,7 +113,7 @@ public final class Gaussians {
             sites.add(LocalSite.of(run, site, secret, Optional.empty(), discriminator));
         }
         Network generator = GENERATOR.open(weights.at("generator").value());
-        try (InProcessTraining gan = new InProcessTraining(run, generator, sites, Map.of())) {
+        try (InProcessTraining gan = new InProcessTraining(run, References.NONE, generator, sites, Map.of())) {
             return gan.finish(observer).stream()
                     .map(TrainingSample::image)
                     .flatMapToDouble(image -> IntStream.range(0, image.size()).mapToDouble(p -> image.at(p) * SCALE))

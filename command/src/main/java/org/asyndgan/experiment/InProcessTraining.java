@@ -3,8 +3,10 @@ package org.asyndgan.experiment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorObserver;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.memory.InProcessRun;
 import org.asyndgan.core.protocol.ExchangedBytes;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -39,8 +41,13 @@ public final class InProcessTraining implements AutoCloseable {
 
     /** Creates an instance that trains the run's networks, without differential privacy. */
     public InProcessTraining(RunSettings run, List<SiteDataset> data) {
+        this(run, References.NONE, data);
+    }
+
+    public InProcessTraining(RunSettings run, References references, List<SiteDataset> data) {
         this(
                 run,
+                references,
                 CentralGenerator.network(run),
                 data.stream().map(site -> LocalSite.of(run, site)).toList(),
                 Map.of());
@@ -48,14 +55,22 @@ public final class InProcessTraining implements AutoCloseable {
 
     /** Takes ownership of the generator and the sites, which are closed with this object. */
     public InProcessTraining(
-            RunSettings run, Network generator, List<LocalSite> sites, Map<SiteId, CopyCheck> copyChecks) {
+            RunSettings run,
+            References references,
+            Network generator,
+            List<LocalSite> sites,
+            Map<SiteId, CopyCheck> copyChecks) {
         this.run = run;
         this.generator = generator;
         this.sites = sites;
         this.copyChecks = copyChecks;
         List<SiteDiscriminator> discriminators =
                 sites.stream().map(LocalSite::discriminator).toList();
-        this.loops = new InProcessRun(CentralGenerator.of(run, generator), discriminators, copyChecks, new Recorder());
+        this.loops = new InProcessRun(
+                CentralGenerator.of(run, generator, Optional.empty(), references),
+                discriminators,
+                copyChecks,
+                new Recorder());
     }
 
     public void runTo(long step) {

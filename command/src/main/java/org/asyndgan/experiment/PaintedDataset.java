@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.generator.DatasetPlan;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
@@ -26,7 +27,7 @@ final class PaintedDataset {
     private PaintedDataset() {}
 
     /** Returns the samples, quantised to 8 bits like generated ones. */
-    static List<TrainingSample> of(RunSettings run, List<SiteDataset> sites) {
+    static List<TrainingSample> of(RunSettings run, References references, List<SiteDataset> sites) {
         Map<SiteId, List<SharedMask>> masks = new TreeMap<>();
         Map<SiteId, ClassStatistics> statistics = new TreeMap<>();
         for (SiteDataset images : sites) {
@@ -49,15 +50,20 @@ final class PaintedDataset {
         DatasetPlan.of(run, masks)
                 .render(
                         (labels, style, first) -> paint(
-                                new Painter(run.channels(), statistics.get(style), fallback), labels, seed.at(first)),
+                                new Painter(run.channels(), statistics.get(style), fallback),
+                                references,
+                                labels,
+                                seed.at(first)),
                         (first, painted) -> samples.addAll(painted));
         return samples;
     }
 
-    private static List<TrainingSample> paint(Painter painter, List<LabelMap> masks, Seed seed) {
+    private static List<TrainingSample> paint(Painter painter, References references, List<LabelMap> masks, Seed seed) {
         List<TrainingSample> samples = new ArrayList<>();
         for (LabelMap mask : masks) {
-            FloatTensor image = painter.paint(mask, seed.at(samples.size())).image();
+            Seed ofImage = seed.at(samples.size());
+            FloatTensor image = painter.paint(references.fill(mask, ofImage), mask.classes(), ofImage)
+                    .image();
             samples.add(new TrainingSample(image, mask).inEightBits());
         }
         return samples;

@@ -31,13 +31,13 @@ class SettingsCountTest {
             "tensorboard");
 
     @Test
-    void aRunHas43() {
-        assertThat(RunSettings.DEFAULT.values()).hasSize(43);
+    void aRunHas45() {
+        assertThat(RunSettings.DEFAULT.values()).hasSize(45);
     }
 
     /** A name that several parties have, such as labelMap, counts once. */
     @Test
-    void partiesHave28AndTheirProcesses11() {
+    void partiesHave29AndTheirProcesses11() {
         Set<String> names = new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests())
                         .withImportOption(location -> location.contains("Properties.class"))
@@ -48,6 +48,6 @@ class SettingsCountTest {
                         .map(RecordComponent::getName)
                         .collect(Collectors.toSet());
 
-        assertThat(names).containsAll(OF_A_PROCESS).hasSize(28 + 11);
+        assertThat(names).containsAll(OF_A_PROCESS).hasSize(29 + 11);
     }
 }

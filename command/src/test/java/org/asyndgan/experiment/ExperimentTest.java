@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison.GanResult;
@@ -211,7 +212,8 @@ class ExperimentTest {
         ImageIO.write(
                 background, "png", folder.resolve("data/west/labels/00.png").toFile());
         List<ExperimentSettings> folds = CrossValidation.folds(data(), 10).stream()
-                .map(fold -> new ExperimentSettings(run, fold, DatasetSummary.of(fold), sites, target, 0, epsilon))
+                .map(fold -> new ExperimentSettings(
+                        run, fold, DatasetSummary.of(fold), sites, target, 0, epsilon, References.NONE))
                 .toList();
         Experiment experiment = new Experiment(folds, List.of(1L), results("a"));
 
@@ -252,7 +254,8 @@ class ExperimentTest {
     }
 
     private List<UNetScore> run(String out, int seeds, String... sets) {
-        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()), sites, target, 0, epsilon);
+        var settings = new ExperimentSettings(
+                run, data(), DatasetSummary.of(data()), sites, target, 0, epsilon, References.NONE);
         return new Experiment(List.of(settings), Experiment.seeds(run, seeds), results(out))
                 .run(TrainingSet.named(List.of(sets), settings.sites()), observer)
                 .scores();

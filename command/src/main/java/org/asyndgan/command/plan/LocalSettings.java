@@ -3,6 +3,7 @@ package org.asyndgan.command.plan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -18,10 +19,17 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
     /** The property that turns differential privacy on. */
     public static final String EPSILON = "asyndgan.site.privacy-epsilon";
 
+    /** The property with the folder of reference scans. */
+    public static final String REFERENCE = "asyndgan.generator.reference";
+
     public LocalSettings {
         data = Path.of(data).toAbsolutePath().normalize().toString();
         labelMap = List.copyOf(labelMap);
         properties = Map.copyOf(properties);
+    }
+
+    public Optional<Path> referenceFolder() {
+        return Optional.ofNullable(properties.get(REFERENCE)).map(Path::of);
     }
 
     public boolean hasDifferentialPrivacy() {

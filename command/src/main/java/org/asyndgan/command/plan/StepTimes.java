@@ -51,10 +51,11 @@ public record StepTimes(double generation, double generator, double discriminato
             DiscriminatorArchitecture architecture = run.discriminatorNetwork();
             int side = Math.max(SIDE, Math.max(run.sizeMultiple(), architecture.minSize()));
             LabelMap mask = stripes(run.classes(), side);
+            LabelMap painted = stripes(run.paintedClasses(), side);
             long[] seeds = new long[BATCH];
             Supplier<NamedTensors> inputs = () -> GeneratorInput.of(
                             run,
-                            Collections.nCopies(BATCH, mask),
+                            Collections.nCopies(BATCH, painted),
                             new SiteId("site"),
                             Painter.neutral(run.channels()),
                             seeds)

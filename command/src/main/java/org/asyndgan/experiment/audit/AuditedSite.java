@@ -2,6 +2,7 @@ package org.asyndgan.experiment.audit;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.SharedMasks;
@@ -19,6 +20,7 @@ import org.asyndgan.nn.network.Network;
  */
 public record AuditedSite(
         RunSettings run,
+        References references,
         SiteDataset dataset,
         List<TrainingSample> heldOut,
         boolean hasDifferentialPrivacy,

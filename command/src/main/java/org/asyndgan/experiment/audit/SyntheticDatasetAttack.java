@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
 import org.asyndgan.core.generator.GeneratorInput;
 import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
@@ -98,7 +99,11 @@ final class SyntheticDatasetAttack {
     FloatTensor generate(LabelMap mask) {
         long seed = noise.nextLong();
         NamedTensors inputs = GeneratorInput.of(
-                        site.run(), List.of(mask), site.masks().site(), painter, seed)
+                        site.run(),
+                        List.of(site.references().fill(mask, new Seed(seed))),
+                        site.masks().site(),
+                        painter,
+                        seed)
                 .tensors();
         return generator.forward(inputs, seed).get(GeneratorArchitecture.IMAGE).row(0);
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -198,7 +199,7 @@ class PrivacyAuditTest {
     private AuditedSite site() {
         byte[] secret = LocalSite.secretOf(1, new SiteId("mercy"));
         SharedMasks masks = SharedMasks.of(RUN, dataset(), secret);
-        return new AuditedSite(RUN, dataset(), OTHER_PAIRS, false, masks, network);
+        return new AuditedSite(RUN, References.NONE, dataset(), OTHER_PAIRS, false, masks, network);
     }
 
     private SiteDataset dataset() {

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -61,7 +62,7 @@ class ReconstructionTest {
                 IntStream.range(0, images).mapToObj(ReconstructionTest::phantom).toList();
         SiteDataset dataset = SiteDataset.of("mercy", RUN.dataset(), pairs);
         SharedMasks masks = SharedMasks.of(RUN, dataset, new byte[16]);
-        return new AuditedSite(RUN, dataset, List.of(phantom(-1)), false, masks, trained);
+        return new AuditedSite(RUN, References.NONE, dataset, List.of(phantom(-1)), false, masks, trained);
     }
 
     /** A disc on black, with bright and dark spots that its mask does not show. */

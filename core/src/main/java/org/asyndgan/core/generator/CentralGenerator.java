@@ -63,6 +63,7 @@ public final class CentralGenerator {
     private final Network network;
     private final Optimizer optimizer;
     private final Optional<WeightsOrigin> initialOrigin;
+    private final References references;
     private final MaskLibrary masks;
     private final ActivationCache passes;
     private final WeightVersions versions = new WeightVersions();
@@ -76,11 +77,17 @@ public final class CentralGenerator {
 
     /** The network must have the inputs and outputs of the run's {@link GeneratorArchitecture}. */
     public CentralGenerator(RunSettings run, Network network, Optimizer optimizer) {
-        this(run, network, optimizer, Optional.empty());
+        this(run, network, optimizer, Optional.empty(), References.NONE);
     }
 
-    CentralGenerator(RunSettings run, Network network, Optimizer optimizer, Optional<WeightsOrigin> initialOrigin) {
+    CentralGenerator(
+            RunSettings run,
+            Network network,
+            Optimizer optimizer,
+            Optional<WeightsOrigin> initialOrigin,
+            References references) {
         this.initialOrigin = initialOrigin;
+        this.references = references;
         this.run = run;
         this.network = network;
         this.optimizer = optimizer;
@@ -93,7 +100,7 @@ public final class CentralGenerator {
     }
 
     public static CentralGenerator of(RunSettings run, Network network) {
-        return of(run, network, Optional.empty());
+        return of(run, network, Optional.empty(), References.NONE);
     }
 
     /**
@@ -101,8 +108,10 @@ public final class CentralGenerator {
      *
      * @param initialOrigin provenance of the network's weights; empty if they are random
      */
-    public static CentralGenerator of(RunSettings run, Network network, Optional<WeightsOrigin> initialOrigin) {
-        return new CentralGenerator(run, network, new Adam(network.parameters(), AdamSettings.GAN), initialOrigin);
+    public static CentralGenerator of(
+            RunSettings run, Network network, Optional<WeightsOrigin> initialOrigin, References references) {
+        return new CentralGenerator(
+                run, network, new Adam(network.parameters(), AdamSettings.GAN), initialOrigin, references);
     }
 
     /** The run's network, initialised from its seed. The caller closes it. */
@@ -136,6 +145,11 @@ public final class CentralGenerator {
         penalties.keySet().retainAll(foldable);
         distillation.update(state, average);
         return record.withChecksum(checksum());
+    }
+
+    /** Fails with ADG-225 if the run's reference scans do not fit the members' masks. */
+    void requireReferencesFit() {
+        references.requireFit(run, masks.all(List.copyOf(members().keySet())));
     }
 
     private void descend(FoldStep step) {
@@ -252,7 +266,10 @@ public final class CentralGenerator {
     }
 
     private GeneratorInput input(List<LabelMap> labels, SiteId style, long[] seeds) {
-        return GeneratorInput.of(run, labels, style, state.painter(style, run.channels()), seeds);
+        List<LabelMap> filled = IntStream.range(0, labels.size())
+                .mapToObj(row -> references.fill(labels.get(row), new Seed(seeds[row])))
+                .toList();
+        return GeneratorInput.of(run, filled, style, state.painter(style, run.channels()), seeds);
     }
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */

@@ -22,6 +22,7 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
     /**
      * Returns the input for a batch, with paintings if the run's generator takes them.
      *
+     * @param masks with the run's {@linkplain RunSettings#paintedClasses painted classes}
      * @param style the site whose style the images should have
      * @param painter of that site
      * @param seeds one per mask
@@ -34,7 +35,7 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
         List<Condition> conditions = new ArrayList<>();
         for (int row = 0; row < masks.size(); row++) {
             if (architecture.paints()) {
-                Painter.Painting painting = painter.paint(masks.get(row), new Seed(seeds[row]));
+                Painter.Painting painting = painter.paint(masks.get(row), run.classes(), new Seed(seeds[row]));
                 conditions.add(new Condition(
                         asRow(painting.softMask()),
                         asRow(painting.image()),

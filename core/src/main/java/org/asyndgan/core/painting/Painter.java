@@ -31,6 +31,9 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
     /** The part of a texture's mean over its class that is removed. The rest is the variation between slices. */
     private static final double CENTRING = 0.8;
 
+    /** Scales the texture of tissue bands, which at full strength hides the anatomy. */
+    private static final double BAND_TEXTURE = 0.5;
+
     /** The standard deviation of a class without statistics. */
     private static final float PRIOR_DEVIATION = 0.1f;
 
@@ -54,11 +57,19 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
     }
 
     public Painting paint(LabelMap mask, Seed seed) {
+        return paint(mask, mask.classes(), seed);
+    }
+
+    /**
+     * Paints a mask whose classes from {@code firstBand} on are tissue bands. The bands vary together, like one class,
+     * and the borders between them are not softened, which would erase sulci.
+     */
+    public Painting paint(LabelMap mask, int firstBand, Seed seed) {
         var field =
                 new RandomField(mask.height(), mask.width(), seed.at("noise").random());
         // Unlike SplittableRandom's, these normal variates are the same in every JDK.
         Random random = new Random(seed.at("appearance").value());
-        FloatTensor softMask = soften(mask, field);
+        FloatTensor softMask = soften(mask, firstBand, field);
         List<float[]> textures = Stream.generate(field::texture).limit(channels).toList();
         List<float[]> grains = Stream.generate(field::grain).limit(channels).toList();
         double[] common = factors(random);
@@ -69,14 +80,18 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
                     .filter(p -> weights.at(p) > 0)
                     .toArray();
             // Each class reads the textures at its own shift, so that they do not continue across its border.
-            int[] sources = Arrays.stream(pixels).map(field.shift()).toArray();
-            double[] specific = factors(random);
+            int[] sources = k >= firstBand
+                    ? pixels
+                    : Arrays.stream(pixels).map(field.shift()).toArray();
+            double[] specific =
+                    factors(k >= firstBand ? new Random(seed.at("bands").value()) : random);
+            double gain = k >= firstBand ? BAND_TEXTURE : 1;
             for (int c = 0; c < channels && pixels.length > 0; c++) {
                 Entry entry = entry(k, c);
                 double mean = entry.mean() + dot(entry.common(), common) + dot(entry.specific(), specific);
                 double[] texture = texture(entry, textures, grains, sources);
                 for (int i = 0; i < pixels.length; i++) {
-                    image[c * mask.size() + pixels[i]] += (float) (weights.at(pixels[i]) * (mean + texture[i]));
+                    image[c * mask.size() + pixels[i]] += (float) (weights.at(pixels[i]) * (mean + gain * texture[i]));
                 }
             }
         }
@@ -123,8 +138,8 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
     }
 
     /** Blurs and displaces the borders, because a real annotation never follows an edge exactly. */
-    private static FloatTensor soften(LabelMap mask, RandomField field) {
-        float[] weights = blur(mask);
+    private static FloatTensor soften(LabelMap mask, int firstBand, RandomField field) {
+        float[] weights = blur(mask, firstBand);
         float[] jitter = field.smooth(BORDER_SCALE);
         List<IntUnaryOperator> shifts =
                 Stream.generate(field::shift).limit(mask.classes()).toList();
@@ -146,7 +161,7 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
         return FloatTensor.adopt(weights, mask.classes(), mask.height(), mask.width());
     }
 
-    private static float[] blur(LabelMap mask) {
+    private static float[] blur(LabelMap mask, int firstBand) {
         int width = mask.width();
         float[] weights = new float[mask.classes() * mask.size()];
         for (int p = 0; p < mask.size(); p++) {
@@ -155,7 +170,9 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
             int column = p % width;
             for (int y = Math.max(0, row - 1); y < Math.min(mask.height(), row + 2); y++) {
                 for (int x = Math.max(0, column - 1); x < Math.min(width, column + 2); x++) {
-                    weights[mask.at(y * width + x) * mask.size() + p] += BORDER_BLUR / 9;
+                    int neighbour = mask.at(y * width + x);
+                    int k = Math.min(neighbour, mask.at(p)) >= firstBand ? mask.at(p) : neighbour;
+                    weights[k * mask.size() + p] += BORDER_BLUR / 9;
                 }
             }
         }

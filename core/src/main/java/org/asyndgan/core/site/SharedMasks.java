@@ -32,6 +32,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.reference.TissueBands;
 
 /**
  * The masks that a site shares, and which real sample each of them belongs to.
@@ -101,9 +102,14 @@ public final class SharedMasks {
             String patient = patients.isEmpty() ? Integer.toString(view.caseIndex()) : patients.get(view.caseIndex());
             byPatient.computeIfAbsent(patient, first -> new ArrayList<>()).add(new MaskUse(id, 0));
         });
-        var estimator = new StatisticsEstimator(run.classes(), run.channels());
+        var estimator = new StatisticsEstimator(run.paintedClasses(), run.channels());
         for (List<MaskUse> uses : byPatient.values()) {
-            estimator.addPatient(() -> uses.stream().map(this::sample));
+            if (run.usesReferences()) {
+                var bands = new TissueBands(uses.stream().map(this::sample), run.referenceChannel());
+                estimator.addPatient(() -> uses.stream().map(this::sample).map(bands::divide));
+            } else {
+                estimator.addPatient(() -> uses.stream().map(this::sample));
+            }
         }
         return estimator.estimate(dataset::hasChannel);
     }

@@ -62,6 +62,13 @@ class PainterTest {
     }
 
     @Test
+    void keepsTheBordersBetweenTissueBandsSharp() {
+        Painter ofBands = Painter.neutral(1);
+
+        assertThat(ofBands.paint(HALVES, 0, new Seed(1)).softMask()).isEqualTo(HALVES.oneHot());
+    }
+
+    @Test
     void clipsToTheRangeOfImages() {
         FloatTensor image = painter(0.5f).paint(HALVES, new Seed(1)).image();
 

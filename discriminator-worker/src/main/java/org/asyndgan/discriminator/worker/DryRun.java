@@ -263,7 +263,7 @@ final class DryRun {
                 .count();
         return "It would publish CLASS STATISTICS, derived from the images' pixels: "
                 + counted(statistics.numbers(), "number")
-                + " for the mean intensity of " + classes + " of " + run.classes()
+                + " for the mean intensity of " + classes + " of " + run.paintedClasses()
                 + " classes, and how it varies between and within patients."
                 + " Classes that fewer than " + ClassStatistics.MIN_PATIENTS + " patients have are left out."
                 + " A dry run lists the numbers in manifest.json. --withhold-statistics keeps them at the site.\n";

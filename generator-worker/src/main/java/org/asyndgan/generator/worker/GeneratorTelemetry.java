@@ -19,6 +19,7 @@ import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.GeneratorObserver;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.FoldRecord;
@@ -99,6 +100,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
             .published()
             .counter("asyndgan.generator.snapshot.failures")
             .problem("snapshots", "{reason}");
+    private static final EventType REFERENCES = info("references");
     private static final EventType DAMAGED = warn("damaged");
     private static final EventType NEW_EPOCH = warn("newEpoch").published();
     private static final EventType HANDOVER = info("handover").published();
@@ -377,6 +379,10 @@ final class GeneratorTelemetry implements GeneratorObserver {
     @Override
     public void snapshotFailed(long step, String reason) {
         telemetry.event(SNAPSHOT_FAILED).step(step).with("reason", reason).emit();
+    }
+
+    void usesReferences(References references) {
+        telemetry.event(REFERENCES).with("note", references.describe()).emit();
     }
 
     void damagedSnapshot(String message) {

@@ -13,6 +13,7 @@ import org.asyndgan.core.checkpoint.TrainingIdentity;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorLoop;
 import org.asyndgan.core.generator.MaskLibrary;
+import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.RunStatus;
@@ -43,7 +44,7 @@ public final class GeneratorWorker implements WorkerRole {
     static final String NAME = "generator";
     static final String WEIGHTS_FLAG = "--initial-weights";
     static final String SHAPE_FLAGS =
-            "--generator-width, --generator-blocks, --generator-site-code, --image-channels and --image-labels";
+            "--generator-width, --generator-blocks, --generator-site-code, --image-channels, --image-labels and --reference";
 
     private final WorkerProperties worker;
     private final GeneratorProperties properties;
@@ -51,6 +52,7 @@ public final class GeneratorWorker implements WorkerRole {
     private final LinkSettings link;
     private final Set<SiteId> sites;
     private final Set<SiteId> without;
+    private References references = References.NONE;
     private boolean isAnnounced;
     private boolean isFinished;
 
@@ -86,6 +88,9 @@ public final class GeneratorWorker implements WorkerRole {
             known.ifPresent(run -> sites.addAll(catalog.sitesOf(run)));
             RunSettings run = known.orElseGet(() -> Settings.mapped("the run's settings", this::newRun));
             requireSites(run);
+            if (known.isPresent()) {
+                references = References.of(run, properties.referenceFolder());
+            }
             memory(run, sites.size()).require();
             RunAdmin.open(link, run, List.copyOf(sites));
             isAnnounced = true;
@@ -111,11 +116,14 @@ public final class GeneratorWorker implements WorkerRole {
         if (isFinished) {
             return new FinishedRun(telemetry);
         }
+        if (run.usesReferences()) {
+            telemetry.usesReferences(references);
+        }
         Path state = context.state();
         Network network = context.own(CentralGenerator.network(run));
         InitialWeights initial = InitialWeights.keptIn(state, WEIGHTS_FLAG, properties.initialWeights());
         initial.assignTo(network.parameters(), SHAPE_FLAGS);
-        CentralGenerator generator = CentralGenerator.of(run, network, initial.origin());
+        CentralGenerator generator = CentralGenerator.of(run, network, initial.origin(), references);
         context.own(generator.masks().storeIn(state));
         TrainingIdentity identity = TrainingIdentity.of(run, NAME)
                 .with("checksum of the initial weights", Long.toHexString(generator.checksum()));
@@ -145,7 +153,9 @@ public final class GeneratorWorker implements WorkerRole {
 
     /** Validates the settings up front: they are immutable, and sites review a run as soon as it is announced. */
     private RunSettings newRun() {
-        RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
+        RunSettings requested = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
+        references = References.forNewRun(requested, properties.referenceFolder());
+        RunSettings run = references.pinnedIn(requested);
         run.requireNetworksFit();
         SampleAugmentation.parse(run.segmentation().augmentation());
         if (properties.initialWeights() != null) {

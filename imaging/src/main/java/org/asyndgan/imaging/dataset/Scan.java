@@ -19,9 +19,11 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.StoredImage;
+import org.asyndgan.imaging.image.BinaryImage;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.IntensityWindow;
+import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.PercentileWindow;
@@ -278,6 +280,20 @@ public final class Scan {
                                 : own.get(positions[c])
                                         .normalized(z, run.channels().get(c))))
                 .toList());
+    }
+
+    /** Returns the slices at the run's scale, without padding, with masks of only the background and the body. */
+    public List<TrainingSample> withBodyMasks(DatasetSettings run) {
+        Resize size = scaled(run);
+        IntFunction<FloatTensor> images = normalized(run, size);
+        ScanBody body = new ScanBody(this);
+        List<TrainingSample> samples = new ArrayList<>();
+        for (int z = 0; z < slices(); z++) {
+            BinaryImage inside = body.slice(z).resized(size);
+            LabelMap mask = LabelMap.generate(size.height(), size.width(), 2, p -> inside.at(p) ? BodyMask.BODY : 0);
+            samples.add(new TrainingSample(images.apply(z), mask));
+        }
+        return samples;
     }
 
     /** The raw values of a channel at row-major positions in the stacked slices. */

@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
@@ -36,6 +37,7 @@ import org.asyndgan.imaging.image.LabelMap;
 public final class SiteDataset {
 
     private static final int SAMPLED_SLICES = 300;
+    private static final int SAMPLED_CASES = 6;
 
     private final String site;
     private final DatasetSettings settings;
@@ -171,6 +173,22 @@ public final class SiteDataset {
             coverage = coverage.plus(new ScanBody(scan).coverage());
         }
         return coverage;
+    }
+
+    /** Returns the masks of a few evenly spaced training cases, with their bodies, without loading the site. */
+    public static List<LabelMap> sampleMasks(SiteFolder folder, ClassTable classes, DatasetSettings settings) {
+        LabelReader reading = LabelReader.of(folder);
+        SplittableRandom random = new SplittableRandom(0);
+        List<LabelMap> masks = new ArrayList<>();
+        for (CaseFiles file : EvenlySpaced.of(folder.cases(Split.TRAIN), SAMPLED_CASES)) {
+            LoadedCase loaded = LoadedCase.read(folder, file, reading, settings.plane());
+            for (WorkingCase slice : WorkingCase.of(loaded, classes, settings, new ScanBody(loaded.scan()))) {
+                LabelMap whole = slice.labels();
+                masks.add(Crop.random(whole.height(), whole.width(), settings.imageSize(), random)
+                        .of(whole));
+            }
+        }
+        return masks;
     }
 
     public String site() {

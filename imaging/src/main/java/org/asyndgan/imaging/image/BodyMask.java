@@ -14,7 +14,8 @@ public final class BodyMask {
     /** Pixels above this normalised value are tissue: 7.5 % of an MR window, or about -500 HU. */
     public static final float TISSUE = -0.85f;
 
-    private static final int BODY = 1;
+    /** The class of the unlabelled part of the body. */
+    public static final int BODY = 1;
 
     private BodyMask() {}
 

@@ -1,0 +1,66 @@
+package org.asyndgan.command.plan;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.core.generator.References;
+import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.reference.ReferenceScan;
+
+/** Reads the references of {@code train} and {@code experiment}, which can check them against the sites' files. */
+public final class LocalReferences {
+
+    private LocalReferences() {}
+
+    /**
+     * Reads and checks the references for a new run.
+     *
+     * @param withholdsBody whether the sites keep their body masks, as they do under differential privacy
+     * @throws CodedException ADG-224 to ADG-226
+     */
+    public static References read(
+            RunSettings run, Optional<Path> folder, DatasetFolder data, boolean withholdsBody, Consumer<String> notes) {
+        if (folder.isPresent() && withholdsBody) {
+            throw new CodedException(
+                    ErrorCode.REFERENCE_MISFIT,
+                    "--reference needs body masks, which sites do not share under differential privacy or with"
+                            + " withhold-body. Remove that setting or --reference.");
+        }
+        References references = References.forNewRun(run, folder);
+        if (folder.isEmpty()) {
+            return references;
+        }
+        List<LabelMap> masks = new ArrayList<>();
+        for (SiteFolder site : data.sites()) {
+            site.cases()
+                    .forEach(one ->
+                            requireNoCopy(Scan.read(one.scan(), run.image().plane()), references));
+            masks.addAll(SiteDataset.sampleMasks(site, run.classTable(), run.dataset()));
+        }
+        references.requireFit(run, masks);
+        notes.accept(references.describe());
+        return references;
+    }
+
+    private static void requireNoCopy(Scan ofSite, References references) {
+        List<String> hashes = ofSite.channelHashes();
+        for (ReferenceScan scan : references.scans()) {
+            if (hashes.contains(scan.voxelHash())) {
+                throw new CodedException(
+                        ErrorCode.REFERENCE_INVALID,
+                        "Reference " + scan.file() + " is a copy of a site's case "
+                                + ofSite.files().name()
+                                + ", whose anatomy the data set would show. Use scans that are public or the centre's own.");
+            }
+        }
+    }
+}
