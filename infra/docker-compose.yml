@@ -130,9 +130,7 @@ services:
       - --steps=${STEPS:-800}
       - --segmentation-steps=${SEGMENTATION_STEPS:-1000}
       - --image-channels=R,G,B
-      - --discriminator-kind=segmenting_patch
-      # Sites on one machine are equally fast. For remote sites, replace this flag with
-      # --generator-site-code=16 and --learning-rate=0.0005 (see "For each run" in docs/deploy.md).
+      # Sites on one machine are equally fast. Omit this flag for remote sites.
       - --mode=sync
       # Cells have no orientation. Omit this flag for anatomical images.
       - --image-symmetry=dihedral

@@ -54,20 +54,6 @@ def segmentation_loss(logits, classes):
     return F.cross_entropy(logits, classes) + 1 - dice
 
 
-def segmenting_generator_loss(logits, classes, classwise):
-    """Weighted for 600, 300 and 100 pixels of each class: cross-entropy to the mask's classes, or class by class the log share
-    of real ones; least squares of one map more."""
-    weights = torch.tensor([1000 / (3 * count) for count in (600, 300, 100)])
-    maps = 6 if classwise else 4
-    if classwise:
-        gap = (logits[:, :3] - logits[:, 3:6]).gather(1, classes[:, None])[:, 0]
-        pixels = -F.logsigmoid(gap)
-    else:
-        pixels = F.cross_entropy(logits[:, :4], classes, reduction="none")
-    pixels = (pixels * weights[classes]).mean()
-    return pixels + ((logits[:, maps] - 1) ** 2).mean()
-
-
 def record(name, network, x, loss, betas):
     start(network)
     x.requires_grad_(True)
@@ -101,15 +87,6 @@ def main():
     x = uniform(2, 0, 2, 3, 32, 32)
     record("discriminator", networks.Discriminator(3, 4, 3), x,
            lambda z: F.binary_cross_entropy_with_logits(z, torch.ones_like(z)), (0.5, 0.999))
-    x = uniform(2, 0, 2, 2, 16, 16)
-    record("generator-nearest_mask", networks.Generator(2, 1, 4, 1, decoder="NEAREST_MASK"), x,
-           lambda y: (y * target).mean(), (0.5, 0.999))
-    for classwise in (False, True):
-        x = uniform(2, 0, 2, 1, 16, 16)
-        target = ((uniform(2, 1, 2, 16, 16) + 1) * 1.5).floor().long()
-        record("classwise_patch" if classwise else "segmenting_patch",
-               networks.SegmentingDiscriminator(1, 6 if classwise else 4, 4), x,
-               lambda z: segmenting_generator_loss(z, target, classwise), (0.5, 0.999))
     classes = ((uniform(2, 1, 2, 16, 16) + 1) * 1.5).floor().long()
     x = uniform(2, 0, 2, 1, 16, 16)
     record("unet", networks.UNet(1, 3, 4, 2), x, lambda z: segmentation_loss(z, classes), (0.9, 0.999))

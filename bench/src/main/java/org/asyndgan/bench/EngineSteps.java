@@ -38,7 +38,7 @@ public class EngineSteps {
         Size size = chosen.setting.of(chosen.network);
         step = switch (chosen.network) {
             case GENERATOR -> generator(size, GeneratorKind.TRANSPOSED);
-            case DISCRIMINATOR -> discriminator(size, DiscriminatorKind.CLASSWISE_PATCH);
+            case DISCRIMINATOR -> discriminator(size, DiscriminatorKind.MULTI_SCALE);
             case PATCH_GAN -> discriminator(size, DiscriminatorKind.PATCH);
             case UNET -> uNet(size);
         };

@@ -2,7 +2,7 @@ package org.asyndgan.bench;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.asyndgan.bench.Setting.Size;
 import org.bytedeco.javacpp.PointerScope;
@@ -105,57 +105,57 @@ public class LibtorchSteps {
         };
     }
 
-    private static Runnable discriminator(Size size, boolean segments) {
+    private static Runnable discriminator(Size size, boolean isMultiScale) {
         Net net = new Net();
-        int channels = size.channels() + (segments ? 0 : CLASSES);
-        Tensor real = randomTensor(size, channels);
+        int channels = size.channels() + (isMultiScale ? 0 : CLASSES);
         Tensor synthetic = randomTensor(size, channels);
-        Tensor classes = randomTensor(size, 1).gt(new Scalar(0)).to(torch.ScalarType.Long);
-        Function<Tensor, List<Tensor>> forward =
-                x -> segments ? segment(net, x, size.width()) : List.of(discriminate(net, x, size));
-        Tensor both = torch.cat(new TensorVector(real, synthetic), 0);
-        Tensor targets = torch.cat(new TensorVector(classes, classes.add(new Scalar(CLASSES))), 0);
-        Adam adam = net.adam(0.5, () -> forward.apply(real).get(0));
+        Tensor both = torch.cat(new TensorVector(randomTensor(size, channels), synthetic), 0);
+        Tensor real = torch.ones(size.batch(), 1, 1, 1);
+        Tensor targets = torch.cat(new TensorVector(real, torch.zeros_like(real)), 0);
+        Tensor masks = torch.rand(2L * size.batch(), CLASSES, size.side(), size.side());
+        BinaryOperator<Tensor> loss = (x, target) -> isMultiScale
+                ? multiScaleLoss(net, x, masks.narrow(0, 0, x.size(0)), target, size.width())
+                : discriminate(net, x, size).sub(target).square().mean();
+        Adam adam = net.adam(0.5, () -> loss.apply(both, targets));
         return () -> {
             adam.zero_grad();
-            List<Tensor> logits = forward.apply(both);
-            Tensor[] halves = {
-                logits.get(0).narrow(0, 0, size.batch()), logits.get(0).narrow(0, size.batch(), size.batch())
-            };
-            Tensor loss = leastSquares(halves[0], 1).add(leastSquares(halves[1], 0));
-            (segments ? loss.sub(logits.get(1).log_softmax(1).gather(1, targets).mean()) : loss).backward();
+            loss.apply(both, targets).backward();
             adam.step();
 
             net.requireGradients(false);
-            logits = forward.apply(synthetic.detach().requires_grad_(true));
-            loss = leastSquares(logits.get(0), 1);
-            if (segments) {
-                Tensor odds =
-                        logits.get(1).gather(1, classes).sub(logits.get(1).gather(1, classes.add(new Scalar(CLASSES))));
-                loss = loss.sub(torch.log_sigmoid(odds).mean());
-            }
-            loss.backward();
+            loss.apply(synthetic.detach().requires_grad_(true), real).backward();
             net.requireGradients(true);
         };
     }
 
-    private static Tensor leastSquares(Tensor logits, float target) {
-        return logits.sub(new Scalar(target)).square().mean();
-    }
-
-    /** Returns the patch logits and the class logits of the default discriminator. */
-    private static List<Tensor> segment(Net net, Tensor images, int width) {
+    /** Returns the least-squares loss of the default discriminator. */
+    private static Tensor multiScaleLoss(Net net, Tensor images, Tensor masks, Tensor targets, int width) {
         net.rewind();
-        Tensor first = leaky(net.spectralConv(images, width));
-        Tensor second = leaky(net.spectralConv(first, 2 * width));
-        Tensor third = leaky(net.spectralConv(second, 4 * width));
-        Tensor upper = leaky(net.conv(joined(second, third), 3 * width / 2, 3, 1, 1));
-        Tensor lower = leaky(net.conv(joined(first, upper), width, 3, 1, 1));
-        return List.of(net.conv(third, 1, 3, 1, 1), torch.pixel_shuffle(net.conv(lower, 8 * CLASSES, 1, 1, 0), 2));
+        Tensor detail = images.sub(blur(blur(torch.replication_pad2d(images, 1, 1, 1, 1), 2), 3));
+        Tensor half =
+                leaky(net.conv(torch.cat(new TensorVector(images, detail.mul(new Scalar(8))), 1), width, 4, 2, 1));
+        Tensor quarter =
+                leaky(net.conv(torch.cat(new TensorVector(half, torch.avg_pool2d(masks, 2, 2)), 1), width, 3, 2, 1));
+        Tensor eighth = leaky(net.conv(quarter, 3 * width / 2, 3, 2, 1));
+        Tensor weights = masks;
+        Tensor loss = torch.zeros(1);
+        for (Tensor features : List.of(half, quarter, eighth)) {
+            weights = torch.avg_pool2d(weights, 2, 2);
+            loss = loss.add(net.conv(features, CLASSES, 1, 1, 0)
+                    .sub(targets)
+                    .square()
+                    .mul(weights)
+                    .mean());
+        }
+        return loss;
     }
 
-    private static Tensor joined(Tensor skip, Tensor below) {
-        return torch.cat(new TensorVector(skip, torch.upsample_nearest2d(below, skip.size(2), skip.size(3))), 1);
+    private static Tensor blur(Tensor padded, int axis) {
+        long size = padded.size(axis) - 2;
+        Scalar half = new Scalar(0.5);
+        return padded.narrow(axis, 0, size)
+                .lerp(padded.narrow(axis, 2, size), half)
+                .lerp(padded.narrow(axis, 1, size), half);
     }
 
     private static Tensor leaky(Tensor x) {
@@ -220,19 +220,7 @@ public class LibtorchSteps {
         }
 
         Tensor conv(Tensor x, int outputs, int kernel, long stride, long padding) {
-            return conv(x, weight(outputs, x.size(1), kernel), stride, padding);
-        }
-
-        /** A strided 4 × 4 convolution with spectral norm, at the cost of PyTorch's single power iteration. */
-        Tensor spectralConv(Tensor x, int outputs) {
-            Tensor weight = weight(outputs, x.size(1), 4);
-            Tensor matrix = weight.view(outputs, -1);
-            Tensor v = matrix.detach().sum(0);
-            Tensor u = matrix.detach().mv(v.div_(v.norm()));
-            return conv(x, weight.div(u.div_(u.norm()).dot(matrix.mv(v))), 2, 1);
-        }
-
-        private Tensor conv(Tensor x, Tensor weight, long stride, long padding) {
+            Tensor weight = weight(outputs, x.size(1), kernel);
             long[] strides = {stride, stride};
             long[] paddings = {padding, padding};
             return torch.conv2d(x, weight, zeros(weight.size(0)), strides, paddings, new long[] {1, 1}, 1);

@@ -36,7 +36,7 @@ public class NetworkBenchmark {
 
     public enum NetworkKind {
         GENERATOR,
-        /** The default: {@code classwise_patch} with two mask classes. */
+        /** The default: {@code multi_scale} with two mask classes. */
         DISCRIMINATOR,
         /** The paper's discriminator. */
         PATCH_GAN,

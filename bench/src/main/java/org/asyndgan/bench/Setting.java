@@ -47,7 +47,7 @@ public enum Setting {
     Size of(NetworkKind network) {
         return switch (network) {
             case GENERATOR -> new Size(side, channels, width, blocks, batch);
-            case DISCRIMINATOR, PATCH_GAN -> new Size(side, channels, this == DEMO ? 24 : width, LAYERS, batch);
+            case DISCRIMINATOR, PATCH_GAN -> new Size(side, channels, this == DEMO ? 32 : width, LAYERS, batch);
             case UNET -> new Size(side, channels, width, levels, this == DEMO ? 16 : batch);
         };
     }

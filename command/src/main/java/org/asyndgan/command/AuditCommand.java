@@ -19,7 +19,6 @@ import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.GeneratorSnapshot;
 import org.asyndgan.core.generator.References;
-import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -152,9 +151,7 @@ public final class AuditCommand implements Runnable {
             return PrivacyAudit.of(
                     site,
                     generator,
-                    GeneratorSnapshot.read(ofGenerator)
-                            .styles()
-                            .getOrDefault(site.masks().site(), Painter.neutral(run.channels())),
+                    GeneratorSnapshot.painter(ofGenerator, site.masks().site(), !local.withholdsBody()),
                     reconstructed,
                     loader,
                     attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack));

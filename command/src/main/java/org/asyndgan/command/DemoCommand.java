@@ -25,18 +25,9 @@ import picocli.CommandLine.Mixin;
         footer = "  ./asyndgan demo --steps 1000")
 public final class DemoCommand implements Callable<Integer> {
 
-    /** Overrides of the {@code train} defaults: a short run, with discriminators suited to nuclei. */
-    private static final Map<String, Object> SHORT_RUN = Map.of(
-            "image.size",
-            64,
-            "steps",
-            400,
-            "discriminator.kind",
-            "SEGMENTING_PATCH",
-            "segmentation.steps",
-            160,
-            "segmentation.batchSize",
-            4);
+    /** Overrides of the {@code train} defaults: a short run. */
+    private static final Map<String, Object> SHORT_RUN =
+            Map.of("image.size", 64, "steps", 400, "segmentation.steps", 160, "segmentation.batchSize", 4);
 
     /** The demo's settings, except for those that follow from its data. */
     public static final RunSettings DEFAULTS = LocalOptions.DEFAULTS.with(SHORT_RUN);

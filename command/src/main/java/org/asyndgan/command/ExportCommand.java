@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         name = "export",
         description = {
             "Writes the weights of a generator, a site's discriminator or a segmentation network as safetensors.",
-            "It uses the parameter names and layouts of the reference PyTorch implementation."
+            "It uses PyTorch's layouts, and for the paper's networks the names of the reference implementation."
         },
         footer = "  ./asyndgan export --state state/nuclei/generator --out generator.safetensors")
 public final class ExportCommand implements Runnable {
@@ -120,6 +120,13 @@ public final class ExportCommand implements Runnable {
             NetworkFile weights = NetworkFile.of("generator", run, network.parameters(), metadata);
             snapshot.origin().map(weights::withOrigin).orElse(weights).writeTo(out);
             report("generator", snapshot.step(), network);
+        }
+        if (run.generatorNetwork().paints()) {
+            spec.commandLine()
+                    .getOut()
+                    .println(
+                            "It refines paintings, and the file omits the sites' class statistics from which they are made."
+                                    + " Use it with --initial-weights, in a run whose sites publish theirs.");
         }
     }
 

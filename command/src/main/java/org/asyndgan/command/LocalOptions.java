@@ -63,9 +63,7 @@ final class LocalOptions {
     static RunFlags runFlags(RunSettings defaults) {
         return new RunFlags(defaults)
                 .showing("from the data", RunFlags.FROM_DATA.toArray(String[]::new))
-                .showing("from the data", "discriminator.augmented")
-                .showing(defaults.generator().siteCode() + "; async on RGB: 16", "generator.siteCode")
-                .showing(defaults.learningRate() + "; async on RGB: 0.0005", "learningRate");
+                .showing("from the data", "discriminator.augmented");
     }
 
     /**

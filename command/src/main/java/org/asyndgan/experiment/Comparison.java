@@ -50,6 +50,7 @@ import org.asyndgan.nn.backend.MemoryEstimate;
 public final class Comparison {
 
     private static final int PICTURES = 6;
+    private static final int MAX_COMPARED = 1000;
     private static final int PRIVACY_BATCH = 8;
     private static final double PRIVACY_DELTA = 1e-5;
 
@@ -206,7 +207,7 @@ public final class Comparison {
         List<TrainingSample> shown = EvenlySpaced.of(samples, PICTURES);
         GanResult result = new GanResult(
                 losses,
-                KernelDistance.of(TrainingSample.features(real.training()), TrainingSample.features(samples)),
+                KernelDistance.of(features(real.training()), features(samples)),
                 Picture.masksOf(shown),
                 Picture.imagesOf(shown, run.isRgb(), "synthetic"),
                 exchanged,
@@ -216,6 +217,11 @@ public final class Comparison {
         folder.writeJson(GanResult.file(source, run.seed()), result);
         observer.note(source + ": kernel distance " + TextTable.decimal(result.distance(), 4));
         return stored;
+    }
+
+    /** The kernel distance takes quadratic time, so it is computed on a subset. */
+    private static List<double[]> features(List<TrainingSample> samples) {
+        return TrainingSample.features(EvenlySpaced.of(samples, MAX_COMPARED));
     }
 
     /** Creates the pooled GAN, whose discriminator sees as many images per step as all AsynDGAN sites combined. */
@@ -260,8 +266,7 @@ public final class Comparison {
         long bytes = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
         if (sets.stream().anyMatch(set -> set.synthetic().isPresent())) {
             int side = run.image().size();
-            int samples = run.generator().samples();
-            bytes += (samples > 0 ? samples : settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
+            bytes += run.samples(settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
             int rows = run.batchSize() * settings.sites().size();
             MemoryEstimate gan = run.generatorNetwork().memory(rows, side, side);
             for (SiteFolder site : settings.siteFolders()) {

@@ -21,6 +21,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchLoss;
 import org.asyndgan.nn.architecture.Perceptron;
@@ -53,6 +54,7 @@ public final class Gaussians {
             .with("image.size", SIDE)
             .with("image.labels", List.of(0, 1, 2))
             .with("image.symmetry", Augmentation.NONE)
+            .with("generator.kind", GeneratorKind.TRANSPOSED)
             .with("generator.siteCode", 0)
             .with("generator.averaging", 0.99)
             .with(Map.of("generator.samples", SITES * IMAGES, "generator.realMasks", true))

@@ -128,9 +128,14 @@ class ApprovalIT {
             assertThat(approval.details()).containsEntry("asyndgan.site.copy-check", "pause");
             assertThat(audit.history().sent(approval.sha256()))
                     .isEqualTo(Map.of(
-                            "answers", "3",
-                            "masks", "" + read(topics.masks(APPROVES)).size(),
-                            "events", "" + read(topics.events(APPROVES)).size()));
+                            "answers",
+                            "3",
+                            "statistics",
+                            "10",
+                            "masks",
+                            "" + read(topics.masks(APPROVES)).size(),
+                            "events",
+                            "" + read(topics.events(APPROVES)).size()));
             assertThat(Files.readString(audit.file())).doesNotContain(".png");
             assertThat(runs(0, APPROVES)).containsPattern("pilot +closed");
         }

@@ -43,8 +43,8 @@ class ExperimentCommandTest {
         TinyTraining.succeed(experiment("--segmentation-steps=1", "--steps=4", "--mode=async", "--folds=2"));
 
         assertThat(folder.resolve("out/utility.csv")).content().contains("mercy,own,6,both,", "mercy,others,6,both,");
-        // 3 + 3 images with 2 views give 12 synthetic samples, and as many real ones.
-        assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,24,");
+        // 3 + 3 images with 2 views give 4 · 12 synthetic samples, and as many real ones.
+        assertThat(folder.resolve("out/table.csv")).content().contains("\nasyndgan+real-mercy,1,96,");
         assertThat(folder.resolve("out/settings.json")).content().contains("\"mode\" : \"ASYNC\"");
         assertThat(TinyTraining.refused(experiment("--mode=async", "--folds=3")))
                 .contains("folds was 2 and is now 3", "steps was 4 and is now 10000");
@@ -62,7 +62,7 @@ class ExperimentCommandTest {
                 "--image-load-size=32",
                 "--image-views=2",
                 "--image-symmetry=dihedral",
-                "--discriminator-kind=segmenting_patch",
+                "--discriminator-kind=multi_scale",
                 "--generator-width=4",
                 "--discriminator-width=4",
                 "--segmentation-width=4");

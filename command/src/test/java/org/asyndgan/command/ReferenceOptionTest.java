@@ -80,6 +80,16 @@ class ReferenceOptionTest {
     }
 
     @Test
+    void stopsIfNoSiteHasEnoughPatientsForStatistics() throws IOException {
+        for (int patient = 4; patient < 8; patient++) {
+            Files.delete(site.resolve("images/p" + patient + ".nii.gz"));
+            Files.delete(site.resolve("labels/p" + patient + ".nii.gz"));
+        }
+
+        assertThatThrownBy(this::generate).hasMessageContainingAll("at least 5 patients", "ADG-225");
+    }
+
+    @Test
     void refusesFoldersThatAreNotUnlabelledScans() throws IOException {
         assertThat(refusal(folder.resolve("missing"))).contains("not a readable folder", "ADG-224");
         assertThat(refusal(Files.createDirectory(folder.resolve("empty")))).contains("no volumes", "ADG-224");

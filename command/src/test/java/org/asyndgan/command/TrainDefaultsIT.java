@@ -46,7 +46,7 @@ class TrainDefaultsIT {
         assertThat(report.at("/training/generator/parameters").asLong()).isPositive();
         // Two sites of six cases each, one of which is for testing.
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))
-                .hasSize(10);
+                .hasSize(4 * 10);
         assertThat(Files.readString(folder.resolve("runs/defaults/report.html")))
                 .contains("nnUNetv2_train", "planned share", "50.0 %");
     }

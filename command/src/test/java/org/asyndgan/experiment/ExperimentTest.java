@@ -58,7 +58,7 @@ class ExperimentTest {
     void trainsOnEverySetOnceAndShowsThemAll() throws IOException {
         List<UNetScore> scores = run("a", 1, "all");
 
-        // 4 of each site's 5 pairs train. Beside the 8 synthetic pairs, a site's 4 count twice.
+        // 4 of each site's 5 pairs train. Beside the 32 synthetic pairs, a site's 4 count 8 times.
         assertThat(scores)
                 .extracting(UNetScore::name, UNetScore::samples)
                 .containsExactly(
@@ -66,19 +66,19 @@ class ExperimentTest {
                         tuple("real-east", 4),
                         tuple("real-west", 4),
                         tuple("fedavg", 8),
-                        tuple("painted", 8),
-                        tuple("syn-all", 8),
-                        tuple("asyndgan", 8),
-                        tuple("asyndgan+real-east", 16),
-                        tuple("asyndgan+real-west", 16));
+                        tuple("painted", 32),
+                        tuple("syn-all", 32),
+                        tuple("asyndgan", 32),
+                        tuple("asyndgan+real-east", 64),
+                        tuple("asyndgan+real-west", 64));
         assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
         assertThat(observer.stages()).hasSize(9 + 3).doesNotHaveDuplicates();
         assertThat(folder.resolve("a/report.html")).content().contains("asyndgan+real-west", "GAN syn-all", "</html>");
         assertThat(Files.readAllLines(folder.resolve("a/table.csv"))).hasSize(10);
-        // A mask or image has 256 bytes, and a gradient 8 more: 4 masks and 2 gradients, 2 images, 8 samples.
+        // A mask or image has 256 bytes, and a gradient 8 more: 4 masks and 2 gradients, 2 images, 32 samples.
         assertThat(folder.resolve("a/traffic.csv"))
                 .content()
-                .contains("east,asyndgan,2,1552,512,4096\n", "east,fedavg,1,");
+                .contains("east,asyndgan,2,1552,512,16384\n", "east,fedavg,1,");
     }
 
     @Test

@@ -2,7 +2,6 @@ package org.asyndgan.command.plan;
 
 import java.util.Map;
 import java.util.Set;
-import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
@@ -10,12 +9,6 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 
 /** Fills in the run settings that follow from the data, for {@code train}, {@code experiment} and {@code inspect}. */
 public final class DataSettings {
-
-    /**
-     * Pictures can differ so much that an async run, whose steps follow one site at a time, confuses two sites' styles.
-     * These settings separate the sites. On MR volumes they made the images worse (docs/experiments.md).
-     */
-    private static final Map<String, Object> ASYNC_COLOUR = Map.of("generator.siteCode", 16, "learningRate", 0.0005);
 
     private DataSettings() {}
 
@@ -45,10 +38,6 @@ public final class DataSettings {
         settings.keySet().removeAll(given);
         if (settings.containsKey("image.spacing") && scalesToLoadSize) {
             settings.put("image.loadSize", 0);
-        }
-        if (run.mode() == FoldMode.ASYNC && run.with(settings).isRgb()) {
-            ASYNC_COLOUR.forEach(settings::putIfAbsent);
-            settings.keySet().removeAll(given);
         }
         return run.with(settings);
     }

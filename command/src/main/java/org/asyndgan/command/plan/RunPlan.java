@@ -10,12 +10,10 @@ import org.asyndgan.core.protocol.FoldMode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.DiscriminatorAugmentation;
 import org.asyndgan.experiment.TrainingSet;
-import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
 
 /**
  * Chooses the settings that the user did not specify, based on the images and the speed of this machine.
@@ -99,10 +97,6 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                 + (run.discriminator().augmented()
                         ? ", with discriminator augmentation (--discriminator-augmented)"
                         : ""));
-        if (run.image().symmetry() == Augmentation.DIHEDRAL
-                && run.discriminator().kind() == DiscriminatorKind.CLASSWISE_PATCH) {
-            notes.accept("If these are nuclei, --discriminator-kind segmenting_patch gives better images");
-        }
         return run;
     }
 

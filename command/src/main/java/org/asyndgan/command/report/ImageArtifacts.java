@@ -54,7 +54,7 @@ public record ImageArtifacts(double grid, double realGrid, double variety) {
                         : "The images have checkerboard artefacts: " + TextTable.percent(grid)
                                 + " of their fine detail repeats every few pixels, compared with "
                                 + TextTable.percent(realGrid)
-                                + " in real images. Use --generator-kind=nearest_mask. ")
+                                + " in real images. Use --generator-kind=refiner. ")
                 + (variety < COLLAPSED
                         ? String.format(
                                 Locale.ROOT,

@@ -60,10 +60,10 @@ final class FreeImages {
                         "batchSize",
                         BATCH_SIZE,
                         "discriminator.kind",
-                        "SEGMENTING_PATCH",
+                        "MULTI_SCALE",
                         "discriminator.augmented",
                         false))
-                .with(Map.of("discriminator.width", 24, "discriminator.learningRate", 0.001));
+                .with(Map.of("discriminator.width", 32, "discriminator.learningRate", 0.001));
     }
 
     /** Attacks up to 256 training images and as many held-out ones at once. */

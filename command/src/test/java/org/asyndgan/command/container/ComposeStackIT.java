@@ -111,7 +111,7 @@ class ComposeStackIT {
                 List.of("docker-compose.yml", "docker-compose.apicurio.yml", "docker-compose.gpu.yml"))) {
             String config = compose(files, "config");
 
-            assertThat(config).contains("segmenting_patch");
+            assertThat(config).contains("dihedral");
             if (files.contains("docker-compose.gpu.yml")) {
                 assertThat(config)
                         .contains("driver: nvidia", "/native:exec", "asyndgan/worker:cuda")

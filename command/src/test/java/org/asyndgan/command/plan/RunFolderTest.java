@@ -39,7 +39,7 @@ class RunFolderTest {
         assertThatThrownBy(() -> folder.requireUnchanged(run, new LocalSettings("data", List.of(), true, Map.of())))
                 .hasMessageContaining("labelMap [255=1], not []");
         assertThatThrownBy(() -> folder.requireUnchanged(run.with("learningRate", 0.002), local))
-                .hasMessageContainingAll("learningRate 0.001, not 0.002", "--run first-2", "ADG-709");
+                .hasMessageContainingAll("learningRate 5.0E-4, not 0.002", "--run first-2", "ADG-709");
         assertThat(RunFolder.create(runs, "first-2").path()).isDirectory();
         assertThatThrownBy(() -> RunFolder.existing(runs, "third")).hasMessageEndingWith("(ADG-322)");
     }

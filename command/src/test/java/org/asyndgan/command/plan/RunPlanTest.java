@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.function.Function;
 import javax.imageio.ImageIO;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.volume.Plane;
@@ -157,24 +156,6 @@ class RunPlanTest {
                         1000,
                         "segmentation.steps",
                         200)));
-    }
-
-    @Test
-    void separatesTheSitesOfAnAsyncRunOnColourPicturesUnlessTheUserChose(@TempDir Path runs) {
-        LocalSettings nuclei = new LocalSettings("../samples/nuclei", List.of(), true, Map.of());
-        LocalData data = LocalData.of(nuclei, RunFolder.create(runs, "run"), Plane.NONE);
-        Function<String, Map<String, Object>> withGiven =
-                path -> DataSettings.apply(ASYNC, Set.of(path), data.folder(), data.summary(), false)
-                        .values();
-
-        assertThat(withGiven.apply("seed"))
-                .containsEntry("generator.siteCode", 16)
-                .containsEntry("learningRate", 0.0005);
-        assertThat(withGiven.apply("learningRate"))
-                .containsEntry("generator.siteCode", 16)
-                .containsEntry("learningRate", 0.001);
-        // The default channel is grey.
-        assertThat(withGiven.apply("image.channels")).containsEntry("generator.siteCode", 3);
     }
 
     @Test

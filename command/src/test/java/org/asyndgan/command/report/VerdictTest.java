@@ -44,8 +44,7 @@ class VerdictTest {
 
     @Test
     void saysThatAGridLiesOverTheImages() {
-        assertThat(new ImageArtifacts(0.31, 0.02, 0.9).text())
-                .contains("31.0 %", "2.0 %", "--generator-kind=nearest_mask");
+        assertThat(new ImageArtifacts(0.31, 0.02, 0.9).text()).contains("31.0 %", "2.0 %", "--generator-kind=refiner");
     }
 
     @Test

@@ -134,7 +134,7 @@ public final class CentralGenerator {
         }
         RunState before = state;
         state = state.after(record);
-        if (!record.members().isEmpty() && !before.pooledStatistics().equals(state.pooledStatistics())) {
+        if (!record.members().isEmpty() && !before.usableStatistics().equals(state.usableStatistics())) {
             // A replay has no cached passes, and would paint the open batches with the new statistics.
             passes.clear();
         }
@@ -147,9 +147,10 @@ public final class CentralGenerator {
         return record.withChecksum(checksum());
     }
 
-    /** Fails with ADG-225 if the run's reference scans do not fit the members' masks. */
+    /** Fails with ADG-225 if the run's reference scans do not fit the members' masks, or cannot be painted. */
     void requireReferencesFit() {
         references.requireFit(run, masks.all(List.copyOf(members().keySet())));
+        references.requireBands(run, state.usableStatistics());
     }
 
     private void descend(FoldStep step) {
@@ -269,7 +270,7 @@ public final class CentralGenerator {
         List<LabelMap> filled = IntStream.range(0, labels.size())
                 .mapToObj(row -> references.fill(labels.get(row), new Seed(seeds[row])))
                 .toList();
-        return GeneratorInput.of(run, filled, style, state.painter(style, run.channels()), seeds);
+        return GeneratorInput.of(run, filled, style, state.painter(run, style, masks.hasBodies(style)), seeds);
     }
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */

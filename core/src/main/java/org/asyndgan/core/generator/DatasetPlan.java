@@ -61,7 +61,7 @@ public final class DatasetPlan {
     public boolean render(Renderer renderer, BiPredicate<Integer, List<TrainingSample>> consumer) {
         Map<SiteId, Integer> quotas = quotas();
         List<SiteId> sites = List.copyOf(quotas.keySet());
-        List<SiteId> withBodies = sites.stream().filter(this::sharesBodies).toList();
+        List<SiteId> withBodies = sites.stream().filter(masks::hasBodies).toList();
         Seed seed = new Seed(run.seed()).at("release").at("masks");
         Optional<MaskMixer> mixer = run.generator().realMasks() || sites.isEmpty()
                 ? Optional.empty()
@@ -138,14 +138,9 @@ public final class DatasetPlan {
         return chunks;
     }
 
-    /** If so, class 0 is air in this site's style, whereas in the others' it includes the patient. */
-    private boolean sharesBodies(SiteId site) {
-        return run.image().body() && masks.all(List.of(site)).stream().anyMatch(mask -> mask.histogram()[1] > 0);
-    }
-
     private Map<SiteId, Integer> quotas() {
         int allMasks = shares.keySet().stream().mapToInt(masks::count).sum();
-        int count = run.generator().samples() == 0 ? allMasks : run.generator().samples();
+        double count = (double) run.samples(allMasks);
         Map<SiteId, Integer> quotas = new TreeMap<>();
         double sharesSoFar = 0;
         for (SiteId site : shares.keySet()) {

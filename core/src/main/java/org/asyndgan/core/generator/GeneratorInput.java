@@ -34,16 +34,18 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
         FloatTensor siteCode = FloatTensor.adopt(code, 1, code.length, 1, 1);
         List<Condition> conditions = new ArrayList<>();
         for (int row = 0; row < masks.size(); row++) {
+            FloatTensor mask = asRow(masks.get(row).oneHot());
             if (architecture.paints()) {
                 Painter.Painting painting = painter.paint(masks.get(row), run.classes(), new Seed(seeds[row]));
                 conditions.add(new Condition(
-                        asRow(painting.softMask()),
+                        mask,
                         asRow(painting.image()),
+                        asRow(painting.noise()),
                         painter::isMeasured,
                         siteCode,
                         seeds[row]));
             } else {
-                conditions.add(new Condition(asRow(masks.get(row).oneHot()), siteCode, seeds[row]));
+                conditions.add(new Condition(mask, siteCode, seeds[row]));
             }
         }
         return new GeneratorInput(architecture, conditions);

@@ -18,6 +18,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 
@@ -42,11 +43,13 @@ public final class MaskLibrary {
     private final int slotBytes;
     private final Seed seed;
     private final Augmentation symmetry;
+    private final boolean hasBodyClass;
     private ScratchFile fileOrNull;
     private int slots;
 
     MaskLibrary(RunSettings run) {
         this.slotBytes = HEADER_BYTES + run.image().size() * run.image().size();
+        this.hasBodyClass = run.image().body();
         this.seed = new Seed(run.seed());
         this.symmetry = run.image().symmetry();
     }
@@ -160,6 +163,13 @@ public final class MaskLibrary {
         masks.inUse = Arrays.copyOf(inUse, count);
         masks.frozenAt = end;
         masks.pass = -1;
+        masks.hasBodies =
+                hasBodyClass && all(List.of(site)).stream().anyMatch(mask -> mask.histogram()[BodyMask.BODY] > 0);
+    }
+
+    /** Whether a member shares body masks. If so, class 0 is air in its style; otherwise it includes the patient. */
+    boolean hasBodies(SiteId site) {
+        return of(site).hasBodies;
     }
 
     /** Returns the number of masks that a member had shared when it joined. */
@@ -266,6 +276,7 @@ public final class MaskLibrary {
 
         int size;
         int distinct;
+        boolean hasBodies;
         long end;
         long frozenAt = -1;
         long pass = -1;

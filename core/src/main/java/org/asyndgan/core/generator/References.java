@@ -10,6 +10,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.Modality;
@@ -122,6 +123,18 @@ public final class References {
     public void requireFit(RunSettings run, List<LabelMap> masks) {
         if (!scans.isEmpty()) {
             ReferenceFit.require(anatomy, masks, run.classTable());
+        }
+    }
+
+    /** Fails with ADG-225 if there are references, but no statistics with which to paint their tissue bands. */
+    void requireBands(RunSettings run, List<ClassStatistics> published) {
+        boolean hasBands = published.stream()
+                .flatMap(site -> site.entries().stream())
+                .anyMatch(entry -> entry.classIndex() >= run.classes());
+        if (!scans.isEmpty() && !hasBands) {
+            throw misfit(
+                    "a site with at least " + ClassStatistics.MIN_PATIENTS + " patients that has the channel " + channel
+                            + " and shares body masks and class statistics, but none has joined. Start a run without --reference");
         }
     }
 

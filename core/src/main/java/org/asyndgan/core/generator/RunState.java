@@ -25,6 +25,7 @@ import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SiteWeighting;
 import org.asyndgan.core.protocol.WeightsOrigin;
+import org.asyndgan.imaging.image.BodyMask;
 
 /**
  * The generator's state apart from its weights, accumulated from the journal's records.
@@ -85,17 +86,26 @@ record RunState(
                 .map(weakest -> WeightsOrigin.ofRun(members.size(), version.step(), weakest));
     }
 
-    Painter painter(SiteId style, int channels) {
-        return new Painter(channels, members.get(style).statistics(), pooledStatistics());
+    /**
+     * Returns the painter of a site's style. What the site has not published comes from the largest site that has.
+     * Class 0 is air at sites that share body masks and includes the patient at others, so the two groups do not mix.
+     */
+    Painter painter(RunSettings run, SiteId style, boolean sharesBodies) {
+        ClassStatistics fallback = usableStatistics().stream()
+                .filter(other -> !run.image().body() || other.hasClass(BodyMask.BODY) == sharesBodies)
+                .reduce(ClassStatistics.NONE, ClassStatistics::completedBy);
+        ClassStatistics own = members.containsKey(style) ? members.get(style).statistics() : ClassStatistics.NONE;
+        return new Painter(run.channels(), own, fallback);
     }
 
-    /** Takes each class and channel from the largest site that has published it and whose data may be used. */
-    ClassStatistics pooledStatistics() {
+    /** The published statistics of the sites whose data may be used, largest site first. */
+    List<ClassStatistics> usableStatistics() {
         return members.values().stream()
-                .filter(member -> member.status().allowsUse())
+                .filter(member ->
+                        member.status().allowsUse() && !member.statistics().equals(ClassStatistics.NONE))
                 .sorted(Comparator.comparingInt(Member::images).reversed())
                 .map(Member::statistics)
-                .reduce(ClassStatistics.NONE, ClassStatistics::completedBy);
+                .toList();
     }
 
     boolean has(SiteId site, Status status) {

@@ -49,6 +49,10 @@ public record ClassStatistics(List<Entry> entries) {
         }
     }
 
+    public boolean hasClass(int classIndex) {
+        return entries.stream().anyMatch(entry -> entry.classIndex() == classIndex);
+    }
+
     public Optional<Entry> find(int classIndex, int channel) {
         for (Entry entry : entries) {
             if (entry.classIndex() == classIndex && entry.channel() == channel) {

@@ -25,8 +25,8 @@ import org.asyndgan.imaging.image.LabelMap;
  */
 public record Painter(int channels, ClassStatistics own, ClassStatistics fallback) {
 
-    /** Fine detail is painted weaker than measured, because much of it is structure that the generator has to add. */
-    private static final double GRAIN_GAIN = 0.6;
+    /** Fine detail is painted weaker than measured, or the generator learns to remove all texture. */
+    private static final double GRAIN_GAIN = 0.3;
 
     /** The part of a texture's mean over its class that is removed. The rest is the variation between slices. */
     private static final double CENTRING = 0.8;
@@ -41,7 +41,7 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
     private static final double BORDER_SCALE = 8.0 / 3;
 
     /** The standard deviation of the logarithm of a class's weight at a border. */
-    private static final double BORDER_JITTER = 0.5;
+    private static final double BORDER_JITTER = 0.25;
 
     /** The part of a pixel's weight that is spread over its 3 × 3 neighbourhood. */
     private static final float BORDER_BLUR = 0.7f;
@@ -97,7 +97,7 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
         }
         return new Painting(
                 FloatTensor.generate(i -> Math.max(-1, Math.min(1, image[i])), channels, mask.height(), mask.width()),
-                softMask);
+                field.noiseInputs());
     }
 
     private double[] factors(Random random) {
@@ -183,7 +183,7 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
      * A painted mask.
      *
      * @param image [C, H, W] in [-1, 1]
-     * @param softMask the weights w, [K, H, W], which sum to 1 at each pixel
+     * @param noise fields that are independent of the image, from which a generator can make more detail, [2, H, W]
      */
-    public record Painting(FloatTensor image, FloatTensor softMask) {}
+    public record Painting(FloatTensor image, FloatTensor noise) {}
 }

@@ -1,7 +1,9 @@
 package org.asyndgan.core.painting;
 
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
+import org.asyndgan.base.FloatTensor;
 
 /**
  * Samples spatially correlated noise [H, W] with mean 0 and about unit variance. A field is periodic, so a cyclic shift
@@ -52,6 +54,12 @@ record RandomField(int height, int width, SplittableRandom random) {
         addSmooth(grain, 8.0 / 3, Math.sqrt(0.5));
         addSmooth(grain, 1.6, Math.sqrt(0.5));
         return grain;
+    }
+
+    /** Samples a texture and a field with a scale of four pixels, [2, H, W]. */
+    FloatTensor noiseInputs() {
+        return FloatTensor.concatRows(List.of(
+                FloatTensor.adopt(texture(), 1, height, width), FloatTensor.adopt(smooth(4), 1, height, width)));
     }
 
     /** Samples a cyclic shift, as a function from each pixel to its source. */

@@ -2,6 +2,7 @@ package org.asyndgan.core.painting;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -78,6 +79,7 @@ public final class StatisticsEstimator {
             sums.texture.add(weight, deviation);
             if (p % labels.width() >= lag && labels.at(p - lag) == k) {
                 sums.laggedWeight += weight;
+                sums.laggedPatients.set(patients);
                 for (int c = 0; c < channels; c++) {
                     sums.laggedProducts[c] += weight * deviation[c] * (image.at(c * plane + p - lag) - means[k][c]);
                 }
@@ -130,6 +132,7 @@ public final class StatisticsEstimator {
         final Map<Integer, double[]> meansByPatient = new TreeMap<>();
         final Covariance texture = new Covariance(channels);
         final double[] laggedProducts = new double[channels];
+        final BitSet laggedPatients = new BitSet();
         double laggedWeight;
 
         ClassSums(int index) {
@@ -166,6 +169,7 @@ public final class StatisticsEstimator {
                             .mapToDouble(c -> own[c] - slopes[c] * levels[patient][c])
                             .toArray()));
 
+            boolean hasCoarseness = laggedPatients.cardinality() >= ClassStatistics.MIN_PATIENTS;
             List<ClassStatistics.Entry> entries = new ArrayList<>();
             for (int c = 0; c < channels; c++) {
                 // The 1 shrinks the correlation of a class that is mostly thinner than the lag.
@@ -178,7 +182,7 @@ public final class StatisticsEstimator {
                         loadings(slopes[c], ofLevels.factor()[c]),
                         loadings(1, ofResiduals.factor()[c]),
                         loadings(1 / Math.sqrt(count), texture.factor()[c]),
-                        rounded(Math.max(0, correlation), 1)));
+                        hasCoarseness ? rounded(Math.max(0, correlation), 1) : 0));
             }
             return entries;
         }

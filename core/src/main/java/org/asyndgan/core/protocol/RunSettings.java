@@ -67,6 +67,7 @@ public record RunSettings(
     /** The name of a class or region. */
     private static final String NAME = "[^\\p{C}\\v=]{1,60}";
 
+    private static final int PAINTINGS_PER_MASK = 4;
     private static final int MAX_STEPS = 1_000_000_000;
     private static final int MAX_ELEMENTS_PER_BATCH = 1 << 26;
     private static final int MAX_ROWS_PER_PASS = 32;
@@ -194,7 +195,8 @@ public record RunSettings(
     /** Images per generator pass: up to 32 (and 32 × 64 × 64 pixels), fewer with a long site code, at least a batch. */
     public int rowsPerPass() {
         int rows = Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (image.size() * image.size()));
-        return Math.max(batchSize, rows / Math.max(1, (1 + generator.siteCode()) / 4));
+        int maskCopies = generator.kind() == GeneratorKind.TRANSPOSED ? 1 + generator.siteCode() : 1;
+        return Math.max(batchSize, rows / Math.max(1, maskCopies / 4));
     }
 
     /**
@@ -204,6 +206,13 @@ public record RunSettings(
      */
     public int allowedStaleness(int sites) {
         return maxStaleness > 0 ? maxStaleness : Math.min(9 * sites, 3 * sites + 24);
+    }
+
+    /** The size of the synthetic data set, if the sites share this many masks. */
+    public long samples(long masks) {
+        return generator.samples() > 0
+                ? generator.samples()
+                : masks * (generatorNetwork().paints() ? PAINTINGS_PER_MASK : 1);
     }
 
     public GeneratorArchitecture generatorNetwork() {
@@ -378,12 +387,13 @@ public record RunSettings(
     /** Settings of the central generator and the synthetic data set. */
     public record GeneratorSettings(
             @Help("Number of feature maps in the generator's first convolution") int width,
-            @Help("Number of residual blocks in the generator") int blocks,
-            @Help("Dropout rate in the residual blocks") double dropout,
+            @Help("Number of blocks at the generator's lowest resolution") int blocks,
+            @Help("Dropout rate in the generator's blocks") double dropout,
             @Help("Generator architecture") GeneratorKind kind,
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
-            @Help("Number of samples in the synthetic data set; 0 means one per mask") int samples,
+            @Help("Number of samples in the synthetic data set; 0 means four per mask, or one with TRANSPOSED")
+                    int samples,
             @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks) {
 
         public GeneratorSettings {

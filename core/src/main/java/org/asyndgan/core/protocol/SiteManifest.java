@@ -28,6 +28,9 @@ public record SiteManifest(
             throw new IllegalArgumentException("Site " + site + " claims " + images + " images and " + masks
                     + " masks; it needs at least 1 image, and at least one mask per image");
         }
+        if (images < ClassStatistics.MIN_PATIENTS && !statistics.equals(ClassStatistics.NONE)) {
+            throw new IllegalArgumentException("Site " + site + " has class statistics of only " + images + " images");
+        }
         if (privacy.isPresent() && !statistics.equals(ClassStatistics.NONE)) {
             throw new IllegalArgumentException(
                     "Site " + site + " claims differential privacy, which does not cover its class statistics");

@@ -94,16 +94,15 @@ public final class SharedMasks {
         return run.generatorNetwork().paints() ? new SharedMasks(this, measure(run)) : this;
     }
 
-    /** Measures the crops that the discriminator sees. Without patient ids, each image counts as a patient. */
+    /** Measures the crops that the discriminator sees. */
     private ClassStatistics measure(RunSettings run) {
-        List<String> patients = dataset.patients();
-        Map<String, List<MaskUse>> byPatient = new TreeMap<>();
-        views.forEach((id, view) -> {
-            String patient = patients.isEmpty() ? Integer.toString(view.caseIndex()) : patients.get(view.caseIndex());
-            byPatient.computeIfAbsent(patient, first -> new ArrayList<>()).add(new MaskUse(id, 0));
-        });
+        List<List<String>> ids = idsOfCases();
         var estimator = new StatisticsEstimator(run.paintedClasses(), run.channels());
-        for (List<MaskUse> uses : byPatient.values()) {
+        for (List<Integer> images : dataset.imagesByPatient()) {
+            List<MaskUse> uses = images.stream()
+                    .flatMap(image -> ids.get(image).stream())
+                    .map(id -> new MaskUse(id, 0))
+                    .toList();
             if (run.usesReferences()) {
                 var bands = new TissueBands(uses.stream().map(this::sample), run.referenceChannel());
                 estimator.addPatient(() -> uses.stream().map(this::sample).map(bands::divide));

@@ -37,7 +37,7 @@ class CentralGeneratorTest {
     static final BatchId FIRST = new BatchId(MERCY, 0);
     static final BatchId SECOND = new BatchId(MERCY, 1);
     static final LabelMap MASK = LabelMap.of(1, 1, 2, new byte[] {1});
-    static final RunSettings RUN = RunSettings.DEFAULT.with(
+    static final RunSettings RUN = LinearNetwork.RUN.with(
             Map.of("image.size", 1, "learningRate", 0.1, "generator.siteCode", 0, "generator.averaging", 0.5));
 
     final LinearNetwork network = new LinearNetwork(2, 1, 3, 4);

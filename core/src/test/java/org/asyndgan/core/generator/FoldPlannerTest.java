@@ -44,7 +44,7 @@ class FoldPlannerTest {
     static final SiteId TRINITY = new SiteId("trinity");
     static final Map<SiteId, Integer> IMAGES = Map.of(MERCY, 1, ST_MARY, 3, TRINITY, 4);
     static final RunSettings ASYNC =
-            RunSettings.DEFAULT.with(Map.of("image.size", 1, "generator.siteCode", 0, "quorum", 1));
+            LinearNetwork.RUN.with(Map.of("image.size", 1, "generator.siteCode", 0, "quorum", 1));
     static final RunSettings SYNC = ASYNC.with(Map.of("mode", "SYNC", "quorum", 0));
 
     final MemoryLog log = new MemoryLog(Runnable::run);

@@ -10,6 +10,7 @@ import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.simulation.LinearNetwork;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class SiteCodeTest {
     }
 
     private static FloatTensor input(int siteCode) {
-        RunSettings run = RunSettings.DEFAULT.with("seed", 1L).with("generator.siteCode", siteCode);
+        RunSettings run = LinearNetwork.RUN.with("seed", 1L).with("generator.siteCode", siteCode);
         return GeneratorInput.of(run, List.of(MASK.labels()), MERCY, Painter.neutral(1), 0)
                 .tensors()
                 .get(ResnetGenerator.MASK);

@@ -44,7 +44,7 @@ class SyntheticDatasetTest {
     private final List<String> drawn = new ArrayList<>();
     private final List<FoldRecord.MemberChange> promises = new ArrayList<>();
     private Optional<WeightsOrigin> initial = Optional.empty();
-    private RunSettings base = RunSettings.DEFAULT;
+    private RunSettings base = LinearNetwork.RUN;
 
     @Test
     void drawsEveryMaskOnceInTheStyleOfItsSiteAndPublishesWholePasses() {
@@ -192,7 +192,7 @@ class SyntheticDatasetTest {
     }
 
     private List<SyntheticSample> samplesOfARunWithBodies(byte[] mask) {
-        RunSettings run = RunSettings.DEFAULT.with(
+        RunSettings run = LinearNetwork.RUN.with(
                 Map.of("image.body", true, "generator.siteCode", 0, "generator.realMasks", true));
         // The generator paints the background and the body nearly black, and the lesion bright.
         Network network = new LinearNetwork(3, 1, -0.9f, -0.9f, 0.5f);
@@ -208,7 +208,7 @@ class SyntheticDatasetTest {
     /** Each mask is a random pattern. Those of the revoked site are the only ones with class 2. */
     @Test
     void publishesByDefaultNoRealMaskAndNoPartOfARevokedSite() {
-        RunSettings run = RunSettings.DEFAULT.with(Map.of("generator.siteCode", 0, "generator.samples", 50));
+        RunSettings run = LinearNetwork.RUN.with(Map.of("generator.siteCode", 0, "generator.samples", 50));
         Network network = new LinearNetwork(3, 1, 0, 0, 0);
         var generator =
                 new CentralGenerator(run, network, new Momentum(network.parameters()), initial, References.NONE);
@@ -238,7 +238,7 @@ class SyntheticDatasetTest {
     /** A structure is never its own donor, so the only lesion is lost. */
     @Test
     void warnsOfAClassThatTheNewMasksLack() {
-        RunSettings run = RunSettings.DEFAULT.with(Map.of("image.body", true, "generator.siteCode", 0));
+        RunSettings run = LinearNetwork.RUN.with(Map.of("image.body", true, "generator.siteCode", 0));
         Network network = new LinearNetwork(3, 1, 0, 0, 0);
         var generator =
                 new CentralGenerator(run, network, new Momentum(network.parameters()), initial, References.NONE);

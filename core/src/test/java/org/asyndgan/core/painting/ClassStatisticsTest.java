@@ -55,6 +55,17 @@ class ClassStatisticsTest {
     }
 
     @Test
+    void withholdsACorrelationThatOnlyOnePatientIsLargeEnoughFor() {
+        site.addPatient(() -> Stream.of(sample(0, 0, 0, 0, 0, 1, 1, 1, 1)));
+        for (int patient = 0; patient < 4; patient++) {
+            site.addPatient(Collections.nCopies(4, sample(0, 0))::stream);
+        }
+
+        assertThat(site.estimate(channel -> true).find(0, 0).orElseThrow().coarseness())
+                .isZero();
+    }
+
+    @Test
     void takesOnlyMissingChannelsFromAnotherSite() {
         addFivePatients(site, 0);
         var other = new ClassStatistics(List.of(entry(0, 1, 0), entry(1, 1, 0)));

@@ -63,9 +63,10 @@ class PainterTest {
 
     @Test
     void keepsTheBordersBetweenTissueBandsSharp() {
-        Painter ofBands = Painter.neutral(1);
+        FloatTensor image = painter(0).paint(HALVES, 0, new Seed(1)).image();
 
-        assertThat(ofBands.paint(HALVES, 0, new Seed(1)).softMask()).isEqualTo(HALVES.oneHot());
+        assertThat(image.at(15)).isEqualTo(-0.5f);
+        assertThat(image.at(16)).isEqualTo(image.at(31));
     }
 
     @Test

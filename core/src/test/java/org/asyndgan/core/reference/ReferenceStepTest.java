@@ -32,6 +32,7 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteGradient;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SyntheticBatch;
+import org.asyndgan.core.simulation.LinearNetwork;
 import org.asyndgan.core.simulation.TinySites;
 import org.asyndgan.core.site.DiscriminatorInput;
 import org.asyndgan.core.site.SharedMasks;
@@ -67,7 +68,7 @@ class ReferenceStepTest {
     private static final double AFTER_ONE_STEP = 1e-4;
     private static final double AFTER_FIVE_STEPS = 1e-3;
 
-    private static final RunSettings RUN = RunSettings.DEFAULT
+    private static final RunSettings RUN = LinearNetwork.RUN
             .with(Map.of("seed", 7, "mode", "SYNC", "steps", 2 * STEPS, "batchSize", 2, "weighting", "EQUAL"))
             .with(Map.of("loss", "CROSS_ENTROPY", "learningRate", RATE))
             .with(Map.of(

@@ -1,8 +1,10 @@
 package org.asyndgan.core.simulation;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.PatchDiscriminator;
 import org.asyndgan.nn.architecture.PatchLoss;
@@ -21,6 +23,10 @@ import org.asyndgan.nn.network.Parameters;
  * repeated with other noise shows.
  */
 public final class LinearNetwork implements Network {
+
+    /** The defaults, with a generator whose only input is the mask, as this network's is. */
+    public static final RunSettings RUN = RunSettings.DEFAULT.with(
+            Map.of("generator.kind", "TRANSPOSED", "generator.siteCode", 3, "loss", "LEAST_SQUARES"));
 
     private final int in;
     private final int out;

@@ -71,7 +71,7 @@ public final class SimulatedRun {
 
     /** Settings of a small run. */
     public static RunSettings settings(long steps, FoldMode mode) {
-        return RunSettings.DEFAULT
+        return LinearNetwork.RUN
                 .with(Map.of("seed", 7, "steps", steps, "mode", mode, "batchSize", 2, "learningRate", 0.05))
                 .with(Map.of("image.size", SIZE, "image.symmetry", "DIHEDRAL"))
                 .with(Map.of("generator.siteCode", 0, "generator.averaging", 0.9))

@@ -36,7 +36,7 @@ import org.asyndgan.nn.network.Network;
 /** The real generator loop on a simulated clock, against sites that need a given time per answer. Images have one pixel. */
 final class TimedFederation {
 
-    static final RunSettings ASYNC = RunSettings.DEFAULT.with(Map.of("image.size", 1, "generator.siteCode", 0));
+    static final RunSettings ASYNC = LinearNetwork.RUN.with(Map.of("image.size", 1, "generator.siteCode", 0));
 
     final MemoryLog log = new MemoryLog(this::write);
     SnapshotStore snapshots = new MemorySnapshots();

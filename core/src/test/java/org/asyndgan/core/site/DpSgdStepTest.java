@@ -206,7 +206,7 @@ class DpSgdStepTest {
         return Math.sqrt(squares / vector.length);
     }
 
-    /** The default network has spectral norm, whose backward pass must add to the noisy half and not change it. */
+    /** The default network's backward pass must add to the noisy half and not change it. */
     @Test
     void theSyntheticHalfIsAddedToIt(@TempDir Path root) {
         RunSettings run = RunSettings.DEFAULT.with(Map.of("image.size", 16, "discriminator.width", 4));

@@ -72,8 +72,8 @@ class MissingChannelTest {
         "PATCH, false, false",
         "PATCH, true, false",
         "PATCH, true, true",
-        "SEGMENTING_PATCH, true, false",
-        "SEGMENTING_PATCH, false, true"
+        "MULTI_SCALE, true, false",
+        "MULTI_SCALE, false, true"
     })
     void ignoresTheChannelAndAnswersWithAZeroGradientThere(String kind, boolean augmentation, boolean isPrivate) {
         RunSettings run = RUN.with(Map.of("discriminator.kind", kind, "discriminator.augmented", augmentation));

@@ -156,7 +156,7 @@ class SiteDiscriminatorTest {
         assertThat(TinySite.weights(changed)).isNotEqualTo(TinySite.weights(discriminator));
     }
 
-    /** With the default network, whose spectral norm must keep no state of the early pass. */
+    /** With the default network, which must keep no state of the early pass. */
     @Test
     void comesToTheSameBitsWhetherItLearnsAheadOrNot(@TempDir Path root) {
         RunSettings run = RunSettings.DEFAULT.with("image.size", 16).with("discriminator.width", 4);

@@ -36,6 +36,8 @@ public final class TinySite {
             "NONE",
             "discriminator.kind",
             "PATCH",
+            "loss",
+            "LEAST_SQUARES",
             "discriminator.learningRate",
             0.02));
 

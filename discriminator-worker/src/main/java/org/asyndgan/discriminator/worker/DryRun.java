@@ -255,7 +255,8 @@ final class DryRun {
             return "";
         }
         if (!properties.sharesStatistics()) {
-            return "The run asks for class statistics, but the site withholds them (withhold-statistics, or differential privacy).\n";
+            return "The run asks for class statistics, but the site withholds them (withhold-statistics, or differential privacy)."
+                    + " Any that it has already sent in this run stay in use until it declines the run.\n";
         }
         long classes = statistics.entries().stream()
                 .map(ClassStatistics.Entry::classIndex)
@@ -265,7 +266,11 @@ final class DryRun {
                 + counted(statistics.numbers(), "number")
                 + " for the mean intensity of " + classes + " of " + run.paintedClasses()
                 + " classes, and how it varies between and within patients."
-                + " Classes that fewer than " + ClassStatistics.MIN_PATIENTS + " patients have are left out."
+                + " Classes that fewer than " + ClassStatistics.MIN_PATIENTS
+                + " patients have are left out; without patient ids, images are counted."
+                + (run.usesReferences() ? " The extra classes divide the body into bands by intensity rank." : "")
+                + " Other sites and readers of the data set can estimate the numbers, and by comparing two runs the"
+                + " centre can find one patient's class means."
                 + " A dry run lists the numbers in manifest.json. --withhold-statistics keeps them at the site.\n";
     }
 

@@ -36,7 +36,7 @@ final class SentCounts {
                 "masks",
                 Integer.toString(masks),
                 "statistics",
-                Integer.toString(statistics),
+                Integer.toString(Math.max(statistics, Integer.parseInt(atStart.getOrDefault("statistics", "0")))),
                 "answers",
                 Long.toString(answers.getAsLong()),
                 "events",

@@ -35,8 +35,8 @@ final class SitePolicy {
             // image.
             "discriminator.learningRate=0.0001..0.002",
             "discriminator.width=1..64",
-            // PATCH is excluded: it takes the mask as input, so it can memorise the image that belongs to a mask.
-            "discriminator.kind=SEGMENTING_PATCH/CLASSWISE_PATCH",
+            // PATCH is excluded: a deep one sees a whole mask, so it can memorise the image that belongs to it.
+            "discriminator.kind=MULTI_SCALE",
             // HINGE is excluded: its gradient is zero beyond the margin, so a centre could freeze the discriminator.
             "loss=CROSS_ENTROPY/LEAST_SQUARES",
             "image.size=32..256",

@@ -152,7 +152,7 @@ function decide(decision, review) {
     return;
   }
   const question = decision === 'approve'
-    ? [`Approve run ${review.run}?`, 'The site publishes its masks and starts sending gradients. Data that has been sent cannot be recalled.', 'Approve']
+    ? [`Approve run ${review.run}?`, 'The site publishes what the summary lists and starts sending gradients. Data that has been sent cannot be recalled.', 'Approve']
     : [`Decline run ${review.run}?`, 'The run continues without this site. You can still approve it later.', 'Decline'];
   confirm(question, () => post(`/api/runs/${review.run}/${decision}`, { sha256: review.sha256 }, `Run ${review.run} is ${decision}d.`));
 }
@@ -250,6 +250,7 @@ function showWire() {
     ['Received and refused', number(site.refused), 'batches that were unreadable or broke the rules of the run'],
     ['Outgoing: gradients', number(site.batches), 'how each synthetic image should change, one per batch'],
     ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids'],
+    ['Outgoing: class statistics', number(facts.statistics), 'numbers for the mean and spread of intensities; see --withhold-statistics'],
     ['Outgoing: losses on real images', scores, 'with their scores and compute times; set by --send-real-scores'],
     ['Outgoing in total', bytes(worker.bytesSent), 'since the worker started, with protocol overhead'],
     ['Received in total', bytes(worker.bytesReceived), 'since the worker started, with protocol overhead'],

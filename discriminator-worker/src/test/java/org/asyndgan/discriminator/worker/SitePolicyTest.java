@@ -27,7 +27,7 @@ class SitePolicyTest {
         "discriminator.learningRate, 1e-4, 9.9e-5",
         "discriminator.learningRate, 0.002, 0.0021",
         "discriminator.width, 64, 65",
-        "discriminator.kind, SEGMENTING_PATCH, PATCH",
+        "discriminator.kind, MULTI_SCALE, PATCH",
         "loss, CROSS_ENTROPY, HINGE",
         "image.size, 32, 24",
         "image.size, 256, 264",

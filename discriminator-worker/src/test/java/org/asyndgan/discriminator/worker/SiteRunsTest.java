@@ -243,10 +243,10 @@ class SiteRunsTest implements SiteRuns.Site {
     @Test
     void countsWhatWasSentAcrossRestarts() {
         new SentCounts(person(), OLD, 8, 10, () -> 5).record(2);
-        new SentCounts(person(), OLD, 8, 10, () -> 8).record(1);
+        new SentCounts(person(), OLD, 8, 0, () -> 8).record(1);
 
         assertThat(person().log().history().sent(SiteDecisions.sha256(OLD)))
-                .isEqualTo(Map.of("masks", "8", "answers", "8", "events", "3"));
+                .isEqualTo(Map.of("masks", "8", "statistics", "10", "answers", "8", "events", "3"));
     }
 
     @Test

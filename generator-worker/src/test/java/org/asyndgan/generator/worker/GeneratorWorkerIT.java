@@ -112,7 +112,7 @@ class GeneratorWorkerIT {
                         link(), catalog.require(Optional.empty()).settings())) {
             List<SyntheticSample> published = new ArrayList<>();
             samples.readToEnd(published::add);
-            assertThat(published).hasSize(1);
+            assertThat(published).hasSize(4);
         }
 
         List<String> lines = new ArrayList<>();

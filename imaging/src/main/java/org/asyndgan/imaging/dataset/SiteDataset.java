@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -204,6 +205,20 @@ public final class SiteDataset {
     public List<String> patients() {
         List<String> patients = train.stream().map(WorkingCase::patient).toList();
         return patients.contains("") ? List.of() : patients;
+    }
+
+    /**
+     * The training images by patient, as indices. Images without an id count as one patient if others have an id, and
+     * otherwise as one each.
+     */
+    public Collection<List<Integer>> imagesByPatient() {
+        boolean hasIds = train.stream().anyMatch(image -> !image.patient().isEmpty());
+        Map<String, List<Integer>> images = new LinkedHashMap<>();
+        for (int i = 0; i < train.size(); i++) {
+            images.computeIfAbsent(hasIds ? train.get(i).patient() : Integer.toString(i), first -> new ArrayList<>())
+                    .add(i);
+        }
+        return images.values();
     }
 
     /** The name of each training image, with the slice number for volumes. They never leave the site. */

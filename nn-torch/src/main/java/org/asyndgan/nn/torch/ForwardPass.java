@@ -21,16 +21,13 @@ import org.asyndgan.nn.layer.MaxPool;
 import org.asyndgan.nn.layer.Noise;
 import org.asyndgan.nn.layer.Operator;
 import org.asyndgan.nn.layer.Padding;
-import org.asyndgan.nn.layer.PixelShuffle;
 import org.asyndgan.nn.layer.Pointwise;
-import org.asyndgan.nn.layer.SpectralConv2d;
 import org.asyndgan.nn.layer.Upsample;
 import org.bytedeco.pytorch.Scalar;
 import org.bytedeco.pytorch.Tensor;
 import org.bytedeco.pytorch.TensorOptional;
 import org.bytedeco.pytorch.TensorVector;
 import org.bytedeco.pytorch.global.torch;
-import org.bytedeco.pytorch.global.torch.ScalarType;
 
 /** Evaluates a graph with libtorch's operations, which autograd records. All maps are [B, C, H, W]. */
 final class ForwardPass {
@@ -38,7 +35,6 @@ final class ForwardPass {
     private static final int CHANNELS = 1;
     private static final int HEIGHT = 2;
     private static final int WIDTH = 3;
-    private static final double MIN_NORM = 1e-12;
 
     private final Libtorch libtorch;
     private final TorchWeights weights;
@@ -70,8 +66,6 @@ final class ForwardPass {
             return convolve(conv.geometry(), x, weights.leaf(conv.weight()), bias(conv.bias()));
         } else if (operator instanceof ConvTranspose2d conv) {
             return convolveTransposed(conv, x);
-        } else if (operator instanceof SpectralConv2d conv) {
-            return convolve(conv.convolution().geometry(), x, spectralNorm(conv), bias(Optional.of(conv.bias())));
         } else if (operator instanceof InstanceNorm norm) {
             return instanceNorm(norm, x);
         } else if (operator instanceof Pointwise pointwise) {
@@ -93,8 +87,6 @@ final class ForwardPass {
             return maxPool(x);
         } else if (operator instanceof Upsample) {
             return torch.upsample_nearest2d(x, 2 * x.size(HEIGHT), 2 * x.size(WIDTH));
-        } else if (operator instanceof PixelShuffle) {
-            return torch.pixel_shuffle(x, 2);
         }
         throw new IllegalArgumentException("The torch backend does not support the operator " + operator);
     }
@@ -134,30 +126,6 @@ final class ForwardPass {
 
     private static long[] pair(long value) {
         return new long[] {value, value};
-    }
-
-    /**
-     * Returns the normalised weight W / σ, where σ = uᵀ W v is the largest singular value.
-     *
-     * <p>Power iteration finds u and v as in the nd4j backend: in float64, from a constant vector. Autograd treats them
-     * as constants.
-     */
-    private Tensor spectralNorm(SpectralConv2d layer) {
-        Tensor w = weights.leaf(layer.convolution().weight());
-        Tensor matrix = w.to(ScalarType.Double).view(w.size(0), -1);
-        Tensor detached = matrix.detach();
-        Tensor u = unit(torch.ones_like(detached.select(1, 0)));
-        Tensor v = u;
-        for (int i = 0; i < layer.iterations(); i++) {
-            v = unit(detached.t().mv(u));
-            u = unit(detached.mv(v));
-        }
-        Tensor sigma = u.dot(matrix.mv(v)).clamp_min(new Scalar(MIN_NORM));
-        return w.mul(sigma.reciprocal());
-    }
-
-    private static Tensor unit(Tensor vector) {
-        return vector.div(vector.norm().clamp_min(new Scalar(MIN_NORM)));
     }
 
     /**

@@ -25,8 +25,6 @@ import org.asyndgan.nn.layer.Layer;
 import org.asyndgan.nn.layer.LinearOperator;
 import org.asyndgan.nn.layer.Noise;
 import org.asyndgan.nn.layer.Padding;
-import org.asyndgan.nn.layer.PixelShuffle;
-import org.asyndgan.nn.layer.SpectralConv2d;
 import org.bytedeco.javacpp.DoublePointer;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.pytorch.Tensor;
@@ -85,10 +83,7 @@ class AutogradGraphTest {
                 new TestedLayer(
                         "transposed convolution",
                         4,
-                        x -> x.apply(new ConvTranspose2d(x.parameters(), "a", CHANNELS, 2, true, WEIGHTS))),
-                new TestedLayer("convolution with spectral norm", 8, x -> x.apply(new SpectralConv2d(
-                                x.parameters(), "a", Geometry.strided(CHANNELS, 2, 4, 2, 1), WEIGHTS, 160))
-                        .activate(Activation.LEAKY_RELU)));
+                        x -> x.apply(new ConvTranspose2d(x.parameters(), "a", CHANNELS, 2, true, WEIGHTS))));
     }
 
     private static TestedLayer convolution(int kernel, int stride, int padding, Padding paddingMode) {
@@ -133,9 +128,6 @@ class AutogradGraphTest {
         return Stream.of(
                 new TestedLayer("max pooling", 8, x -> conv(x).maxPool()),
                 new TestedLayer("upsampling", 4, x -> conv(x).upsample()),
-                new TestedLayer("shuffling", 4, x -> x.apply(
-                                new Conv2d(x.parameters(), "a", Geometry.same(CHANNELS, 8, 3), true, WEIGHTS))
-                        .apply(new PixelShuffle())),
                 new TestedLayer("binomial filters", 4, x -> conv(x).blur(0.5f).concat(x.highPass(2))),
                 new TestedLayer("dropout", 6, x -> conv(x).apply(new Dropout(0.5, 3))),
                 new TestedLayer("noise", 6, x -> conv(x.apply(new Noise(2, 1)))));

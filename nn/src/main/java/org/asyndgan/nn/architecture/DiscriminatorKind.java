@@ -7,11 +7,7 @@ public enum DiscriminatorKind {
     /** Scores each class at three scales: {@link MultiScaleDiscriminator}. */
     MULTI_SCALE(MultiScaleDiscriminator::new),
     /** Conditional PatchGAN on mask and image: {@link PatchDiscriminator}. */
-    PATCH(PatchDiscriminator::new),
-    /** Classifies each pixel as one of K mask classes or as synthetic: {@link SegmentingDiscriminator}. */
-    SEGMENTING_PATCH(options -> new SegmentingDiscriminator(options, /* isClasswise= */ false)),
-    /** Classifies each pixel as one of K real or K synthetic classes: {@link SegmentingDiscriminator}. */
-    CLASSWISE_PATCH(options -> new SegmentingDiscriminator(options, /* isClasswise= */ true));
+    PATCH(PatchDiscriminator::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // the factories are stateless
     private final Function<DiscriminatorArchitecture.Options, DiscriminatorArchitecture> factory;

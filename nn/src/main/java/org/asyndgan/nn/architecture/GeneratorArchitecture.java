@@ -41,8 +41,9 @@ public interface GeneratorArchitecture extends Architecture {
     /**
      * What one image is generated from.
      *
-     * @param mask [1, K, H, W]; one-hot, or with the soft borders of the painting
+     * @param mask one-hot, [1, K, H, W]
      * @param painting [1, C, H, W] in [−1, 1]; C is 0 unless the generator {@link #paints}
+     * @param noise smooth fields of unit variance, [1, {@link #NOISE_FIELDS}, H, W]; none without a painting
      * @param isMeasured by class and channel, whether it was painted from a site's statistics instead of a prior
      * @param siteCode the embedding of the site whose style the image should have, [1, E, 1, 1]
      * @param seed the only source of randomness
@@ -50,13 +51,16 @@ public interface GeneratorArchitecture extends Architecture {
     record Condition(
             FloatTensor mask,
             FloatTensor painting,
+            FloatTensor noise,
             BiPredicate<Integer, Integer> isMeasured,
             FloatTensor siteCode,
             long seed) {
 
+        public static final int NOISE_FIELDS = 2;
+
         /** Creates a condition without a painting. */
         public Condition(FloatTensor mask, FloatTensor siteCode, long seed) {
-            this(mask, mask.channels(0, 0), (k, channel) -> false, siteCode, seed);
+            this(mask, mask.channels(0, 0), mask.channels(0, 0), (k, channel) -> false, siteCode, seed);
         }
     }
 

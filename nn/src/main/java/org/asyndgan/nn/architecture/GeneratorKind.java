@@ -7,9 +7,7 @@ public enum GeneratorKind {
     /** Refines a painting of the mask: {@link Refiner}. */
     REFINER(Refiner::new),
     /** The paper's {@link ResnetGenerator}, with transposed convolutions. */
-    TRANSPOSED(options -> new ResnetGenerator(options, ResnetGenerator.Decoder.TRANSPOSED)),
-    /** A {@link ResnetGenerator} with nearest-neighbour upsampling and the mask at each resolution. */
-    NEAREST_MASK(options -> new ResnetGenerator(options, ResnetGenerator.Decoder.NEAREST_MASK));
+    TRANSPOSED(ResnetGenerator::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // the factories are stateless
     private final Function<GeneratorArchitecture.Options, GeneratorArchitecture> factory;

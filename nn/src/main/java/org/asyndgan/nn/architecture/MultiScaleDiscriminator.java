@@ -14,7 +14,7 @@ import org.asyndgan.nn.layer.Conv2d.Geometry;
  * eighth of the resolution, for the {@link ProjectionLoss}. H and W must be divisible by 8.
  *
  * <p>It sees the image with its finest detail amplified, and the mask at half the resolution. It has no normalisation,
- * so a logit depends on at most 32 × 32 pixels.
+ * so a logit depends on at most 18 × 18 pixels.
  */
 public record MultiScaleDiscriminator(DiscriminatorArchitecture.Options options) implements DiscriminatorArchitecture {
 
@@ -37,11 +37,10 @@ public record MultiScaleDiscriminator(DiscriminatorArchitecture.Options options)
         Value quarter =
                 conv(half.concat(mask.averagePool()), "down.1", width, 3, 2).activate(LEAKY_RELU);
         Value eighth = conv(quarter, "down.2", 3 * width / 2, 3, 2).activate(LEAKY_RELU);
-        Value context = conv(eighth, "context", eighth.channels(), 3, 1).activate(LEAKY_RELU);
 
         graph.output("fine", conv(half, "head.0", options.classes(), 1, 1));
         graph.output("medium", conv(quarter, "head.1", options.classes(), 1, 1));
-        graph.output("coarse", conv(context.plus(eighth), "head.2", options.classes(), 1, 1));
+        graph.output("coarse", conv(eighth, "head.2", options.classes(), 1, 1));
     }
 
     /** The weights have the variance of PyTorch's default, 1 / (3 · fan-in), so the first logits are near 0. */

@@ -11,13 +11,13 @@ import org.asyndgan.nn.layer.ConvTranspose2d;
 import org.asyndgan.nn.layer.Dropout;
 
 /**
- * The generator, which maps masks [B, K, H, W] to images [B, C, H, W] in [−1, 1]. H and W must be divisible by 4.
+ * The paper's generator, which maps masks [B, K, H, W] to images [B, C, H, W] in [−1, 1]. H and W must be divisible by 4.
  *
  * <p>It consists of a 7 × 7 convolution, two downsampling convolutions, residual blocks, two transposed convolutions, a
  * 7 × 7 convolution and tanh (Johnson et al. 2016 in pix2pix's form, as AsynDGAN uses it). Tensor names are those of
- * the reference's PyTorch module. {@link Decoder} offers another decoder.
+ * the reference's PyTorch module.
  */
-public record ResnetGenerator(GeneratorArchitecture.Options options, Decoder decoder) implements GeneratorArchitecture {
+public record ResnetGenerator(GeneratorArchitecture.Options options) implements GeneratorArchitecture {
 
     /** The input, [B, K(1 + E), H, W]: the one-hot mask and its product with each element of the site code. */
     public static final String MASK = "mask";
@@ -59,8 +59,7 @@ public record ResnetGenerator(GeneratorArchitecture.Options options, Decoder dec
         for (int block = 0; block < options.blocks(); block++) {
             x = residualBlock(x, block);
         }
-        x = decoder == Decoder.TRANSPOSED ? decodeTransposed(x) : decodeWithMask(x, mask);
-        graph.output(IMAGE, x.activate(Activation.TANH));
+        graph.output(IMAGE, decode(x).activate(Activation.TANH));
     }
 
     private Value residualBlock(Value x, int number) {
@@ -75,21 +74,11 @@ public record ResnetGenerator(GeneratorArchitecture.Options options, Decoder dec
         return y.norm(name + (second + 1), Activation.NONE, Init.SCALE).plus(x);
     }
 
-    private Value decodeTransposed(Value features) {
+    private Value decode(Value features) {
         int next = FIRST_BLOCK + options.blocks();
         Value x = normRelu(transposed(features, "model." + next), "model." + (next + 1));
         x = normRelu(transposed(x, "model." + (next + 3)), "model." + (next + 4));
         return conv(x, "model." + (next + 7), options.channels(), BORDER_KERNEL);
-    }
-
-    /** Re-injects the mask after each instance norm; a lightweight alternative to SPADE (Park et al. 2019). */
-    private Value decodeWithMask(Value features, Value mask) {
-        int width = options.width();
-        Value x = features.upsample().concat(mask.averagePool());
-        x = normRelu(conv(x, "decoder.0.0", 2 * width, KERNEL), "decoder.0.1");
-        x = normRelu(conv(x.upsample().concat(mask), "decoder.1.0", width, KERNEL), "decoder.1.1");
-        x = conv(x.concat(mask), "head.0", width, KERNEL).activate(Activation.LEAKY_RELU);
-        return conv(x, "head.2", options.channels(), KERNEL);
     }
 
     private static Value conv(Value x, String name, int outputs, int kernel) {
@@ -107,14 +96,6 @@ public record ResnetGenerator(GeneratorArchitecture.Options options, Decoder dec
 
     private static Value normRelu(Value x, String name) {
         return x.norm(name, Activation.RELU, Init.SCALE);
-    }
-
-    /** How feature maps at a quarter of the resolution are upsampled to the image. */
-    public enum Decoder {
-        /** The paper's transposed convolutions and final 7 × 7. Causes checkerboard artefacts (Odena et al. 2016). */
-        TRANSPOSED,
-        /** Nearest-neighbour upsampling, the mask at each resolution, and 3 × 3 convolutions. */
-        NEAREST_MASK
     }
 
     /** The weight initialisers of the reference implementation. */

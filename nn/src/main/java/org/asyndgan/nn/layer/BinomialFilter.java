@@ -28,25 +28,43 @@ public record BinomialFilter(float identity, float blur) implements LinearOperat
 
     private void filter(FeatureMaps maps, float[] target, boolean accumulates) {
         float[] source = maps.values();
-        int height = maps.height();
+        int plane = maps.plane();
+        float gain = identity;
         int width = maps.width();
         float weight = blur / 16;
-        ParallelFor.share(maps.planes() * height, maps.size(), (from, to) -> {
-            for (int line = from; line < to; line++) {
-                int at = line * width;
-                int above = line % height == 0 ? at : at - width;
-                int below = line % height == height - 1 ? at : at + width;
-                float centre = source[above] + 2 * source[at] + source[below];
-                float left = centre;
-                for (int i = 0; i < width; i++) {
-                    int next = Math.min(i + 1, width - 1);
-                    float right = source[above + next] + 2 * source[at + next] + source[below + next];
-                    float value = identity * source[at + i] + weight * (left + 2 * centre + right);
-                    target[at + i] = accumulates ? target[at + i] + value : value;
-                    left = centre;
-                    centre = right;
+        ParallelFor.share(maps.planes(), maps.size(), (from, to) -> {
+            // Separate arrays with equal indices let the JIT compiler vectorise the loops.
+            float[] own = new float[plane];
+            float[] before = new float[plane];
+            float[] after = new float[plane];
+            float[] sums = new float[plane];
+            for (int at = from * plane; at < to * plane; at += plane) {
+                System.arraycopy(source, at, own, 0, plane);
+                neighbours(own, width, plane, before, after);
+                for (int i = 0; i < plane; i++) {
+                    sums[i] = before[i] + 2 * own[i] + after[i];
                 }
+                neighbours(sums, 1, width, before, after);
+                for (int i = 0; i < plane; i++) {
+                    sums[i] = gain * own[i] + weight * (before[i] + 2 * sums[i] + after[i]);
+                }
+                for (int i = 0; accumulates && i < plane; i++) {
+                    sums[i] += target[at + i];
+                }
+                System.arraycopy(sums, 0, target, at, plane);
             }
         });
+    }
+
+    /** Shifts x by {@code step} in both directions. The ends of each segment of this length are replicated. */
+    private static void neighbours(float[] x, int step, int length, float[] before, float[] after) {
+        System.arraycopy(x, 0, before, step, x.length - step);
+        System.arraycopy(x, step, after, 0, x.length - step);
+        for (int i = 0; i < step; i++) {
+            for (int first = i; first < x.length; first += length) {
+                before[first] = x[first];
+                after[first + length - step] = x[first + length - step];
+            }
+        }
     }
 }

@@ -38,7 +38,7 @@ class GoingOnTest {
     }
 
     private static Network network(long seed) {
-        var settings = GeneratorKind.NEAREST_MASK.architecture(2, 0, 1, 4, 1, 0.5);
+        var settings = GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0.5);
         return settings.open(seed);
     }
 

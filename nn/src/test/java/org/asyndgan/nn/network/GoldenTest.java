@@ -15,19 +15,13 @@ import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiceCeLoss;
-import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.DiscriminatorLoss;
 import org.asyndgan.nn.architecture.GeneratorKind;
-import org.asyndgan.nn.architecture.OasisLoss;
-import org.asyndgan.nn.architecture.PatchLoss;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Parameter;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whole networks against PyTorch: src/test/golden/golden.py made the numbers. */
 class GoldenTest {
@@ -42,39 +36,6 @@ class GoldenTest {
      * tensors with less than this part of the whole gradient are not compared after a step.
      */
     private static final double DEAD = 1e-5;
-
-    @Test
-    void theGeneratorWithTheMaskInItsDecoder() throws Exception {
-        FloatTensor target = uniform(2, 1, 2, 1, 16, 16);
-        var loss = Loss.ofOneOutput(y -> dot(y, target) / y.size(), y -> target.times(1.0 / target.size()));
-        var settings = GeneratorKind.NEAREST_MASK.architecture(2, 0, 1, 4, 1, 0);
-
-        try (var network = settings.open(1)) {
-            compare("generator-nearest_mask", network, uniform(2, 0, 2, 2, 16, 16), loss, AdamSettings.GAN);
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource(
-            value = DiscriminatorKind.class,
-            names = {"SEGMENTING_PATCH", "CLASSWISE_PATCH"})
-    void theSegmentingDiscriminator(DiscriminatorKind kind) throws Exception {
-        FloatTensor draws = uniform(2, 1, 2, 16, 16);
-        float[] oneHot = new float[3 * draws.size()];
-        for (int i = 0; i < draws.size(); i++) {
-            int k = (int) Math.floor((draws.at(i) + 1) * 1.5f);
-            oneHot[(i / 256 * 3 + k) * 256 + i % 256] = 1;
-        }
-        FloatTensor masks = FloatTensor.adopt(oneHot, 2, 3, 16, 16);
-        DiscriminatorArchitecture architecture = kind.architecture(3, 1, 4, 3);
-        DiscriminatorLoss judge = architecture.loss(AdversarialLoss.LEAST_SQUARES, new long[] {600, 300, 100});
-        var loss = new Loss(z -> judge.ofGenerator(z, masks).value(), z -> judge.ofGenerator(z, masks)
-                .gradient());
-
-        try (var network = architecture.open(1)) {
-            compare(lower(kind), network, uniform(2, 0, 2, 1, 16, 16), loss, AdamSettings.GAN);
-        }
-    }
 
     @Test
     void theGenerator() throws Exception {
@@ -131,7 +92,7 @@ class GoldenTest {
             network.parameters().zeroGradients();
             network.accumulateGradients(dy);
             if (step == 1) {
-                assertThat(distance(packed(y), golden.get("output")))
+                assertThat(distance(onlyOutput(y), golden.get("output")))
                         .as("output")
                         .isLessThan(AFTER_ONE_STEP);
                 assertThat(distance(network.inputGradient(input, dy), golden.get("inputGradient")))
@@ -237,28 +198,15 @@ class GoldenTest {
         return sum;
     }
 
-    private static String lower(Enum<?> choice) {
-        return choice.name().toLowerCase(java.util.Locale.ROOT);
-    }
-
-    /** Joins the outputs as networks.py does: class logits, then each patch logit repeated over its 8 × 8 pixels. */
-    private static FloatTensor packed(NamedTensors outputs) {
-        if (outputs.names().size() == 1) {
-            return outputs.byName().values().iterator().next();
-        }
-        FloatTensor classes = outputs.get(OasisLoss.CLASSES);
-        FloatTensor patches = outputs.get(PatchLoss.PATCHES);
-        int side = classes.dim(3);
-        FloatTensor repeated = FloatTensor.generate(
-                i -> patches.at(i / side / 8 * patches.dim(3) + i % side / 8), classes.dim(0), 1, side, side);
-        return FloatTensor.concatChannels(classes, repeated);
+    private static FloatTensor onlyOutput(NamedTensors outputs) {
+        return outputs.byName().values().iterator().next();
     }
 
     private record Loss(Function<NamedTensors, Double> value, UnaryOperator<NamedTensors> gradient) {
 
         static Loss ofOneOutput(Function<FloatTensor, Double> value, UnaryOperator<FloatTensor> gradient) {
             return new Loss(
-                    y -> value.apply(packed(y)),
+                    y -> value.apply(onlyOutput(y)),
                     y -> NamedTensors.generate(y.names(), name -> gradient.apply(y.get(name))));
         }
     }

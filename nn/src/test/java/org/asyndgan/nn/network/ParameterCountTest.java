@@ -17,19 +17,6 @@ class ParameterCountTest {
         }
     }
 
-    /** Counted by hand layer by layer: 1 image channel, 3 classes, width 16 with 4 blocks, and width 24. */
-    @Test
-    void theLightNetworksHave349553And153653() {
-        var light = GeneratorKind.NEAREST_MASK.architecture(3, 0, 1, 16, 4, 0);
-        try (var generator = light.open(1);
-                var discriminator = DiscriminatorKind.SEGMENTING_PATCH
-                        .architecture(3, 1, 24, 3)
-                        .open(1)) {
-            assertThat(generator.parameters().count()).isEqualTo(349_553);
-            assertThat(discriminator.parameters().count()).isEqualTo(152_788 + 865); // patch head: 96 · 9 + 1
-        }
-    }
-
     @Test
     void theDiscriminatorOfThePaperHas2768705And896() {
         try (var discriminator =

@@ -27,7 +27,7 @@ class PerSampleGradientsTest {
                         Stream.of(GeneratorKind.values()).map(kind -> kind.architecture(2, 1, 1, 4, 1, 0.5)),
                         Stream.of(DiscriminatorKind.values()).map(kind -> kind.architecture(8, 2, 8, 2)),
                         Stream.<Architecture>of(
-                                DiscriminatorKind.CLASSWISE_PATCH.architecture(8, 2, 2, 2),
+                                DiscriminatorKind.MULTI_SCALE.architecture(8, 2, 2, 2),
                                 ExampleRefiner.SMALL,
                                 ExampleDiscriminator.SMALL))
                 .flatMap(some -> some);

@@ -27,8 +27,8 @@ class SavedPassTest {
     static Stream<Kind> kinds() {
         return Stream.of(
                 new Kind("generator", SavedPassTest::generator),
-                new Kind("discriminator with spectral norm", () -> DiscriminatorKind.CLASSWISE_PATCH
-                        .architecture(3, 2, 16, 3)
+                new Kind("default discriminator", () -> DiscriminatorKind.MULTI_SCALE
+                        .architecture(2, 2, 16, 3)
                         .open(2)),
                 new Kind(
                         "three heads",

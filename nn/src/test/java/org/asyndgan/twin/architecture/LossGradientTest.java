@@ -98,7 +98,8 @@ class LossGradientTest {
         GeneratorArchitecture refiner = GeneratorKind.REFINER.architecture(2, 0, 2, 4, 1, 0);
         DoubleTensor mask = DoubleTensor.of(new double[] {1, 0.25, 0, 0.75}, 1, 2, 1, 2);
         DoubleTensor residual = logits(1, 2, 1, 2);
-        var condition = new GeneratorArchitecture.Condition(mask, residual, Integer::equals, DoubleTensor.zeros(0), 0);
+        var condition = new GeneratorArchitecture.Condition(
+                mask, residual, residual, Integer::equals, DoubleTensor.zeros(0), 0);
 
         NamedTensors gradient = refiner.penaltyGradient(condition, NamedTensors.of("residual", residual));
 
@@ -106,7 +107,8 @@ class LossGradientTest {
         compare(residual, gradient.get("residual"), r -> {
             double first = (r.at(0) + 0.25 * r.at(1)) / 4.25;
             double second = 0.75 * r.at(3) / 3.75;
-            return (first * first + second * second) / 2 + 0.1 * r.norm() * r.norm() / 4;
+            double pixels = r.at(0) * r.at(0) + 0.25 * r.at(1) * r.at(1) + 0.75 * r.at(3) * r.at(3);
+            return (first * first + second * second) / 2 + (pixels + 0.01 * r.norm() * r.norm()) / 4;
         });
     }
 

@@ -44,8 +44,7 @@ final class CentralDifferences {
         }
     }
 
-    /** Checks only the gradients of the inputs. */
-    static void checkInputs(Architecture architecture, long seed, long[] sampleSeeds, int height, int width) {
+    private static void checkInputs(Architecture architecture, long seed, long[] sampleSeeds, int height, int width) {
         try (Network network = architecture.open(seed)) {
             NamedTensors x = ExampleTensors.inputs(architecture, 2, height, width);
             x.byName().forEach((name, tensor) -> {

@@ -10,8 +10,6 @@ import org.asyndgan.twin.layer.ConvTranspose2d;
 import org.asyndgan.twin.layer.Dropout;
 import org.asyndgan.twin.layer.InstanceNorm;
 import org.asyndgan.twin.layer.Padding;
-import org.asyndgan.twin.layer.PixelShuffle;
-import org.asyndgan.twin.layer.SpectralConv2d;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,31 +160,6 @@ class LayerGradientTest {
                 },
                 4,
                 3);
-    }
-
-    @Test
-    void shufflingOfMaps() {
-        check(
-                x -> x.apply(new Conv2d(x.parameters(), "in", Geometry.same(CHANNELS, 8, 3), true, WEIGHTS))
-                        .apply(new PixelShuffle()),
-                3,
-                4);
-    }
-
-    /** Uses enough power iterations to converge, because the layer treats the singular vectors as constants. */
-    @ParameterizedTest
-    @CsvSource({"3, 1, 1", "4, 2, 1"})
-    void aConvolutionWithSpectralNorm(int kernel, int stride, int padding) {
-        check(
-                x -> x.apply(new SpectralConv2d(
-                                x.parameters(),
-                                "a",
-                                Geometry.strided(CHANNELS, 4, kernel, stride, padding),
-                                WEIGHTS,
-                                400))
-                        .activate(Activation.LEAKY_RELU),
-                8,
-                6);
     }
 
     private static Value conv(Value x) {

@@ -20,16 +20,10 @@ class NetworkGradientTest {
         CentralDifferences.check(settings, 1, new long[] {3, 4}, 8, 12);
     }
 
-    /** Spectral norm is checked as a layer, with as many iterations as central differences need. */
     @ParameterizedTest
-    @EnumSource(value = DiscriminatorKind.class, mode = EnumSource.Mode.EXCLUDE, names = "PATCH")
-    void everyOtherDiscriminatorsPathToItsInputs(DiscriminatorKind kind) {
-        CentralDifferences.checkInputs(kind.architecture(2, 1, 4, 3), 1, NO_DROPOUT, 16, 16);
-    }
-
-    @Test
-    void theDiscriminator() {
-        CentralDifferences.check(DiscriminatorKind.PATCH.architecture(2, 1, 4, 3), 1, NO_DROPOUT, 32, 32);
+    @EnumSource(DiscriminatorKind.class)
+    void everyDiscriminator(DiscriminatorKind kind) {
+        CentralDifferences.check(kind.architecture(2, 1, 4, 3), 1, NO_DROPOUT, 32, 32);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -17,6 +18,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.lifecycle.AfterProperty;
 import net.jqwik.api.lifecycle.BeforeProperty;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.BatchId;
 import org.asyndgan.core.protocol.CopyCheckStatus;
 import org.asyndgan.core.protocol.EightBitGradient;
@@ -247,7 +249,16 @@ class RoundTripIT {
                         images,
                         2 * images,
                         List.of(CopyCheckStatus.values()).get(images % 3),
-                        privacy));
+                        privacy,
+                        privacy.isEmpty() && images >= ClassStatistics.MIN_PATIENTS
+                                ? statistics()
+                                : ClassStatistics.NONE));
+    }
+
+    private static ClassStatistics statistics() {
+        Function<Float, List<Float>> row = value -> Collections.nCopies(3, value);
+        return new ClassStatistics(List.of(
+                new ClassStatistics.Entry(1, 0, 0.1f, row.apply(0.2f), row.apply(0.3f), row.apply(0.4f), 0.5f)));
     }
 
     private static Arbitrary<Optional<PrivacyStatement>> privacy() {
@@ -312,7 +323,8 @@ class RoundTripIT {
                                 7,
                                 List.of(CopyCheckStatus.values()).get((int) (number % 3)),
                                 privacy,
-                                number)),
+                                number,
+                                statistics())),
                         List.of(new BatchId(MERCY, number), new BatchId(new SiteId("a"), 1)),
                         Map.of(MERCY, number, new SiteId("st-mary"), 0L),
                         ~number,
