@@ -22,6 +22,7 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Comparison.GanResult;
 import org.asyndgan.imaging.dataset.CrossValidation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -79,6 +80,19 @@ class ExperimentTest {
         assertThat(folder.resolve("a/traffic.csv"))
                 .content()
                 .contains("east,asyndgan,2,1552,512,16384\n", "east,fedavg,1,");
+    }
+
+    @Test
+    void anAsyncRunLosesNoBatch() {
+        run = run.with("mode", "ASYNC").with("steps", 40);
+        SiteDataset east = SiteDataset.load(data().sites().get(0), run.classTable(), run.dataset());
+
+        try (var training = new InProcessTraining(run, List.of(east))) {
+            training.runTo(40);
+
+            // An image has 256 bytes, and up to three batches are open at the end.
+            assertThat(training.exchanged().get("east").received()).isBetween(40 * 256L, 43 * 256L);
+        }
     }
 
     @Test

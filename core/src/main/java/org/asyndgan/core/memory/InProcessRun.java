@@ -67,7 +67,7 @@ public final class InProcessRun {
             for (SiteId site : sites.keySet()) {
                 MemoryLog.SiteTopics topics = log.of(site);
                 work += sites.get(site).pollOnce();
-                topics.batches.deleteBefore(topics.batches.end());
+                topics.batches.deleteBefore(topics.answered);
                 work += loop.pollOnce();
                 topics.answers.deleteBefore(topics.answers.end());
             }

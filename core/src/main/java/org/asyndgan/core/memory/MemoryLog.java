@@ -84,7 +84,7 @@ public final class MemoryLog {
         public final MemoryTopic<SyntheticBatch> batches = new MemoryTopic<>();
         public final MemoryTopic<SiteAnswer> answers = new MemoryTopic<>();
         public final MemoryTopic<Rejection> deadLetters = new MemoryTopic<>();
-        private long answered;
+        long answered;
         private ExchangedBytes exchanged = ExchangedBytes.NONE;
 
         private void count(long sent, long received, long updates) {
