@@ -47,7 +47,8 @@ final class BodyShape {
 
     /** The class at the centre of a cell of the grid. */
     int classAt(int cell) {
-        return classAt((cell / GRID + 0.5) / GRID, (cell % GRID + 0.5) / GRID);
+        int row = cell / GRID;
+        return classAt((row + 0.5) / GRID, (cell % GRID + 0.5) / GRID);
     }
 
     /** The class at a point of the box, whose coordinates are in [0, 1). */
