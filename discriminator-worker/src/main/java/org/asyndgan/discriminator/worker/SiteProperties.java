@@ -34,7 +34,7 @@ public record SiteProperties(
         @Flag("Does not share body masks, which show each patient's outline. Synthetic anatomy is then worse.")
                 @Bindable(defaultValue = "false")
                 boolean withholdBody,
-        @Flag("Does not share the mean and spread of each class's intensities. Synthetic images then vary less.")
+        @Flag("Does not share the mean and spread of each class's intensities. Other sites' are used instead.")
                 @Bindable(defaultValue = "false")
                 boolean withholdStatistics,
         @Flag("Also sends losses and scores of real images, and compute times.") @Bindable(defaultValue = "false")
