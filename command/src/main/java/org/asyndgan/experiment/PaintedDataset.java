@@ -19,7 +19,6 @@ import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.GeneratorKind;
 
 /** The baseline without a GAN: the masks and styles of AsynDGAN's data set, painted with the sites' statistics. */
 final class PaintedDataset {
@@ -34,10 +33,7 @@ final class PaintedDataset {
             SiteId site = new SiteId(images.site());
             SharedMasks shared = SharedMasks.of(run, images, LocalSite.secretOf(run.seed(), site));
             masks.put(site, shared.all());
-            statistics.put(
-                    site,
-                    shared.withStatistics(run.with("generator.kind", GeneratorKind.REFINER))
-                            .statistics());
+            statistics.put(site, shared.measure(run));
         }
         // A mask may have a class that the site of its style lacks.
         ClassStatistics fallback = masks.keySet().stream()

@@ -163,8 +163,7 @@ public final class MaskLibrary {
         masks.inUse = Arrays.copyOf(inUse, count);
         masks.frozenAt = end;
         masks.pass = -1;
-        masks.hasBodies =
-                hasBodyClass && all(List.of(site)).stream().anyMatch(mask -> mask.histogram()[BodyMask.BODY] > 0);
+        masks.hasBodies = hasBodyClass && all(List.of(site)).stream().anyMatch(BodyMask::hasBody);
     }
 
     /** Whether a member shares body masks. If so, class 0 is air in its style; otherwise it includes the patient. */

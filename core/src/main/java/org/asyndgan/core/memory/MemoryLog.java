@@ -259,8 +259,7 @@ public final class MemoryLog {
         @Override
         public void present(SiteManifest manifest) {
             topics.manifests.add(manifest);
-            long bytes = (long) Float.BYTES * manifest.statistics().numbers();
-            topics.exchanged = topics.exchanged.plus(new ExchangedBytes(bytes, 0, 0));
+            topics.count((long) Float.BYTES * manifest.statistics().numbers(), 0, 0);
         }
 
         @Override

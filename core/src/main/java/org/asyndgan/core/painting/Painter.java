@@ -56,10 +56,6 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
         return own.find(classIndex, channel).isPresent();
     }
 
-    public Painting paint(LabelMap mask, Seed seed) {
-        return paint(mask, mask.classes(), seed);
-    }
-
     /**
      * Paints a mask whose classes from {@code firstBand} on are tissue bands. The bands vary together, like one class,
      * and the borders between them are not softened, which would erase sulci.

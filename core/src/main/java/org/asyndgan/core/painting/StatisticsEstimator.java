@@ -169,6 +169,10 @@ public final class StatisticsEstimator {
                             .mapToDouble(c -> own[c] - slopes[c] * levels[patient][c])
                             .toArray()));
 
+            double[] mean = mean();
+            double[][] common = ofLevels.factor();
+            double[][] specific = ofResiduals.factor();
+            double[][] ofTexture = texture.factor();
             boolean hasCoarseness = laggedPatients.cardinality() >= ClassStatistics.MIN_PATIENTS;
             List<ClassStatistics.Entry> entries = new ArrayList<>();
             for (int c = 0; c < channels; c++) {
@@ -178,10 +182,10 @@ public final class StatisticsEstimator {
                 entries.add(new ClassStatistics.Entry(
                         index,
                         c,
-                        rounded(mean()[c], 1),
-                        loadings(slopes[c], ofLevels.factor()[c]),
-                        loadings(1, ofResiduals.factor()[c]),
-                        loadings(1 / Math.sqrt(count), texture.factor()[c]),
+                        rounded(mean[c], 1),
+                        loadings(slopes[c], common[c]),
+                        loadings(1, specific[c]),
+                        loadings(1 / Math.sqrt(count), ofTexture[c]),
                         hasCoarseness ? rounded(Math.max(0, correlation), 1) : 0));
             }
             return entries;

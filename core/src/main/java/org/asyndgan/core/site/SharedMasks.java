@@ -94,8 +94,8 @@ public final class SharedMasks {
         return run.generatorNetwork().paints() ? new SharedMasks(this, measure(run)) : this;
     }
 
-    /** Measures the crops that the discriminator sees. */
-    private ClassStatistics measure(RunSettings run) {
+    /** Measures the crops that the discriminator sees, without publishing anything. */
+    public ClassStatistics measure(RunSettings run) {
         List<List<String>> ids = idsOfCases();
         var estimator = new StatisticsEstimator(run.paintedClasses(), run.channels());
         for (List<Integer> images : dataset.imagesByPatient()) {

@@ -1,7 +1,6 @@
 package org.asyndgan.imaging.reference;
 
 import java.util.IntSummaryStatistics;
-import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
 
 /** The bounding box of a mask's foreground, and the foreground's silhouette on a fixed grid over that box. */
@@ -17,7 +16,7 @@ final class BodyShape {
     private final int width;
     private final long[] silhouette = new long[CELLS / Long.SIZE];
 
-    /** The mask must {@linkplain #hasBody have a body}. */
+    /** The mask must have a body. */
     BodyShape(LabelMap mask) {
         var rows = new IntSummaryStatistics();
         var columns = new IntSummaryStatistics();
@@ -35,10 +34,6 @@ final class BodyShape {
         for (int cell = 0; cell < CELLS; cell++) {
             silhouette[cell / Long.SIZE] |= classAt(cell) > 0 ? 1L << (cell % Long.SIZE) : 0;
         }
-    }
-
-    static boolean hasBody(LabelMap mask) {
-        return mask.histogram()[BodyMask.BODY] > 0;
     }
 
     LabelMap mask() {

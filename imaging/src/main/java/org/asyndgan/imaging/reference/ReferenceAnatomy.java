@@ -43,7 +43,7 @@ public final class ReferenceAnatomy {
     /** Returns the mask with the bands as additional classes. Only pixels of the body class change. */
     public LabelMap fill(LabelMap mask, Seed seed) {
         int classes = mask.classes() + TissueBands.COUNT;
-        if (!BodyShape.hasBody(mask)) {
+        if (!BodyMask.hasBody(mask)) {
             return LabelMap.adopt(mask.height(), mask.width(), classes, mask.toArray());
         }
         List<Match> best = bestMatches(mask, seed, SEARCHED_SCANS);

@@ -31,7 +31,7 @@ public final class ReferenceFit {
      */
     public static void require(ReferenceAnatomy anatomy, List<LabelMap> masks, ClassTable labels) {
         List<BodyShape> bodies = EvenlySpaced.of(masks, SAMPLED_MASKS).stream()
-                .filter(BodyShape::hasBody)
+                .filter(BodyMask::hasBody)
                 .map(BodyShape::new)
                 .toList();
         double[] distances = bodies.stream()

@@ -60,10 +60,9 @@ public record UNet(int inputChannels, int classes, int width, int depth) impleme
         return norm(y.apply(conv(y, name + ".3", outputs, KERNEL)), name + ".4");
     }
 
-    /** Declares a convolution for the channels of x, with weights from N(0, 2 / fan-in) (He et al. 2015). */
+    /** Declares a convolution for the channels of x. */
     private static Layer conv(Value x, String name, int outputs, int kernel) {
-        double fanIn = (double) x.channels() * kernel * kernel;
-        var weights = new Initializer.Normal(0, Math.sqrt(2 / fanIn));
+        Initializer weights = Initializer.he(x.channels(), kernel);
         return new Conv2d(x.parameters(), name, Geometry.same(x.channels(), outputs, kernel), true, weights);
     }
 

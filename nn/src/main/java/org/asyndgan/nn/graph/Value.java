@@ -49,10 +49,10 @@ public final class Value {
 
     /**
      * Declares and applies a zero-padded convolution that divides height and width by its stride. The weights are
-     * sampled from N(0, 2 / fan-in) (He et al. 2015).
+     * sampled from {@link Initializer#he}.
      */
     public Value conv(String name, int outputs, int kernel, int stride) {
-        var weights = new Initializer.Normal(0, Math.sqrt(2.0 / (channels * kernel * kernel)));
+        Initializer weights = Initializer.he(channels, kernel);
         return conv(name, Geometry.strided(channels, outputs, kernel, stride, (kernel - 1) / 2), weights);
     }
 

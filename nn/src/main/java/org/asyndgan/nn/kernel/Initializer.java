@@ -6,6 +6,11 @@ public sealed interface Initializer {
     /** The value at a position of the tensor. */
     double at(CounterRandom random, long position);
 
+    /** Returns N(0, 2 / fan-in) for a square convolution kernel (He et al. 2015). */
+    static Initializer he(int inputs, int kernel) {
+        return new Normal(0, Math.sqrt(2 / ((double) inputs * kernel * kernel)));
+    }
+
     /** Samples values from the normal distribution N(mean, deviation²). */
     record Normal(double mean, double deviation) implements Initializer {
 
