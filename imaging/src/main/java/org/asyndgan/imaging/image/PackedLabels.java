@@ -1,0 +1,93 @@
+package org.asyndgan.imaging.image;
+
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+
+/**
+ * A run-length encoded {@link LabelMap}, which never takes more than one byte per pixel. Immutable.
+ *
+ * <p>A byte from 0 to 127 is the class of the next pixel. A negative byte -n repeats the previous pixel n² times.
+ */
+public final class PackedLabels {
+
+    private static final int MAX_ROOT = 128;
+
+    private final int height;
+    private final int width;
+    private final int classes;
+    private final byte[] runs;
+
+    /** Adopts the bytes of {@link #toArray}; they are checked when they are unpacked. */
+    public PackedLabels(int height, int width, int classes, byte[] runs) {
+        this.height = height;
+        this.width = width;
+        this.classes = classes;
+        this.runs = runs;
+    }
+
+    public static PackedLabels of(LabelMap labels) {
+        byte[] pixels = labels.toArray();
+        var runs = new ByteArrayOutputStream();
+        int start = 0;
+        while (start < pixels.length) {
+            // The first pixel that differs from its successor ends the run.
+            int repeats = Arrays.mismatch(pixels, start, pixels.length, pixels, start + 1, pixels.length);
+            runs.write(pixels[start]);
+            start += repeats + 1;
+            while (repeats > 0) {
+                int root = Math.min(MAX_ROOT, (int) Math.sqrt(repeats));
+                runs.write(-root);
+                repeats -= root * root;
+            }
+        }
+        return new PackedLabels(labels.height(), labels.width(), labels.classes(), runs.toByteArray());
+    }
+
+    /** Decodes the map; throws {@link IllegalArgumentException} if the bytes do not describe one of this shape. */
+    public LabelMap unpack() {
+        byte[] pixels = new byte[height * width];
+        int end = 0;
+        byte current = -1;
+        for (byte run : runs) {
+            int count = run < 0 ? run * run : 1;
+            if (count > pixels.length - end) {
+                throw new IllegalArgumentException("A packed mask has more than its " + pixels.length + " pixels");
+            }
+            current = run < 0 ? current : run;
+            Arrays.fill(pixels, end, end + count, current);
+            end += count;
+        }
+        if (end < pixels.length) {
+            throw new IllegalArgumentException("A packed mask has " + end + " of its " + pixels.length + " pixels");
+        }
+        return LabelMap.adopt(height, width, classes, pixels);
+    }
+
+    /** Whether any pixel has this class. */
+    public boolean contains(int classIndex) {
+        for (byte run : runs) {
+            if (run == classIndex) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A copy of the encoded bytes. */
+    public byte[] toArray() {
+        return runs.clone();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PackedLabels that
+                && width == that.width
+                && classes == that.classes
+                && Arrays.equals(runs, that.runs);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(runs);
+    }
+}
