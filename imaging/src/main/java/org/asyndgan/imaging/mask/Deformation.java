@@ -1,0 +1,74 @@
+package org.asyndgan.imaging.mask;
+
+import java.util.Arrays;
+import java.util.SplittableRandom;
+
+/**
+ * Renders a shape through a smooth random map, which keeps its topology.
+ *
+ * <p>Each coordinate of the shape is a sum of one function of each coordinate of the image: a shear plus a few waves.
+ */
+final class Deformation {
+
+    private static final int WAVES = 3;
+
+    /** Thicker slices, in pixels, are not tilted: a structure that ends between two of them would be cut open. */
+    private static final double MAX_TILTED_SLICE = 3;
+
+    private final double strength;
+    private final boolean tiltsSlices;
+
+    /** Creates a deformation whose displacements are about {@code strength} standard deviations of the shape. */
+    Deformation(double strength, double sliceDistance) {
+        this.strength = strength;
+        this.tiltsSlices = sliceDistance <= MAX_TILTED_SLICE;
+    }
+
+    /** A nearly normal number between -3 and 3. Unlike {@code nextGaussian}, it is the same in every JDK. */
+    static double normal(SplittableRandom random) {
+        return 2 * (random.nextDouble() + random.nextDouble() + random.nextDouble()) - 3;
+    }
+
+    /** Fills the box with a deformed shape; the pose is in the voxels of the box. */
+    void render(Shape shape, Pose pose, Voxels box, SplittableRandom random) {
+        double[][][] terms = new double[3][3][];
+        for (int to = 0; to < 3; to++) {
+            for (int from = 0; from < 3; from++) {
+                boolean isFixed = box.depth == 1 ? to == 0 || from == 0 : to == 0 && from > 0 && !tiltsSlices;
+                terms[to][from] = term(pose, from, box.length(from), to == from, isFixed ? 0 : strength, random);
+            }
+        }
+        for (int row = 0; row < box.depth * box.height; row++) {
+            int z = row / box.height;
+            int y = row % box.height;
+            double deep = terms[0][0][z] + terms[0][1][y];
+            double down = terms[1][0][z] + terms[1][1][y];
+            double right = terms[2][0][z] + terms[2][1][y];
+            for (int x = 0; x < box.width; x++) {
+                box.labels[row * box.width + x] = (byte) shape.classAt(deep + terms[0][2][x], down + terms[1][2][x], right + terms[2][2][x]);
+            }
+        }
+    }
+
+    private static double[] term(Pose pose, int axis, int length, boolean isOwn, double strength, SplittableRandom random) {
+        double[] offsets = new double[length];
+        Arrays.setAll(offsets, i -> (i + 0.5 - pose.centre(axis)) / pose.spread(axis));
+        double slope = isOwn ? 1 : strength * normal(random);
+        double[] term = new double[length];
+        Arrays.setAll(term, i -> slope * offsets[i]);
+        for (int wave = 1; wave <= WAVES; wave++) {
+            double frequency = wave + 0.5 * random.nextDouble();
+            double amplitude = strength * normal(random) / wave / Math.sqrt(wave);
+            double phase = 2 * Math.PI * random.nextDouble();
+            Arrays.setAll(term, i -> term[i] + amplitude * StrictMath.sin(frequency * offsets[i] + phase));
+        }
+        return term;
+    }
+
+    /** A structure without a position or size. */
+    interface Shape {
+
+        /** The class at an offset from the centroid, in standard deviations; 0 outside. */
+        int classAt(double deep, double down, double right);
+    }
+}
