@@ -181,7 +181,7 @@ public final class ExperimentCommand implements Runnable {
         DatasetFolder files = tuning ? all.forTuning() : all;
         DatasetSummary summary = DatasetSummary.of(files, given.image().plane());
         RunSettings fitted = DataSettings.apply(given, flags.given().keySet(), files, summary, epsilon.isPresent());
-        screen.note(DataSettings.describe(fitted));
+        screen.note(DataSettings.describe(fitted, summary));
         screen.show(Inspection.of(files, summary), warnings.areIgnored);
         References references = LocalReferences.read(fitted, reference, all, epsilon.isPresent(), screen::note);
         RunSettings run = references.pinnedIn(fitted);
@@ -219,7 +219,7 @@ public final class ExperimentCommand implements Runnable {
     private static String forecast(ExperimentSettings settings) {
         RunSettings run = settings.run();
         RunForecast forecast =
-                new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1, 1);
+                new RunForecast(StepTimes.measure(run), settings.sites().size(), 1, 1, 1, settings.realSamples());
         return "Estimated time on one thread: about " + RunForecast.time(run.steps() * forecast.step(run))
                 + " per GAN and " + RunForecast.time(forecast.uNet(run))
                 + " per U-Net, for each seed and fold; fedavg trains one U-Net per site";

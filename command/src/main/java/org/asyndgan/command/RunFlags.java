@@ -39,6 +39,8 @@ public final class RunFlags {
                     "regions",
                     "plane",
                     "spacing",
+                    "sliceSpacing",
+                    "patch",
                     "body",
                     "sourceSize",
                     "symmetry",

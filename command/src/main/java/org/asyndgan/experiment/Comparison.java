@@ -265,7 +265,7 @@ public final class Comparison {
         RunSettings run = settings.run();
         long bytes = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
         if (sets.stream().anyMatch(set -> set.synthetic().isPresent())) {
-            int side = run.image().size();
+            int side = run.patchSize();
             bytes += run.samples(settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
             int rows = run.batchSize() * settings.sites().size();
             MemoryEstimate gan = run.generatorNetwork().memory(rows, side, side);

@@ -5,10 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.core.generator.CaseRenderer;
 import org.asyndgan.core.generator.DatasetPlan;
 import org.asyndgan.core.generator.References;
+import org.asyndgan.core.generator.Style;
 import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
@@ -18,7 +19,9 @@ import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.nn.architecture.GeneratorArchitecture;
+import org.asyndgan.nn.architecture.GeneratorKind;
 
 /** The baseline without a GAN: the masks and styles of AsynDGAN's data set, painted with the sites' statistics. */
 final class PaintedDataset {
@@ -42,25 +45,20 @@ final class PaintedDataset {
                 .reduce(ClassStatistics::completedBy)
                 .orElseThrow();
         Seed seed = new Seed(run.seed()).at(TrainingSet.PAINTED);
+        var renderer = new CaseRenderer(
+                run.with("generator.kind", GeneratorKind.REFINER),
+                references,
+                GeneratorArchitecture.Condition::painting);
+        Map<SiteId, Style> styles = new TreeMap<>();
+        masks.forEach((site, shared) -> {
+            boolean hasBodies = run.image().body() && shared.stream().anyMatch(mask -> BodyMask.hasBody(mask.labels()));
+            styles.put(site, new Style(site, new Painter(run.channels(), statistics.get(site), fallback), hasBodies));
+        });
+        DatasetPlan plan = DatasetPlan.of(run, masks);
         List<TrainingSample> samples = new ArrayList<>();
-        DatasetPlan.of(run, masks)
-                .render(
-                        (labels, style, first) -> paint(
-                                new Painter(run.channels(), statistics.get(style), fallback),
-                                references,
-                                labels,
-                                seed.at(first)),
-                        (first, painted) -> samples.addAll(painted));
-        return samples;
-    }
-
-    private static List<TrainingSample> paint(Painter painter, References references, List<LabelMap> masks, Seed seed) {
-        List<TrainingSample> samples = new ArrayList<>();
-        for (LabelMap mask : masks) {
-            Seed ofImage = seed.at(samples.size());
-            FloatTensor image = painter.paint(references.fill(mask, ofImage), mask.classes(), ofImage)
-                    .image();
-            samples.add(new TrainingSample(image, mask).inEightBits());
+        for (int i = 0; i < plan.masks().size(); i++) {
+            renderer.render(plan.masks().get(i), styles.get(plan.style(i)), seed.at(i))
+                    .forEach(sample -> samples.add(sample.inEightBits()));
         }
         return samples;
     }

@@ -22,6 +22,7 @@ import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.imaging.metric.SegmentationScore;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.transport.link.GeneratorLink;
@@ -88,6 +89,7 @@ class DatasetCommandIT {
                         "sample-" + i,
                         i,
                         count,
+                        0,
                         LabelMap.of(8, 8, 2, Arrays.copyOf(new byte[] {0, 1, 0, 1}, 64)),
                         FloatTensor.of(Arrays.copyOf(new float[] {-1, 1, -1, 1}, 64), 1, 8, 8),
                         new SampleOrigin(
@@ -98,7 +100,8 @@ class DatasetCommandIT {
                                 Optional.empty(),
                                 Optional.empty(),
                                 List.of(),
-                                0)))
+                                0,
+                                MaskComparison.NONE)))
                 .toList();
     }
 

@@ -1,19 +1,30 @@
 package org.asyndgan.command.plan;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.imaging.inspect.ImageSurvey;
+import org.asyndgan.imaging.volume.Plane;
 
 /** Fills in the run settings that follow from the data, for {@code train}, {@code experiment} and {@code inspect}. */
 public final class DataSettings {
 
+    /** The largest size that the sites' default policy allows. */
+    private static final int MAX_SIZE = 512;
+
+    private static final int VOLUME_PATCH = 64;
+
+    /** Smaller differences in resolution come from rounding the image size. */
+    private static final double COARSER = 1.05;
+
     private DataSettings() {}
 
     /**
-     * Returns the run with the settings that suit the data at its image size.
+     * Returns the run with the settings that suit the data. Volumes keep their resolution unless a size or spacing is given.
      *
      * @param summary of the data in the plane that the user specified, if any
      * @param given paths of the settings that the user specified, which are kept
@@ -28,7 +39,12 @@ public final class DataSettings {
                 && !run.image().labels().equals(summary.classes().values())) {
             settings.keySet().removeAll(Set.of("image.classNames", "image.regions"));
         }
-
+        if (summary.images().plane() != Plane.NONE) {
+            settings.put("image.patch", Math.max(VOLUME_PATCH, run.sizeMultiple()));
+            if (!given.contains("image.size") && !scalesToLoadSize) {
+                settings.putAll(wholeSlices(run, summary.images()));
+            }
+        }
         if (isPrivate) {
             settings.remove("image.body");
         }
@@ -42,12 +58,42 @@ public final class DataSettings {
         return run.with(settings);
     }
 
+    /** The image size that holds whole slices at the run's spacing or, if it has none, at the data's own. */
+    private static Map<String, Object> wholeSlices(RunSettings run, ImageSurvey images) {
+        double spacing = run.image().spacing() > 0 ? run.image().spacing() : images.pixelSpacing();
+        int unit = run.sizeMultiple();
+        long size = (Math.round(images.fieldOfView() / spacing) + unit - 1) / unit * unit;
+        if (size > MAX_SIZE) {
+            return Map.of(
+                    "image.size",
+                    MAX_SIZE,
+                    "image.spacing",
+                    images.scale(MAX_SIZE).get("image.spacing"));
+        }
+        return Map.of("image.size", (int) Math.max(16, size), "image.spacing", spacing);
+    }
+
+    private static String coarser(RunSettings run, ImageSurvey images) {
+        double factor = run.dataset().hasVolumes()
+                ? run.image().spacing() / images.pixelSpacing()
+                : run.image().sourcePixels();
+        return factor < COARSER
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        ". That is %.1f times coarser than the data; see --image-size and --image-spacing",
+                        factor);
+    }
+
     /** Describes what the networks see, in one line. */
-    public static String describe(RunSettings run) {
+    public static String describe(RunSettings run, DatasetSummary summary) {
         RunSettings.ImageSettings image = run.image();
         return "Images: " + image.size() + " x " + image.size() + " pixels"
                 + (run.dataset().hasVolumes() ? " of " + image.spacing() + " mm, all " + image.plane() + " slices" : "")
+                + (run.asksForVolumes() ? ", " + image.sliceSpacing() + " mm apart" : "")
+                + (run.patchSize() < image.size() ? ", trained in patches of " + run.patchSize() : "")
                 + ", channels " + String.join(", ", image.channels())
-                + (image.body() ? "; the generator also gets body masks (--image-body)" : "");
+                + (image.body() ? "; the generator also gets body masks (--image-body)" : "")
+                + coarser(run, summary.images());
     }
 }

@@ -20,7 +20,7 @@ public record RunDisk(long log, long free) {
 
     /** Estimates the log size of a run and reads the free space on the disk of {@code folder}. */
     public static RunDisk of(RunSettings run, int sites, Path folder) {
-        long elements = (long) run.channels() * run.image().size() * run.image().size();
+        long elements = (long) run.channels() * run.patchSize() * run.patchSize();
         return new RunDisk(RunPlan.imagesGenerated(run, sites) * elements * BYTES_PER_ELEMENT, free(folder));
     }
 

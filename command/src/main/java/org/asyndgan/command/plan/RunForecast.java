@@ -11,8 +11,9 @@ import org.asyndgan.core.protocol.RunSettings;
  * @param uNets number of U-Nets
  * @param laterUNets how many of them need the synthetic images, and so start after the GAN
  * @param cores number of cores shared by the workers, each of which uses one
+ * @param images number of real training pictures or slices
  */
-public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets, int cores) {
+public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets, int cores, long images) {
 
     private static final double START_SECONDS = 60;
 
@@ -22,9 +23,15 @@ public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets,
     /** Overhead factor for augmentation and evaluation. */
     private static final double U_NET_OVERHEAD = 1.2;
 
+    /** Test images per training image in the default split. */
+    private static final double TEST_IMAGES = 0.25;
+
+    /** The forward pass's part of a training step. */
+    private static final double FORWARD_SHARE = 1.0 / 3;
+
     /** Omits the U-Nets on synthetic plus real images, so that only one follows the GAN. */
     RunForecast withoutCombinedUNets() {
-        return new RunForecast(times, sites, uNets - laterUNets + 1, 1, cores);
+        return new RunForecast(times, sites, uNets - laterUNets + 1, 1, cores, images);
     }
 
     /** Seconds per generator step. The generator and the sites compute concurrently only in async mode. */
@@ -59,13 +66,13 @@ public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets,
 
     /** The most generator steps with which the whole run takes at most this long; the inverse of {@link #seconds}. */
     long stepsWithin(double seconds, RunSettings run) {
-        double left = seconds - START_SECONDS;
+        double left = seconds - fixed(run);
         return (long) Math.min((left - afterGan(run)) / step(run), (left * cores - uNets * uNet(run)) / work(run));
     }
 
     /** A run takes as long as its GAN and the U-Nets that follow it, unless the cores are the limit. */
     private double seconds(RunSettings run) {
-        return START_SECONDS
+        return fixed(run)
                 + Math.max(
                         run.steps() * step(run) + afterGan(run), (run.steps() * work(run) + uNets * uNet(run)) / cores);
     }
@@ -74,8 +81,27 @@ public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets,
         return rounds(laterUNets) * uNet(run);
     }
 
+    /** Seconds to build, generate, publish and write one sample of the data set. */
+    double sample(RunSettings run) {
+        return GAN_OVERHEAD * times.generation() * Math.pow(run.image().size(), 2);
+    }
+
+    long samples(RunSettings run) {
+        return run.samples(images * run.image().views());
+    }
+
+    /** The time that does not depend on any number of steps: the start, the data set, and scoring the U-Nets. */
+    private double fixed(RunSettings run) {
+        double windows = Math.pow(Math.ceil(2.0 * run.image().size() / run.patchSize()) - 1, 2);
+        double passes =
+                TEST_IMAGES * images * windows * run.image().symmetry().flips().size();
+        return START_SECONDS
+                + samples(run) * sample(run)
+                + rounds(uNets) * passes * FORWARD_SHARE * times.uNet() * pixels(run);
+    }
+
     String describe(RunSettings run) {
-        int size = run.image().size();
+        int size = run.patchSize();
         return "Estimate for " + cores + (cores == 1 ? " core: " : " cores: ") + run.steps() + " steps at " + size
                 + " x "
                 + size + " pixels and " + uNets + (uNets == 1 ? " U-Net" : " U-Nets") + " of "
@@ -97,6 +123,6 @@ public record RunForecast(StepTimes times, int sites, int uNets, int laterUNets,
     }
 
     private static double pixels(RunSettings run) {
-        return Math.pow(run.image().size(), 2);
+        return Math.pow(run.patchSize(), 2);
     }
 }

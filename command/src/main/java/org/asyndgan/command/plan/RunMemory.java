@@ -22,7 +22,7 @@ public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, 
     private static final double GIBIBYTE = 1 << 30;
 
     public static RunMemory of(RunSettings run, int sites) {
-        int side = run.image().size();
+        int side = run.patchSize();
         return new RunMemory(
                 run.generatorNetwork().memory(run.rowsPerPass(), side, side),
                 run.discriminatorNetwork().memory(2 * run.batchSize(), side, side),

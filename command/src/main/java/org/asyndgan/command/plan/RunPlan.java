@@ -37,11 +37,11 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     /** The U-Nets only measure the data set, so they are shortened until the GAN has more than half of the time. */
     private static final double MAX_U_NET_SHARE = 0.45;
 
+    private static final double MAX_DATASET_SHARE = 0.2;
+    private static final long MIN_SAMPLES = 2000;
+
     private static final Set<String> SCHEDULE = Set.of("steps", "image.size");
     private static final List<Integer> SIZES = List.of(128, 96, 64);
-
-    /** The size at which the defaults were measured on volumes. Larger ones are chosen only with a time budget. */
-    private static final int VOLUME_SIZE = 64;
 
     public RunPlan {
         if (!(hours.orElse(1) > 0)) {
@@ -72,20 +72,28 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
                             ? TrainingSet.baselines(data.siteNames()).size()
                             : 0);
             int cores = Runtime.getRuntime().availableProcessors();
-            RunForecast forecast = new RunForecast(StepTimes.measure(run), sites, uNets, laterUNets, cores);
+            RunForecast forecast =
+                    new RunForecast(StepTimes.measure(run), sites, uNets, laterUNets, cores, images.trainImages());
             // The spacing depends on the size, so the data's settings are applied again.
             RunSettings scheduled = withSchedule(run, shorterSide(run, images), forecast);
             run = fitted.apply(requested.with(Map.of(
-                    "image.size",
-                    scheduled.image().size(),
-                    "steps",
-                    scheduled.steps(),
-                    "segmentation.steps",
-                    scheduled.segmentation().steps())));
+                            "generator.samples",
+                            scheduled.generator().samples(),
+                            "image.size",
+                            scheduled.image().size(),
+                            "steps",
+                            scheduled.steps(),
+                            "segmentation.steps",
+                            scheduled.segmentation().steps())))
+                    .with("image.patch", scheduled.image().patch());
             notes.accept(forecast.describe(run) + "; adjust with --hours, --image-size or --steps");
+            if (run.generator().samples() != requested.generator().samples()) {
+                notes.accept("To fit the time, the data set has about "
+                        + run.generator().samples() + " images; `asyndgan generate` makes more");
+            }
         }
         run = withAugmentation(run, sites, images.trainImages());
-        notes.accept(DataSettings.describe(run));
+        notes.accept(DataSettings.describe(run, images));
         if (run.image().body() && !local.withholdsBody()) {
             for (SiteFolder site : data.sites()) {
                 SiteDataset.sampleBodyCoverage(site, run.dataset())
@@ -103,10 +111,16 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     /** The combined U-Nets count towards the time budget, but have no influence on the image size. */
     RunSettings withSchedule(RunSettings requested, int shorterSide, RunForecast forecast) {
         RunSettings sized = schedule(requested, sizes(requested, shorterSide), forecast.withoutCombinedUNets());
-        return schedule(requested, List.of(sized.image().size()), forecast);
+        return schedule(
+                requested,
+                List.of(
+                        sized.dataset().hasVolumes()
+                                ? sized.image().patch()
+                                : sized.image().size()),
+                forecast);
     }
 
-    /** Picks the largest image size at which the default steps fit the budget: steps matter more than resolution. */
+    /** Picks the largest picture size, or patch of a volume, at which the default steps fit the budget: steps matter more than resolution. */
     private RunSettings schedule(RunSettings requested, List<Integer> sizes, RunForecast forecast) {
         long defaultSteps = requested.mode() == FoldMode.SYNC ? SYNC_STEPS : RunSettings.DEFAULT.steps();
         // Under differential privacy, more steps require more noise per step.
@@ -115,7 +129,11 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
         double seconds = hours.orElse(1) * 3600;
         RunSettings run = requested;
         for (int size : sizes) {
-            run = choose(requested, "image.size", size);
+            run = choose(requested, requested.dataset().hasVolumes() ? "image.patch" : "image.size", size);
+            long samples = Math.max(MIN_SAMPLES, (long) (MAX_DATASET_SHARE * seconds / forecast.sample(run)));
+            if (samples < forecast.samples(run)) {
+                run = choose(run, "generator.samples", (int) samples);
+            }
             long uNetSteps = forecast.uNetStepsWithin(MAX_U_NET_SHARE * seconds, run);
             run = choose(
                     run,
@@ -159,8 +177,11 @@ public record RunPlan(Set<String> given, OptionalDouble hours, LocalSettings loc
     }
 
     private int shorterSide(RunSettings run, DatasetSummary images) {
-        if (run.dataset().hasVolumes() && hours.isEmpty()) {
-            return Math.min(VOLUME_SIZE, images.images().shorterSide(0.5));
+        if (run.dataset().hasVolumes()) {
+            // The defaults were measured at the data's patch size, so larger ones are chosen only with a time budget.
+            return hours.isEmpty()
+                    ? run.image().patch()
+                    : Math.max(run.image().patch(), run.image().size());
         }
         if (run.image().fit() == Fit.RESIZE) {
             return images.images().shorterSide(0.5);

@@ -17,6 +17,7 @@ import org.asyndgan.experiment.TextTable;
 import org.asyndgan.experiment.Utility;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.mask.MaskComparison;
 
 /**
  * The data card of a synthetic data set: contents, scores, privacy and limits of use.
@@ -36,9 +37,9 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                     + " had less than a tenth of its planned share.";
 
     private static final String NEW_MASKS =
-            "they are new, built from deformed parts of the sites' masks. The number, largest classes and rough"
-                    + " sizes of a mask's structures follow one real mask. Whoever has a patient's masks can link some of them to that"
-                    + " patient, especially thin or rare structures, or if there are few patients.";
+            "they are new, built from the shapes of several patients and deformed. The classes and rough size of a"
+                    + " case follow one real case. Whoever has a patient's mask may still tell that it was used,"
+                    + " especially with thin or rare structures, or if there are few patients.";
 
     private static final String REAL_MASKS =
             "they are annotations of real patients; anyone who has such a mask can recognise it here.";
@@ -98,7 +99,8 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                         origin.sites(),
                         origin.sites() == 1 ? "site" : "sites",
                         origin.initialWeights().map(DataCard::initialWeights).orElse(""),
-                        labels() + "\n" + channels() + "\n" + (run.dataset().hasVolumes() ? volumes() : pictures()),
+                        labels() + "\n" + channels() + "\n" + (run.dataset().hasVolumes() ? volumes() : pictures())
+                                + masks(),
                         shares(
                                         IntStream.rangeClosed(1, origin.sites())
                                                 .mapToObj(Integer::toString)
@@ -148,6 +150,14 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
                 + ") and is visible in the images. Their licence and their subjects' consent must cover this data set.";
     }
 
+    private String masks() {
+        MaskComparison masks = first.origin().masks();
+        return masks.rows().isEmpty()
+                ? ""
+                : "\n\nThe new masks, compared with the real ones:\n\n" + masks.markdown(run::className) + "\n"
+                        + String.join("\n\n", masks.warnings(run::className));
+    }
+
     private String labels() {
         StringBuilder table =
                 new StringBuilder("| exported value | original label value | name |\n| --- | --- | --- |\n");
@@ -182,13 +192,18 @@ record DataCard(RunSettings run, SyntheticSample first, List<UNetScore> scores) 
 
     private String volumes() {
         return """
-                The images are %s slices with a pixel spacing of %s mm, generated with 256 levels per channel. The \
-                slices of a case are independent samples and their distance is arbitrary, so train only 2d networks.
+                The images are %s slices with a pixel spacing of %s mm, generated with 256 levels per channel. %s
 
                 Before prediction, a real volume needs one NIfTI file per channel, in the order above, with CT in HU. \
                 nnU-Net resamples and normalises it. Other tools must slice it in this plane, resample it to this \
                 spacing, and standardise each channel other than CT per case, for real and synthetic cases alike."""
-                .formatted(run.image().plane(), run.image().spacing());
+                .formatted(
+                        run.image().plane(),
+                        run.image().spacing(),
+                        run.asksForVolumes()
+                                ? "Each case is one volume, with slices "
+                                        + run.image().sliceSpacing() + " mm apart."
+                                : "The slices of a case are independent samples and their distance is arbitrary, so train only 2d networks.");
     }
 
     private String pictures() {

@@ -21,6 +21,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.command.plan.RunDisk;
 import org.asyndgan.command.plan.RunMemory;
 import org.asyndgan.core.protocol.RunSettings;
@@ -41,7 +42,7 @@ import org.asyndgan.imaging.image.Resize;
 /**
  * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
  *
- * <p>A run on volumes gives NIfTI files of stacked samples. A run on pictures gives one PNG case per sample, at the
+ * <p>A run on volumes gives NIfTI files. A run on pictures gives one PNG case per sample, at the
  * scale of the real pictures. The folder is written as {@code NAME.part}, renamed when complete and never changed.
  */
 public record SyntheticFolder(Path path) {
@@ -91,7 +92,8 @@ public record SyntheticFolder(Path path) {
     public void requireWrittenFrom(SampleFile samples, RunSettings run) {
         IOException cause = null;
         try {
-            if (Files.readString(path.resolve(ORIGIN_FILE)).equals(identity(samples.samples(), run))) {
+            if (Files.readString(path.resolve(ORIGIN_FILE))
+                    .equals(identity(samples.samples(), describing(samples, run)))) {
                 return;
             }
         } catch (IOException e) {
@@ -159,8 +161,10 @@ public record SyntheticFolder(Path path) {
 
     /** The shell command that trains nnU-Net on this data set. */
     public String nnUNet(RunSettings run) {
+        String configuration = run.asksForVolumes() ? "3d_fullres" : "2d";
         return "cp -rp '" + path + "' \"$nnUNet_raw/Dataset500_" + run.name()
-                + "\" && nnUNetv2_plan_and_preprocess -d 500 -c 2d --verify_dataset_integrity && nnUNetv2_train 500 2d all"
+                + "\" && nnUNetv2_plan_and_preprocess -d 500 -c " + configuration
+                + " --verify_dataset_integrity && nnUNetv2_train 500 " + configuration + " all"
                 + (run.image().symmetry() == Augmentation.NONE ? " -tr nnUNetTrainerNoMirroring" : "");
     }
 
@@ -171,7 +175,8 @@ public record SyntheticFolder(Path path) {
      * @param scores the scores for the data card; may be empty
      * @throws CodedException ADG-712 if the disk is too full or the data set cannot be written
      */
-    public void write(SampleFile samples, RunSettings run, List<UNetScore> scores) {
+    public void write(SampleFile samples, RunSettings requested, List<UNetScore> scores) {
+        RunSettings run = describing(samples, requested);
         if (exists()) {
             return;
         }
@@ -184,7 +189,7 @@ public record SyntheticFolder(Path path) {
                 FolderTree.remove(partial);
                 AtomicFile.write(origin, file -> Files.writeString(file, identity));
             }
-            describe(partial, run, writeCases(new CaseWriter(partial, "Tr"), samples.samples(), run));
+            describe(partial, run, writeCases(new CaseWriter(partial, "Tr"), cases(samples, run), run));
             try (OutputStream out = Files.newOutputStream(partial.resolve(SAMPLES_FILE))) {
                 for (TrainingSample sample : samples.samples()) {
                     out.write(SampleFile.encode(sample));
@@ -198,30 +203,47 @@ public record SyntheticFolder(Path path) {
         }
     }
 
+    /** If all sites withheld their slice order, the data set is that of a run which did not ask for it. */
+    private static RunSettings describing(SampleFile samples, RunSettings run) {
+        return samples.volumes().isEmpty() ? run.with("image.sliceSpacing", 0.0) : run;
+    }
+
+    private static List<List<TrainingSample>> cases(SampleFile file, RunSettings run) {
+        if (run.asksForVolumes()) {
+            return file.volumes();
+        }
+        long count = file.gathered();
+        int cases =
+                (int) (run.dataset().hasVolumes() ? Math.max(1, Math.round((double) count / SLICES_PER_CASE)) : count);
+        return new LazyList<>(
+                cases, i -> file.samples().subList((int) (i * count / cases), (int) ((i + 1) * count / cases)));
+    }
+
     /** Writes the cases that are not complete yet, and returns the number of all cases. */
-    private int writeCases(CaseWriter writer, List<TrainingSample> samples, RunSettings run) throws IOException {
+    private int writeCases(CaseWriter writer, List<List<TrainingSample>> cases, RunSettings run) throws IOException {
         boolean hasVolumes = run.dataset().hasVolumes();
-        long count = samples.size();
-        int cases = (int) (hasVolumes ? Math.max(1, Math.round((double) count / SLICES_PER_CASE)) : count);
-        int[] missing = IntStream.range(0, cases)
+        int[] missing = IntStream.range(0, cases.size())
                 .filter(i -> !writer.has(caseName(i), ending(run)))
                 .toArray();
         Resize size = new Resize(side(run), side(run));
         // An upper bound: the uncompressed pixels, plus one disk block per file.
-        long pixels = (count + cases - 1) / cases * size.height() * size.width();
-        long bytes = pixels * (run.channels() * (hasVolumes ? 2 : 1) + 1) + (run.channels() + 1L) * MAX_BLOCK;
-        requireRoom(missing.length * bytes + count * SampleFile.bytesPerSample(run), RunDisk.free(path));
+        long pixels = IntStream.of(missing).mapToLong(i -> cases.get(i).size()).sum() * size.height() * size.width();
+        long bytes = pixels * (run.channels() * (hasVolumes ? 2 : 1) + 1)
+                + missing.length * (run.channels() + 1L) * MAX_BLOCK;
+        requireRoom(
+                bytes + cases.stream().mapToLong(List::size).sum() * SampleFile.bytesPerSample(run),
+                RunDisk.free(path));
         for (int i : missing) {
             if (hasVolumes) {
-                int from = (int) (i * count / cases);
-                writer.stack(caseName(i), samples.subList(from, (int) ((i + 1) * count / cases)), run.dataset());
+                writer.stack(
+                        caseName(i), cases.get(i), run.dataset(), run.image().sliceSpacing());
             } else {
-                TrainingSample sample = samples.get(i);
+                TrainingSample sample = cases.get(i).get(0);
                 LabelMap labels = LabelMap.mostLikely(size.of(sample.labels().oneHot()));
                 writer.picture(caseName(i), size.of(sample.image()), labels, run.isRgb());
             }
         }
-        return cases;
+        return cases.size();
     }
 
     private static String caseName(int index) {
@@ -249,7 +271,7 @@ public record SyntheticFolder(Path path) {
         new DatasetJson(channels, labels.labels()).writeTo(folder, trainingCases, ending(run), labels.regionOrder());
     }
 
-    void requireEmpty() throws IOException {
+    public void requireEmpty() throws IOException {
         if (Files.exists(path)) {
             try (Stream<Path> entries = Files.list(path)) {
                 if (entries.findAny().isPresent()) {

@@ -197,6 +197,6 @@ public final class LocalRun {
         }
         screen.note("Report: " + folder.report());
         screen.note("The synthetic data set is in " + synthetic.path() + "; to train nnU-Net on it:");
-        screen.note(synthetic.nnUNet(run));
+        screen.note(synthetic.nnUNet(synthetic.run()));
     }
 }

@@ -5,8 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.command.plan.LocalData;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
@@ -14,7 +15,8 @@ import org.asyndgan.core.site.LocalSite;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.Picture;
-import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 
@@ -23,16 +25,21 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
 
     private static final int SYMMETRIES = 8;
     private static final int PICTURES = 8;
+    private static final long MAX_BYTES = 512 << 20;
 
-    /** Loads the crops whose masks the sites of a local run have shared. */
-    static RealReferences of(LocalData data, RunSettings run) {
+    /** Takes the images whose masks the sites of a local run have shared, or of large sites an evenly spaced part. */
+    static RealReferences of(List<SiteDataset> sites, RunSettings run) {
+        RunSettings whole = run.with("image.patch", Math.max(16, run.image().size()));
+        long bytes = sites.stream().mapToLong(SiteDataset::trainSize).sum()
+                * run.image().views()
+                * CaseMemory.bytesPerSample(run.dataset());
         Map<String, List<TrainingSample>> samples = new TreeMap<>();
-        for (SiteFolder site : data.sites()) {
-            byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
-            SharedMasks masks = SharedMasks.of(run, data.load(site, run.with("image.body", false)), secret);
+        for (SiteDataset site : sites) {
+            SharedMasks masks = SharedMasks.of(whole, site, LocalSite.secretOf(run.seed(), new SiteId(site.site())));
+            int count = (int) Math.ceil(masks.count() * Math.min(1, (double) MAX_BYTES / bytes));
             samples.put(
-                    site.name(),
-                    masks.ids().stream()
+                    site.site(),
+                    EvenlySpaced.of(masks.ids(), count).stream()
                             .map(id -> masks.sample(new MaskUse(id, 0)))
                             .toList());
         }
@@ -84,13 +91,16 @@ record RealReferences(Map<String, List<TrainingSample>> bySite) {
     /** Returns the real image that, in any orientation, has the least Euclidean distance to the given one. */
     Partner nearest(FloatTensor image) {
         Partner best = null;
+        List<FloatTensor> turned = IntStream.range(0, SYMMETRIES)
+                .mapToObj(number -> new Dihedral(number).inverse().of(image))
+                .toList();
         for (String site : bySite.keySet()) {
             for (TrainingSample sample : bySite.get(site)) {
                 for (int number = 0; number < SYMMETRIES; number++) {
-                    FloatTensor turned = new Dihedral(number).of(sample.image());
-                    double distance = image.plus(-1, turned).norm();
+                    double distance =
+                            turned.get(number).plus(-1, sample.image()).norm();
                     if (best == null || distance < best.distance) {
-                        best = new Partner(site, turned, distance);
+                        best = new Partner(site, new Dihedral(number).of(sample.image()), distance);
                     }
                 }
             }

@@ -18,6 +18,7 @@ import org.asyndgan.command.report.ImageArtifacts;
 import org.asyndgan.command.report.RunReport;
 import org.asyndgan.command.report.RunReport.GanSummary;
 import org.asyndgan.command.report.RunReport.SiteTraffic;
+import org.asyndgan.command.report.VolumeComparison;
 import org.asyndgan.core.protocol.Preview;
 import org.asyndgan.core.protocol.RunEvent;
 import org.asyndgan.core.protocol.RunSettings;
@@ -28,7 +29,9 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.Html;
 import org.asyndgan.experiment.Picture;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.localstack.LocalBroker;
@@ -87,7 +90,10 @@ final class RunRecorder {
     }
 
     RunReport writeReport(RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker) {
-        RealReferences real = RealReferences.of(data, run);
+        List<SiteDataset> sites = data.sites().stream()
+                .map(site -> data.load(site, run.with("image.body", false)))
+                .toList();
+        RealReferences real = RealReferences.of(sites, run);
         List<TrainingSample> synthetic = samples.samples();
         double stepsPerSecond = watch.value(GENERATOR, "stepsPerSecond").orElse(0.0);
         GanSummary gan = new GanSummary(
@@ -102,8 +108,25 @@ final class RunRecorder {
                 .with(data.sites().stream().map(site -> traffic(site, broker)).toList(), gan);
         String names = String.join(", ", Modality.names(run.image().modalities()));
         String legend = run.isRgb() || run.channels() == 1 ? "" : Html.note("Channels, top to bottom: " + names + ".");
-        report.writeTo(folder, real.picturesBeside(synthetic, run.isRgb()) + legend + previewPictures());
+        report.writeTo(
+                folder,
+                real.picturesBeside(synthetic, run.isRgb()) + volumes(samples, sites) + legend + previewPictures());
         return report;
+    }
+
+    private String volumes(SampleFile samples, List<SiteDataset> sites) {
+        if (samples.volumes().isEmpty()) {
+            return "";
+        }
+        var comparison = new VolumeComparison(
+                run,
+                samples.volumes(),
+                sites.stream()
+                        .flatMap(site ->
+                                site.caseSamples(Split.TRAIN, run.image().sliceSpacing()).stream())
+                        .toList());
+        notes.accept(comparison.describe());
+        return comparison.html();
     }
 
     private Map<String, Map<Long, Double>> curves(String name) {

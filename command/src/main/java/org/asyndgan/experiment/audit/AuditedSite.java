@@ -2,6 +2,7 @@ package org.asyndgan.experiment.audit;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.asyndgan.base.Seed;
 import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
@@ -14,7 +15,7 @@ import org.asyndgan.nn.network.Network;
  * Everything that an auditor with full access to a site can read.
  *
  * @param dataset the data set that the discriminator was trained on
- * @param heldOut samples of other patients; the first 256 are kept and quantised to 8 bits, like the members
+ * @param heldOut samples of other patients; the first 256 are cut to patches and quantised to 8 bits, like the members
  * @param masks the masks that the site shared
  * @param trained the discriminator with its final weights, which no attack changes
  */
@@ -30,8 +31,10 @@ public record AuditedSite(
     static final int MAX_SAMPLES = 256;
 
     public AuditedSite {
-        heldOut = heldOut.stream()
-                .limit(MAX_SAMPLES)
+        List<TrainingSample> whole = heldOut;
+        heldOut = IntStream.range(0, Math.min(MAX_SAMPLES, whole.size()))
+                .mapToObj(i -> whole.get(i)
+                        .cropped(SharedMasks.patchOf(run, whole.get(i).labels(), new Seed(i))))
                 .map(TrainingSample::inEightBits)
                 .toList();
     }

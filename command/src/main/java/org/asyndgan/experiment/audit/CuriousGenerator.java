@@ -39,7 +39,7 @@ final class CuriousGenerator {
 
     CuriousGenerator(AuditedSite site) {
         this.site = site;
-        this.shared = site.masks().all();
+        this.shared = List.copyOf(site.masks().all());
         this.masksOfCases = site.masks().idsOfCases();
         this.members = site.members();
         this.discriminator = new SiteDiscriminator(
@@ -124,7 +124,7 @@ final class CuriousGenerator {
     private SiteGradient askUnderNearestMask(TrainingSample sample, List<String> except) {
         SharedMask nearest = shared.stream()
                 .filter(mask -> !except.contains(mask.id()))
-                .max(Comparator.comparingDouble(mask -> sample.labels().dice(mask.labels())))
+                .max(Comparator.comparingDouble(mask -> sample.labels().dice(mask.patchLabels())))
                 .orElseThrow();
         return ask(nearest.id(), sample.image());
     }

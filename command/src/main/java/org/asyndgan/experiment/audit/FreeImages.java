@@ -47,9 +47,14 @@ final class FreeImages {
 
     /** Returns the run that the centre opens. */
     private static RunSettings run(RunSettings audited) {
+        int size = Math.min(SIZE, audited.image().size());
         return audited.with(Map.of(
+                        "image.patch",
+                        size,
+                        "image.spacing",
+                        audited.image().spacing() * audited.image().size() / size,
                         "image.size",
-                        Math.min(SIZE, audited.image().size()),
+                        size,
                         "image.symmetry",
                         "NONE",
                         "image.views",

@@ -52,8 +52,7 @@ final class GradientMatching {
 
     /** Returns the run best suited to the attack: a deep PatchGAN with hinge loss. The default policy declines it. */
     static RunSettings outsidePolicy(RunSettings audited) {
-        int layers =
-                Math.min(4, 31 - Integer.numberOfLeadingZeros(audited.image().size() / 4));
+        int layers = Math.min(4, 31 - Integer.numberOfLeadingZeros(audited.patchSize() / 4));
         return withinPolicy(audited)
                 .with(Map.of("loss", "HINGE", "discriminator.kind", "PATCH"))
                 .with(Map.of("discriminator.width", 32, "discriminator.layers", layers));

@@ -58,7 +58,10 @@ final class QueriedSite {
             int warmUpSteps) {
         this.run = run;
         this.target = target;
-        SiteDataset dataset = SiteDataset.of(training.site().slug(), run.dataset(), shared);
+        SiteDataset dataset = SiteDataset.of(
+                training.site().slug(),
+                run.with(Map.of("image.size", run.patchSize())).dataset(),
+                shared);
         SharedMasks masks = SharedMasks.of(run, dataset, target.secret());
         this.maskUses = masks.idsOfCases().stream()
                 .map(ids -> new MaskUse(ids.get(0), 0))

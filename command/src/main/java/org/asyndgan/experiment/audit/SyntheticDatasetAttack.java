@@ -73,7 +73,7 @@ final class SyntheticDatasetAttack {
         }
         List<double[]> generated = site.masks().all().stream()
                 .limit(MAX_GENERATED)
-                .map(mask -> generatedFeatures(mask.labels()))
+                .map(mask -> generatedFeatures(mask.patchLabels()))
                 .toList();
         DensityRatio ratio =
                 new DensityRatio(generated, everySecondHeldOut(1).map(this::of).toList());

@@ -26,7 +26,7 @@ class RunPlanTest {
     /** At 64 x 64 pixels the generator takes 0.09 s per step with overhead, a discriminator 0.03 s, a U-Net nothing. */
     private static final StepTimes TIMES = new StepTimes(0, 0.04 / PIXELS, 0.02 / 1.5 / PIXELS, 0);
 
-    private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 5, 1, 2);
+    private static final RunForecast TWO_CORES = new RunForecast(TIMES, 3, 5, 1, 2, 0);
     private static final RunSettings ASYNC = RunSettings.DEFAULT;
     private static final RunSettings SYNC = ASYNC.with("mode", "SYNC");
     private static final LocalSettings PLAIN = new LocalSettings("data", List.of(), true, Map.of());
@@ -79,7 +79,7 @@ class RunPlanTest {
 
     @Test
     void shortensTheUNetsUntilTheGanHasMoreThanHalfOfTheTime() {
-        RunForecast slowUNets = new RunForecast(new StepTimes(0, 0.01 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 1, 2);
+        RunForecast slowUNets = new RunForecast(new StepTimes(0, 0.01 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 1, 2, 0);
 
         // 3 turns x 1.2 x 0.02 s x 16 = 1.152 s per step, in 0.45 x 900 s.
         assertThat(plan(0.25).withSchedule(SYNC, 64, slowUNets).segmentation().steps())
@@ -95,7 +95,7 @@ class RunPlanTest {
 
     @Test
     void theCombinedUNetsDoNotLowerTheImageSize() {
-        RunForecast forecast = new RunForecast(new StepTimes(0, 0.001 / PIXELS, 0, 0.006 / PIXELS), 3, 8, 4, 2);
+        RunForecast forecast = new RunForecast(new StepTimes(0, 0.001 / PIXELS, 0, 0.006 / PIXELS), 3, 8, 4, 2, 0);
 
         RunSettings run = plan(1).withSchedule(SYNC, 128, forecast);
 
@@ -115,11 +115,11 @@ class RunPlanTest {
 
     @Test
     void forecastsStepsByModeAndUNetsByTurnsOfTheCores() {
-        RunForecast withUNets = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 1, 2);
+        RunForecast withUNets = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 5, 1, 2, 0);
 
         assertThat(TWO_CORES.step(ASYNC)).isCloseTo(1.5 * 0.06, within(1e-9));
         assertThat(TWO_CORES.step(SYNC)).isCloseTo(1.5 * (3 * 0.06 + 2 * 0.02), within(1e-9));
-        assertThat(new RunForecast(TIMES, 3, 5, 1, 1).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
+        assertThat(new RunForecast(TIMES, 3, 5, 1, 1, 0).step(ASYNC)).isCloseTo(1.5 * 0.08, within(1e-9));
         // Each U-Net takes 1.2 x 0.02 x 1000 x 16 = 384 s, so five leave 10 of the 2 x 965 processor seconds.
         assertThat(withUNets.stepsWithin(60 + 965, ASYNC)).isEqualTo(111);
         assertThat(withUNets.describe(ASYNC))
@@ -129,7 +129,7 @@ class RunPlanTest {
 
     @Test
     void waitsForAllUNetsThatNeedTheSyntheticImages() {
-        RunForecast forecast = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 8, 4, 2);
+        RunForecast forecast = new RunForecast(new StepTimes(0, 0.04 / PIXELS, 0, 0.02 / PIXELS), 3, 8, 4, 2, 0);
 
         // After the GAN, two turns of 384 s. That leaves 3,000 s for steps of 0.09 s.
         assertThat(forecast.stepsWithin(60 + 768 + 3000, ASYNC)).isEqualTo(33_333);

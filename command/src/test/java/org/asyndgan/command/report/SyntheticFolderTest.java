@@ -29,6 +29,7 @@ import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.experiment.TestScores;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
 import org.junit.jupiter.api.Tag;
@@ -214,7 +215,8 @@ class SyntheticFolderTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                0);
+                0,
+                MaskComparison.NONE);
 
         assertThat(card(origin))
                 .contains(told, "No site has checked the images")
@@ -225,7 +227,15 @@ class SyntheticFolderTest {
     void statesUntilWhichStepAWithdrawnSiteWasTrainedWith() throws IOException {
         var withdrawals = List.of(new Withdrawal(400, false), new Withdrawal(900, true));
         var origin = new SampleOrigin(
-                7, TestSamples.ORIGIN.shares(), 2, 1, Optional.empty(), Optional.empty(), withdrawals, 0);
+                7,
+                TestSamples.ORIGIN.shares(),
+                2,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                withdrawals,
+                0,
+                MaskComparison.NONE);
 
         assertThat(card(origin))
                 .containsPattern("withdrew.*until step 400")
@@ -244,7 +254,8 @@ class SyntheticFolderTest {
                 Optional.of(weakest),
                 Optional.empty(),
                 List.of(),
-                0));
+                0,
+                MaskComparison.NONE));
 
         assertThat(card).contains("can link some of them", "epsilon 3 at delta 1.0E-5 by patient", "Not evaluated");
     }
@@ -263,7 +274,8 @@ class SyntheticFolderTest {
                 sum,
                 Optional.of(initial),
                 List.of(),
-                0));
+                0,
+                MaskComparison.NONE));
 
         assertThat(card)
                 .contains("an earlier run with 2 sites and 900 steps", "add up to epsilon 11 at delta 2.0E-5")
@@ -294,7 +306,8 @@ class SyntheticFolderTest {
                 Optional.empty(),
                 Optional.of(initial),
                 List.of(),
-                0);
+                0,
+                MaskComparison.NONE);
         return card(origin);
     }
 

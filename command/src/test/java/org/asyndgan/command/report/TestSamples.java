@@ -13,6 +13,7 @@ import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.segmentation.SampleFile;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskComparison;
 
 /** Synthetic samples whose first two pixels are -1 and 0 with the classes 0 and 1. All others are 1, of class 2. */
 public final class TestSamples {
@@ -29,7 +30,8 @@ public final class TestSamples {
             Optional.empty(),
             Optional.empty(),
             List.of(),
-            0);
+            0,
+            MaskComparison.NONE);
 
     private TestSamples() {}
 
@@ -62,6 +64,7 @@ public final class TestSamples {
                 "sample-" + index,
                 index,
                 count,
+                0,
                 LabelMap.of(side, side, run.image().labels().size(), classes),
                 FloatTensor.of(pixels, run.channels(), side, side),
                 origin);

@@ -47,7 +47,7 @@ class RealReferencesTest {
         writePairs("north", 3);
         LocalData data = data();
         RunSettings run = RUN.with("image.fit", fit).with("image.views", 2);
-        RealReferences partners = RealReferences.of(data, run);
+        RealReferences partners = load(data, run);
 
         for (SiteFolder site : data.sites()) {
             byte[] secret = LocalSite.secretOf(run.seed(), new SiteId(site.name()));
@@ -65,7 +65,7 @@ class RealReferencesTest {
     void showASiteOfOneImageBesideALargeOne() throws IOException {
         writePairs("mercy", 1);
         writePairs("north", 20);
-        RealReferences partners = RealReferences.of(data(), RUN);
+        RealReferences partners = load(data(), RUN);
 
         assertThat(partners.examplesOf(partners.samples()))
                 .extracting(pair -> partners.nearest(pair.image()).site())
@@ -75,7 +75,7 @@ class RealReferencesTest {
     @Test
     void prefersExamplesWhoseMasksAreNotEmpty() throws IOException {
         writePairs("mercy", 32);
-        RealReferences partners = RealReferences.of(data(), RUN);
+        RealReferences partners = load(data(), RUN);
         List<TrainingSample> synthetic = new ArrayList<>(partners.samples());
         var empty = new TrainingSample(synthetic.get(0).image(), LabelMap.of(SIDE, SIDE, 2, new byte[SIDE * SIDE]));
         for (int i = 0; i < synthetic.size(); i += 2) {
@@ -109,5 +109,10 @@ class RealReferencesTest {
                 assertThat(ImageIO.write(one.getValue(), "png", file.toFile())).isTrue();
             }
         }
+    }
+
+    private static RealReferences load(LocalData data, RunSettings run) {
+        return RealReferences.of(
+                data.sites().stream().map(site -> data.load(site, run)).toList(), run);
     }
 }

@@ -30,8 +30,8 @@ public final class ScratchFile implements AutoCloseable {
         }
     }
 
-    /** Fills a slot; {@code bytes} must have the size of a slot. */
-    public synchronized void write(int slot, byte[] bytes) {
+    /** Fills one or more consecutive slots. */
+    public synchronized void write(long slot, byte[] bytes) {
         try {
             file.seek(slot * slotBytes);
             file.write(bytes);
@@ -40,8 +40,8 @@ public final class ScratchFile implements AutoCloseable {
         }
     }
 
-    /** Reads the first {@code length} bytes of a slot that has been written. */
-    public synchronized byte[] read(int slot, int length) {
+    /** Reads {@code length} bytes that have been written, from the start of a slot. */
+    public synchronized byte[] read(long slot, int length) {
         byte[] bytes = new byte[length];
         try {
             file.seek(slot * slotBytes);

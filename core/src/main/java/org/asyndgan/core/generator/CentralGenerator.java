@@ -205,7 +205,7 @@ public final class CentralGenerator {
                 .random()
                 .longs(uses.size())
                 .toArray();
-        NamedTensors inputs = input(masks.labels(site, uses), site, seeds).tensors();
+        NamedTensors inputs = patches(uses, site, seeds).tensors();
         passes.begin(List.of());
         network.parameters().assign(lesson.teacher());
         FloatTensor target = network.forward(inputs, seeds).get(IMAGE);
@@ -245,12 +245,11 @@ public final class CentralGenerator {
         List<GeneratorInput> inputs = new ArrayList<>();
         LongStream.Builder allSeeds = LongStream.builder();
         for (BatchId batch : batches) {
-            List<LabelMap> labels = masks.labels(batch.site(), masks.choose(batch, run.batchSize()));
             Seed seed = new Seed(run.seed()).at("noise").at(batch.site().slug()).at(batch.sequence());
             long[] seeds = IntStream.range(0, run.batchSize())
                     .mapToLong(row -> seed.at(row).value())
                     .toArray();
-            inputs.add(input(labels, batch.site(), seeds));
+            inputs.add(patches(masks.choose(batch, run.batchSize()), batch.site(), seeds));
             LongStream.of(seeds).forEach(allSeeds);
         }
         passes.begin(batches);
@@ -266,11 +265,12 @@ public final class CentralGenerator {
         return outputs.get(IMAGE);
     }
 
-    private GeneratorInput input(List<LabelMap> labels, SiteId style, long[] seeds) {
-        List<LabelMap> filled = IntStream.range(0, labels.size())
-                .mapToObj(row -> references.fill(labels.get(row), new Seed(seeds[row])))
+    private GeneratorInput patches(List<MaskUse> uses, SiteId site, long[] seeds) {
+        List<LabelMap> filled = IntStream.range(0, uses.size())
+                .mapToObj(
+                        row -> masks.patch(site, uses.get(row), whole -> references.fill(whole, new Seed(seeds[row]))))
                 .toList();
-        return GeneratorInput.of(run, filled, style, state.painter(run, style, masks.hasBodies(style)), seeds);
+        return GeneratorInput.of(run, filled, site, style(site).painter(), seeds);
     }
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */
@@ -294,7 +294,25 @@ public final class CentralGenerator {
     public FloatTensor sample(List<LabelMap> labels, SiteId style, long[] noise) {
         passes.begin(List.of());
         network.parameters().assign(average);
-        return network.forward(input(labels, style, noise).tensors(), noise).get(IMAGE);
+        List<LabelMap> filled = IntStream.range(0, labels.size())
+                .mapToObj(row -> references.fill(labels.get(row), new Seed(noise[row])))
+                .toList();
+        return network.forward(
+                        GeneratorInput.of(run, filled, style, style(style).painter(), noise)
+                                .tensors(),
+                        noise)
+                .get(IMAGE);
+    }
+
+    /** Returns a renderer with the averaged weights, which is valid until the next step. */
+    CaseRenderer renderer() {
+        passes.begin(List.of());
+        network.parameters().assign(average);
+        return CaseRenderer.of(run, references, network);
+    }
+
+    Style style(SiteId site) {
+        return new Style(site, state.painter(run, site, masks.hasBodies(site)), masks.hasBodies(site));
     }
 
     public RunSettings run() {

@@ -1,37 +1,49 @@
 package org.asyndgan.core.generator;
 
-import static org.asyndgan.core.generator.CentralGenerator.partition;
-
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
-import org.asyndgan.core.protocol.BatchId;
-import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
-import org.asyndgan.imaging.dataset.TrainingSample;
-import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Dihedral;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.MaskMixer;
+import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.imaging.mask.MaskModel;
 
-/** The mask and the style of each sample of a synthetic data set. They do not depend on the generator's weights. */
+/**
+ * The mask and the style of each case of a synthetic data set. They do not depend on the generator's weights.
+ *
+ * <p>Cases are volumes if any site has shared its slice order, and otherwise single images.
+ */
 public final class DatasetPlan {
 
     private final RunSettings run;
-    private final MaskLibrary masks;
-    private final Map<SiteId, Double> shares;
-    private final MaskComparison comparison = new MaskComparison();
+    private final MaskLibrary library;
+    private final Map<SiteId, List<CaseMask>> real = new TreeMap<>();
+    private final boolean hasVolumes;
+    private final List<Template> templates = new ArrayList<>();
+    private final List<SiteId> styles = new ArrayList<>();
+    private final List<CaseMask> masks;
 
-    DatasetPlan(RunSettings run, MaskLibrary masks, Map<SiteId, Double> shares) {
+    /** Builds all masks, and calls {@code progress} after each new one. */
+    DatasetPlan(RunSettings run, MaskLibrary library, Map<SiteId, Double> shares, Runnable progress) {
         this.run = run;
-        this.masks = masks;
-        this.shares = shares;
+        this.library = library;
+        shares.keySet().forEach(site -> real.put(site, run.asksForVolumes() ? library.volumes(site) : List.of()));
+        this.hasVolumes = real.values().stream().anyMatch(volumes -> !volumes.isEmpty());
+        if (!hasVolumes) {
+            real.replaceAll((site, none) -> library.singles(site));
+        }
+        plan(quotas(shares));
+        this.masks =
+                run.generator().realMasks() || templates.isEmpty() ? templateMasks() : library.keep(newMasks(progress));
     }
 
     /** Returns the plan of a run in which all these sites take part to the end. */
@@ -45,102 +57,129 @@ public final class DatasetPlan {
             library.freeze(site, shared.size());
             images.put(site, shared.size() / run.image().views());
         });
-        return new DatasetPlan(run, library, run.weighting().weigh(images));
+        return new DatasetPlan(run, library, run.weighting().weigh(images), () -> {});
     }
 
-    int count() {
-        return quotas().values().stream().mapToInt(Integer::intValue).sum();
+    /** The masks of the cases, with the body class. */
+    public List<CaseMask> masks() {
+        return masks;
+    }
+
+    /** The site whose style a case has. */
+    public SiteId style(int index) {
+        return styles.get(index);
+    }
+
+    /** Compares the new masks with the real ones that were their templates. */
+    public MaskComparison comparison() {
+        if (run.generator().realMasks() || masks.isEmpty()) {
+            return MaskComparison.NONE;
+        }
+        return MaskComparison.of(templateMasks(), masks);
+    }
+
+    private List<CaseMask> templateMasks() {
+        return new LazyList<>(templates.size(), i -> realMask(templates.get(i))
+                .map(templates.get(i).flip()::of));
+    }
+
+    /** Returns a view that builds a new mask for each case, even if the data set has the real ones. */
+    List<CaseMask> newMasks(Runnable progress) {
+        List<Template> all = new ArrayList<>();
+        Map<SiteId, Integer> firstOfSite = new TreeMap<>();
+        real.forEach((site, cases) -> {
+            firstOfSite.put(site, all.size());
+            IntStream.range(0, cases.size()).forEach(i -> all.add(new Template(site, i, new Dihedral(0))));
+        });
+        var model = new MaskModel(
+                new LazyList<>(all.size(), i -> {
+                    progress.run();
+                    return realMask(all.get(i));
+                }),
+                run.sliceDistance(),
+                run.image().body(),
+                new Seed(run.seed()).at("release").at("masks"));
+        return new LazyList<>(templates.size(), number -> {
+            Template template = templates.get(number);
+            progress.run();
+            return model.sample(firstOfSite.get(template.site()) + template.index(), number)
+                    .map(template.flip()::of);
+        });
+    }
+
+    private CaseMask realMask(Template template) {
+        return real.get(template.site()).get(template.index());
     }
 
     /**
-     * Renders the samples in order, a few at a time, and removes the body class from their masks.
-     *
-     * @param consumer receives the index of the first sample, and the samples
-     * @return false if the consumer has ended it early, by returning false
-     */
-    public boolean render(Renderer renderer, BiPredicate<Integer, List<TrainingSample>> consumer) {
-        Map<SiteId, Integer> quotas = quotas();
-        List<SiteId> sites = List.copyOf(quotas.keySet());
-        List<SiteId> withBodies = sites.stream().filter(masks::hasBodies).toList();
-        Seed seed = new Seed(run.seed()).at("release").at("masks");
-        Optional<MaskMixer> mixer = run.generator().realMasks() || sites.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new MaskMixer(masks.all(sites), run.image().body(), seed));
-        int index = 0;
-        for (Chunk chunk : plan(quotas, withBodies.isEmpty() || withBodies.equals(sites))) {
-            List<LabelMap> labels = mixer.isPresent()
-                    ? newMasks(mixer.get(), sites, chunk, index)
-                    : masks.labels(chunk.site(), chunk.uses());
-            List<TrainingSample> samples = renderer.render(labels, chunk.style(), index).stream()
-                    .map(sample -> withoutBody(sample, withBodies.contains(chunk.site())))
-                    .toList();
-            if (!consumer.test(index, samples)) {
-                return false;
-            }
-            index += samples.size();
-        }
-        return true;
-    }
-
-    private TrainingSample withoutBody(TrainingSample sample, boolean hasBody) {
-        return new TrainingSample(
-                hasBody ? BodyMask.withCleanBackground(sample.image(), sample.labels()) : sample.image(),
-                run.image().body() ? BodyMask.removed(sample.labels()) : sample.labels());
-    }
-
-    private List<LabelMap> newMasks(MaskMixer mixer, List<SiteId> sites, Chunk chunk, int firstIndex) {
-        int firstOfSite = sites.stream()
-                .limit(sites.indexOf(chunk.site()))
-                .mapToInt(masks::count)
-                .sum();
-        List<LabelMap> labels = new ArrayList<>();
-        for (MaskUse use : chunk.uses()) {
-            int template = firstOfSite + masks.indexOf(chunk.site(), use);
-            MaskMixer.Mixed mixed = mixer.mix(template, firstIndex + labels.size());
-            comparison.add(masks.labels(chunk.site(), List.of(use)).get(0), mixed.mask());
-            labels.add(new Dihedral(use.flip()).of(mixed.mask()));
-        }
-        return labels;
-    }
-
-    /** Describes the classes in which the new masks of {@link #render} differ much from the real ones. */
-    List<String> warnings() {
-        int body = run.image().body() ? 1 : 0;
-        return comparison.warnings(k -> k == body ? "body" : run.classTable().name(k - body));
-    }
-
-    /**
-     * Divides the masks and the styles of the samples among the sites in proportion to π_j. Each mask is used
+     * Divides the masks and the styles of the cases among the sites in proportion to π_j. Each mask is used
      * once per round: first in its own site's style, then, if allowed, in the other sites' until they have their share.
      */
-    private List<Chunk> plan(Map<SiteId, Integer> quotas, boolean swapsStyles) {
-        List<SiteId> sites = List.copyOf(quotas.keySet());
+    private void plan(Map<SiteId, Integer> quotas) {
+        List<SiteId> sites = quotas.keySet().stream()
+                .filter(site -> !real.get(site).isEmpty())
+                .toList();
+        boolean swapsStyles = sites.stream().map(library::hasBodies).distinct().count() == 1;
         int[] spare = sites.stream()
-                .mapToInt(site -> quotas.get(site) - masks.count(site))
+                .mapToInt(site -> quotas.get(site) - real.get(site).size())
                 .toArray();
-        // A network caches buffers for four pass sizes. Use a quarter of the rows so that they total one full pass.
-        int rows = Math.max(1, run.rowsPerPass() / 4);
-        List<Chunk> chunks = new ArrayList<>();
-        for (SiteId site : sites) {
-            List<List<MaskUse>> rounds =
-                    partition(masks.choose(new BatchId(site, 0), quotas.get(site)), masks.count(site));
-            for (int round = 0; round < rounds.size(); round++) {
-                for (List<MaskUse> uses : partition(rounds.get(round), rows)) {
-                    int style = (sites.indexOf(site) + round) % sites.size();
-                    while (round > 0 && spare[style] <= 0) {
-                        style = (style + 1) % sites.size();
-                    }
-                    spare[style] -= round > 0 ? uses.size() : 0;
-                    chunks.add(new Chunk(site, swapsStyles ? sites.get(style) : site, uses));
+        for (SiteId site : quotas.keySet()) {
+            if (!sites.contains(site)) {
+                borrow(site, quotas.get(site), sites);
+                continue;
+            }
+            templates.addAll(choose(site, quotas.get(site), site));
+            for (int i = 0; i < quotas.get(site); i++) {
+                int round = i / real.get(site).size();
+                int style = (sites.indexOf(site) + round) % sites.size();
+                while (round > 0 && spare[style] <= 0) {
+                    style = (style + 1) % sites.size();
                 }
+                spare[style] -= round > 0 ? 1 : 0;
+                styles.add(swapsStyles ? sites.get(style) : site);
             }
         }
-        return chunks;
     }
 
-    private Map<SiteId, Integer> quotas() {
-        int allMasks = shares.keySet().stream().mapToInt(masks::count).sum();
-        double count = (double) run.samples(allMasks);
+    /** Gives a site that withholds its slice order the shapes of another. Its style can only be used if they have bodies like its own. */
+    private void borrow(SiteId site, int count, List<SiteId> withVolumes) {
+        SiteId lender = Collections.max(
+                withVolumes, Comparator.comparing(library::hasBodies).thenComparing(other -> real.get(other)
+                        .size()));
+        templates.addAll(choose(lender, count, site));
+        styles.addAll(
+                Collections.nCopies(count, library.hasBodies(site) && !library.hasBodies(lender) ? lender : site));
+    }
+
+    /** Takes a site's cases in a random order and orientation, each once per round. */
+    private List<Template> choose(SiteId site, int count, SiteId forSite) {
+        Seed seed = new Seed(run.seed()).at("mask").at(forSite.slug());
+        List<Template> chosen = new ArrayList<>();
+        for (int round = 0; chosen.size() < count; round++) {
+            for (int index : seed.at(round).permutation(real.get(site).size())) {
+                chosen.add(new Template(
+                        site,
+                        index,
+                        run.image()
+                                .symmetry()
+                                .sample(seed.at("flip").at(chosen.size()).random())));
+            }
+        }
+        return chosen.subList(0, count);
+    }
+
+    /** The number of cases of each site. */
+    private Map<SiteId, Integer> quotas(Map<SiteId, Double> shares) {
+        int images = shares.keySet().stream().mapToInt(library::count).sum();
+        double count = (double) run.samples(images);
+        if (hasVolumes) {
+            double depth = real.values().stream()
+                    .flatMap(List::stream)
+                    .mapToInt(CaseMask::depth)
+                    .average()
+                    .orElseThrow();
+            count = Math.max(1, run.samples(images / run.image().views()) / depth);
+        }
         Map<SiteId, Integer> quotas = new TreeMap<>();
         double sharesSoFar = 0;
         for (SiteId site : shares.keySet()) {
@@ -151,14 +190,6 @@ public final class DatasetPlan {
         return quotas;
     }
 
-    /** Makes the images of consecutive samples. */
-    @FunctionalInterface
-    public interface Renderer {
-
-        /** Returns each mask with an image in the style of a site. */
-        List<TrainingSample> render(List<LabelMap> labels, SiteId style, int firstIndex);
-    }
-
-    /** The input of one forward pass: masks of {@code site}, generated in the style of {@code style}. */
-    private record Chunk(SiteId site, SiteId style, List<MaskUse> uses) {}
+    /** A real case that a synthetic one follows, and its orientation. */
+    private record Template(SiteId site, int index, Dihedral flip) {}
 }

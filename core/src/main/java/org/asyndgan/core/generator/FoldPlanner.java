@@ -161,7 +161,7 @@ final class FoldPlanner {
     }
 
     private long maxBatches() {
-        int size = run.image().size();
+        int size = run.patchSize();
         return Math.max(1, MAX_ELEMENTS / FloatTensor.elements(run.batchSize(), run.channels(), size, size));
     }
 

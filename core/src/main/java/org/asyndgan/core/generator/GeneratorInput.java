@@ -2,6 +2,7 @@ package org.asyndgan.core.generator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.painting.Painter;
@@ -29,26 +30,25 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
      */
     public static GeneratorInput of(
             RunSettings run, List<LabelMap> masks, SiteId style, Painter painter, long... seeds) {
-        GeneratorArchitecture architecture = run.generatorNetwork();
+        return new GeneratorInput(
+                run.generatorNetwork(),
+                IntStream.range(0, masks.size())
+                        .mapToObj(row -> condition(run, masks.get(row), style, painter, seeds[row], 0))
+                        .toList());
+    }
+
+    /** Returns the condition of a picture, or of slice {@code z} of the volume with this seed. */
+    static Condition condition(RunSettings run, LabelMap labels, SiteId style, Painter painter, long seed, int z) {
         float[] code = new SiteCode(new Seed(run.seed()), run.generator().siteCode()).of(style);
         FloatTensor siteCode = FloatTensor.adopt(code, 1, code.length, 1, 1);
-        List<Condition> conditions = new ArrayList<>();
-        for (int row = 0; row < masks.size(); row++) {
-            FloatTensor mask = asRow(masks.get(row).oneHot());
-            if (architecture.paints()) {
-                Painter.Painting painting = painter.paint(masks.get(row), run.classes(), new Seed(seeds[row]));
-                conditions.add(new Condition(
-                        mask,
-                        asRow(painting.image()),
-                        asRow(painting.noise()),
-                        painter::isMeasured,
-                        siteCode,
-                        seeds[row]));
-            } else {
-                conditions.add(new Condition(mask, siteCode, seeds[row]));
-            }
+        FloatTensor mask = asRow(labels.oneHot());
+        if (!run.generatorNetwork().paints()) {
+            return new Condition(mask, siteCode, seed);
         }
-        return new GeneratorInput(architecture, conditions);
+        Painter.Painting painting =
+                painter.paint(labels, run.classes(), new Seed(seed), run.patchSize(), z * run.sliceDistance());
+        return new Condition(
+                mask, asRow(painting.image()), asRow(painting.noise()), painter::isMeasured, siteCode, seed);
     }
 
     private static FloatTensor asRow(FloatTensor maps) {

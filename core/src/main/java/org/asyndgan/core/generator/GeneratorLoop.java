@@ -154,8 +154,8 @@ public final class GeneratorLoop {
             step.record().members().forEach(change -> muteIfExcluded(change.site()));
             observer.recorded(step.record(), step.reports(), generator);
         }
-        if (steps.stream().anyMatch(step -> SyntheticDataset.isPreviewDue(step.record(), generator.run()))) {
-            observer.previewed(new SyntheticDataset(generator).previews());
+        if (steps.stream().anyMatch(step -> Previews.areDue(step.record(), generator.run()))) {
+            observer.previewed(Previews.of(generator));
         }
         if (generator.isFinished()) {
             replaceSnapshot();
@@ -306,7 +306,7 @@ public final class GeneratorLoop {
     public boolean publishSamples() {
         revise(Member::altersDataset);
         while (canPublish()) {
-            SyntheticDataset dataset = new SyntheticDataset(generator);
+            SyntheticDataset dataset = new SyntheticDataset(generator, observer::buildingMasks);
             if (dataset.samples(this::publishUnlessRevised)) {
                 dataset.warnings().forEach(observer::masksDiffer);
                 return true;

@@ -36,6 +36,9 @@ public interface GeneratorObserver extends SnapshotSchedule.Observer {
     /** Called when this process's engine has taken over the run from the one with this fingerprint. */
     default void handedOver(long step, String previousEngine) {}
 
+    /** Called often while the data set's new masks are built. Throwing aborts publishing; it can be retried. */
+    default void buildingMasks() {}
+
     /** Called once all samples up to {@code latest} are published. Throwing aborts publishing; it can be retried. */
     default void samplesPublished(SyntheticSample latest) {}
 

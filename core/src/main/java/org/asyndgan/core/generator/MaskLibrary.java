@@ -2,14 +2,17 @@ package org.asyndgan.core.generator;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.ScratchFile;
 import org.asyndgan.core.protocol.BatchId;
@@ -17,17 +20,22 @@ import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SlicePosition;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.PackedLabels;
+import org.asyndgan.imaging.image.Resize;
 
 /**
  * Holds the masks that the sites have shared and selects the masks of each batch.
  *
  * <p>The selection depends only on seed, site and batch number. A site's masks are reshuffled after each full pass.
  *
- * <p>Each mask is stored uncompressed in a numbered slot, with its id and offset. After {@link #storeIn} the slots are
+ * <p>Each mask is stored in two numbered slots: its header, and then its compressed pixels. After {@link #storeIn} the slots are
  * on disk, and the heap holds only slot numbers. Not thread-safe.
  */
 public final class MaskLibrary {
@@ -35,20 +43,21 @@ public final class MaskLibrary {
     private static final int MAX_MASKS = 200_000;
     private static final long MAX_PIXELS = 1 << 30;
 
-    /** Room for a mask's offset, its shape and an id of up to 245 characters. The pixels follow. */
-    private static final int HEADER_BYTES = 512;
+    /** Room for all fields of a header except the characters of its id. */
+    private static final int HEADER_BYTES = 56;
+
+    /** A longer series of slices is divided, which bounds the memory and work for one case. */
+    private static final int MAX_DEPTH = 2048;
 
     private final Map<SiteId, SiteMasks> sites = new HashMap<>();
-    private final List<byte[]> heapSlots = new ArrayList<>();
-    private final int slotBytes;
+    private final MaskStore store = new MaskStore();
+    private final RunSettings run;
     private final Seed seed;
     private final Augmentation symmetry;
     private final boolean hasBodyClass;
-    private ScratchFile fileOrNull;
-    private int slots;
 
     MaskLibrary(RunSettings run) {
-        this.slotBytes = HEADER_BYTES + run.image().size() * run.image().size();
+        this.run = run;
         this.hasBodyClass = run.image().body();
         this.seed = new Seed(run.seed());
         this.symmetry = run.image().symmetry();
@@ -62,7 +71,7 @@ public final class MaskLibrary {
 
     /** The heap that the index needs, in bytes, if every site shares as many masks as it may. */
     public static long maxIndexBytes(RunSettings run, int sites) {
-        return 3L * Integer.BYTES * maxMasksPerSite(run) * sites;
+        return 3L * (Integer.BYTES + Long.BYTES) * maxMasksPerSite(run) * sites;
     }
 
     /**
@@ -71,8 +80,7 @@ public final class MaskLibrary {
      * @return the file, which the caller closes; its I/O errors are thrown as ADG-308
      */
     public ScratchFile storeIn(Path folder) {
-        fileOrNull = new ScratchFile(folder, slotBytes, ErrorCode.MASKS_NOT_STORED);
-        return fileOrNull;
+        return store.moveTo(folder);
     }
 
     /** Adds a mask that was read at this offset of its site's mask topic, unless that offset was read before. */
@@ -163,7 +171,8 @@ public final class MaskLibrary {
         masks.inUse = Arrays.copyOf(inUse, count);
         masks.frozenAt = end;
         masks.pass = -1;
-        masks.hasBodies = hasBodyClass && all(List.of(site)).stream().anyMatch(BodyMask::hasBody);
+        masks.hasBodies = hasBodyClass
+                && Arrays.stream(masks.inUse).anyMatch(slot -> packed(slot).contains(BodyMask.BODY));
     }
 
     /** Whether a member shares body masks. If so, class 0 is air in its style; otherwise it includes the patient. */
@@ -194,11 +203,19 @@ public final class MaskLibrary {
         return chosen;
     }
 
-    /** Returns the selected masks with their flips and rotations applied. */
+    /** Returns the selected masks, whole, with their flips and rotations applied. */
     public List<LabelMap> labels(SiteId site, List<MaskUse> uses) {
         return uses.stream()
-                .map(use -> new Dihedral(use.flip()).of(load(of(site).inUse[indexOf(site, use)])))
+                .map(use -> new Dihedral(use.flip())
+                        .of(packed(of(site).inUse[indexOf(site, use)]).unpack()))
                 .toList();
+    }
+
+    /** Returns the patch that a site trains on, turned as in this use, after {@code fill} has changed the whole mask. */
+    LabelMap patch(SiteId site, MaskUse use, UnaryOperator<LabelMap> fill) {
+        int slot = of(site).inUse[indexOf(site, use)];
+        return new Dihedral(use.flip())
+                .of(header(slot).patch().of(fill.apply(packed(slot).unpack())));
     }
 
     /** Returns the position of a mask among those of its site. */
@@ -211,55 +228,91 @@ public final class MaskLibrary {
         int[] inUse = members.stream()
                 .flatMapToInt(site -> Arrays.stream(of(site).inUse))
                 .toArray();
-        return new AbstractList<>() {
-            @Override
-            public LabelMap get(int index) {
-                return load(inUse[index]);
-            }
+        return new LazyList<>(inUse.length, index -> packed(inUse[index]).unpack());
+    }
 
-            @Override
-            public int size() {
-                return inUse.length;
-            }
-        };
+    /** Returns a view of a member's masks in which each is a case of its own. */
+    List<CaseMask> singles(SiteId site) {
+        int[] inUse = of(site).inUse;
+        return new LazyList<>(inUse.length, index -> new CaseMask(List.of(packed(inUse[index]))));
+    }
+
+    /** Returns a view of a member's volumes at the run's slice spacing; empty if it has not shared the slice order. */
+    List<CaseMask> volumes(SiteId site) {
+        Map<Long, Map<Integer, Integer>> slotsByVolume = new TreeMap<>();
+        for (int slot : of(site).inUse) {
+            header(slot).slice().ifPresent(slice -> slotsByVolume
+                    .computeIfAbsent(slice.volume(), first -> new TreeMap<>())
+                    .put(slice.index(), slot));
+        }
+        List<List<Integer>> volumes = new ArrayList<>();
+        for (Map<Integer, Integer> byIndex : slotsByVolume.values()) {
+            List<Integer> slots = List.copyOf(byIndex.values());
+            double spacing = header(slots.get(0)).slice().orElseThrow().spacing();
+            volumes.addAll(CentralGenerator.partition(
+                    Resize.slices(slots, spacing, run.image().sliceSpacing()), MAX_DEPTH));
+        }
+        return new LazyList<>(
+                volumes.size(),
+                index -> new CaseMask(
+                        volumes.get(index).stream().map(this::packed).toList()));
+    }
+
+    /** Stores new masks of the run's shape beside the shared ones, and returns a view of them. */
+    List<CaseMask> keep(List<CaseMask> masks) {
+        List<int[]> slots = masks.stream()
+                .map(mask -> mask.packed().stream()
+                        .map(PackedLabels::toArray)
+                        .mapToInt(store::add)
+                        .toArray())
+                .toList();
+        int side = run.image().size();
+        return new LazyList<>(
+                slots.size(),
+                index -> new CaseMask(Arrays.stream(slots.get(index))
+                        .mapToObj(slot -> new PackedLabels(side, side, run.classes(), store.get(slot)))
+                        .toList()));
     }
 
     private int store(SharedMask mask, long offset) {
         LabelMap labels = mask.labels();
-        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + labels.size());
-        bytes.put(HEADER_BYTES, labels.toArray()).limit(HEADER_BYTES).putLong(offset);
-        bytes.putInt(labels.height()).putInt(labels.width()).putInt(labels.classes());
-        bytes.putShort((short) mask.id().length()).asCharBuffer().put(mask.id());
-        if (fileOrNull == null) {
-            heapSlots.add(bytes.array());
-        } else {
-            fileOrNull.write(slots, bytes.array());
-        }
-        return slots++;
+        ByteBuffer bytes =
+                ByteBuffer.allocate(HEADER_BYTES + Character.BYTES * mask.id().length());
+        bytes.putLong(offset).putInt(labels.height()).putInt(labels.width()).putInt(labels.classes());
+        bytes.putInt(mask.patch().top())
+                .putInt(mask.patch().left())
+                .putInt(mask.patch().side());
+        mask.slice().ifPresent(slice -> bytes.putInt(1)
+                .putLong(slice.volume())
+                .putInt(slice.index())
+                .putDouble(slice.spacing()));
+        bytes.position(HEADER_BYTES).asCharBuffer().put(mask.id());
+        int slot = store.add(bytes.array());
+        store.add(PackedLabels.of(labels).toArray());
+        return slot;
     }
 
     private Header header(int slot) {
-        ByteBuffer bytes = ByteBuffer.wrap(read(slot, HEADER_BYTES));
-        return new Header(bytes.getLong(), bytes.getInt(), bytes.getInt(), bytes.getInt(), id(bytes));
+        ByteBuffer bytes = ByteBuffer.wrap(store.get(slot));
+        return new Header(
+                bytes.getLong(),
+                bytes.getInt(),
+                bytes.getInt(),
+                bytes.getInt(),
+                new Crop(bytes.getInt(), bytes.getInt(), bytes.getInt()),
+                bytes.getInt() == 0
+                        ? Optional.empty()
+                        : Optional.of(new SlicePosition(bytes.getLong(), bytes.getInt(), bytes.getDouble())),
+                bytes.position(HEADER_BYTES).asCharBuffer().toString());
     }
 
-    private static String id(ByteBuffer bytes) {
-        int length = bytes.getShort();
-        return bytes.asCharBuffer().limit(length).toString();
-    }
-
-    private LabelMap load(int slot) {
+    private PackedLabels packed(int slot) {
         Header header = header(slot);
-        byte[] bytes = read(slot, slotBytes);
-        byte[] pixels = Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length);
-        return LabelMap.adopt(header.height(), header.width(), header.classes(), pixels);
+        return new PackedLabels(header.height(), header.width(), header.classes(), store.get(slot + 1));
     }
 
-    private byte[] read(int slot, int length) {
-        return fileOrNull == null ? heapSlots.get(slot) : fileOrNull.read(slot, length);
-    }
-
-    private record Header(long offset, int height, int width, int classes, String id) {}
+    private record Header(
+            long offset, int height, int width, int classes, Crop patch, Optional<SlicePosition> slice, String id) {}
 
     /** The index of one site's masks. */
     private static final class SiteMasks {

@@ -97,7 +97,7 @@ final class PendingAnswers {
     }
 
     private int[] batchShape() {
-        int size = run.image().size();
+        int size = run.patchSize();
         return new int[] {run.batchSize(), run.channels(), size, size};
     }
 

@@ -14,6 +14,7 @@ import org.asyndgan.core.painting.ClassStatistics;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.reference.ReferenceAnatomy;
 import org.asyndgan.imaging.reference.ReferenceFit;
@@ -140,6 +141,11 @@ public final class References {
 
     /** Returns the map to paint for a mask, which has {@link RunSettings#paintedClasses} classes. */
     public LabelMap fill(LabelMap mask, Seed seed) {
+        return scans.isEmpty() ? mask : anatomy.fill(mask, seed.at("reference"));
+    }
+
+    /** Fills all slices of a case from one reference scan. */
+    CaseMask fill(CaseMask mask, Seed seed) {
         return scans.isEmpty() ? mask : anatomy.fill(mask, seed.at("reference"));
     }
 

@@ -61,8 +61,18 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
      * and the borders between them are not softened, which would erase sulci.
      */
     public Painting paint(LabelMap mask, int firstBand, Seed seed) {
-        var field =
-                new RandomField(mask.height(), mask.width(), seed.at("noise").random());
+        return paint(mask, firstBand, seed, Math.max(mask.height(), mask.width()), 0);
+    }
+
+    /**
+     * Paints one slice of a volume. Slices with the same seed show one patient, with textures that continue between them.
+     *
+     * @param patchSize the side of the masks that were painted in training, whose textures the slice must match
+     * @param depth the distance from the volume's first slice, in pixels
+     */
+    public Painting paint(LabelMap mask, int firstBand, Seed seed, int patchSize, double depth) {
+        var field = new RandomField(
+                mask.height(), mask.width(), patchSize, depth, seed.at("noise").random());
         // Unlike SplittableRandom's, these normal variates are the same in every JDK.
         Random random = new Random(seed.at("appearance").value());
         FloatTensor softMask = soften(mask, firstBand, field);

@@ -4,17 +4,23 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Seed;
 
 /**
  * Samples spatially correlated noise [H, W] with mean 0 and about unit variance. A field is periodic, so a cyclic shift
  * of it has no seam.
+ *
+ * <p>It is one slice of a 3-D field: with equal random numbers, it changes smoothly with the depth.
+ *
+ * @param side the length in pixels to which the sizes of textures are relative
+ * @param depth the slice's distance from the first one, in pixels
  */
-record RandomField(int height, int width, SplittableRandom random) {
+record RandomField(int height, int width, int side, double depth, SplittableRandom random) {
 
     /** Bilinear interpolation reduces the standard deviation of white noise to about 2/3. */
     private static final double INTERPOLATION_GAIN = 1.5;
 
-    /** The sizes of the regions, as fractions of the longer side. */
+    /** The sizes of the regions, as fractions of the side. */
     private static final double[] REGION_SCALES = {0.25, 0.15};
 
     private static final float EDGE_STEEPNESS = 6;
@@ -30,7 +36,6 @@ record RandomField(int height, int width, SplittableRandom random) {
      * noise from a third of the side down to two pixels, whose variance is proportional to its scale.
      */
     float[] texture() {
-        int side = Math.max(height, width);
         float[] texture = new float[height * width];
         double variance = PART_VARIANCE * (1 - 1 / SCALE_RATIO);
         for (double scale = side / 3.0; scale >= SCALE_RATIO; scale /= SCALE_RATIO) {
@@ -81,7 +86,7 @@ record RandomField(int height, int width, SplittableRandom random) {
         double right = random.nextDouble();
         double down = random.nextDouble();
         for (int i = 0; i < lines.length; i++) {
-            lines[i] = line((int) Math.ceil(width / scale), right, INTERPOLATION_GAIN * deviation);
+            lines[i] = line((int) Math.ceil(width / scale), right, depth / scale, INTERPOLATION_GAIN * deviation);
         }
         for (int y = 0; y < height; y++) {
             double position = down + (double) y * lines.length / height;
@@ -95,11 +100,19 @@ record RandomField(int height, int width, SplittableRandom random) {
         }
     }
 
-    private float[] line(int count, double offset, double deviation) {
+    private float[] line(int count, double offset, double layer, double deviation) {
+        int below = (int) layer;
+        double fraction = layer - below;
+        // Without this, slices between two layers of knots would have less contrast.
+        double gain = Math.sqrt(12) * deviation / Math.sqrt(1 - 2 * fraction * (1 - fraction));
         double[] knots = new double[count + 2];
         for (int i = 0; i < knots.length; i++) {
-            // Uniform variates are cheap, and nearly normal once they are interpolated and summed.
-            knots[i] = i < count ? (random.nextDouble() - 0.5) * Math.sqrt(12) * deviation : knots[i - count];
+            if (i < count) {
+                long bits = random.nextLong();
+                knots[i] = gain * ((1 - fraction) * uniform(bits, below) + fraction * uniform(bits, below + 1));
+            } else {
+                knots[i] = knots[i - count];
+            }
         }
         float[] line = new float[width];
         double step = (double) count / width;
@@ -109,5 +122,10 @@ record RandomField(int height, int width, SplittableRandom random) {
             line[x] = (float) (knots[index] + (position - index) * (knots[index + 1] - knots[index]));
         }
         return line;
+    }
+
+    /** In [-0.5, 0.5). Uniform variates are cheap, and nearly normal once they are interpolated and summed. */
+    private static double uniform(long bits, int layer) {
+        return ((layer == 0 ? bits : Seed.mix(bits + layer)) >>> 11) * 0x1p-53 - 0.5;
     }
 }

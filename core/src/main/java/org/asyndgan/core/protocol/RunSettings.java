@@ -17,6 +17,7 @@ import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.reference.TissueBands;
 import org.asyndgan.imaging.volume.Plane;
@@ -177,6 +178,14 @@ public record RunSettings(
         return new ClassTable(image.labels(), names);
     }
 
+    /** The name of one of the K {@link #classes}. */
+    public String className(int k) {
+        if (!image.body() || k == 0) {
+            return classTable().name(k);
+        }
+        return k == BodyMask.BODY ? "body" : classTable().name(k - 1);
+    }
+
     /** The generator's learning rate over the run. */
     public LearningRate rate() {
         return new LearningRate(learningRate, DECAY_FROM);
@@ -192,9 +201,24 @@ public record RunSettings(
         return new LearningRate(segmentation.learningRate(), 0, 0.9);
     }
 
+    /** The side of what the networks train on. The paper's generator normalises over its input, so it needs whole images. */
+    public int patchSize() {
+        return generator.kind() == GeneratorKind.TRANSPOSED ? image.size() : Math.min(image.size(), image.patch());
+    }
+
+    /** Whether the sites are asked which slices form a volume, so that synthetic cases can be volumes. */
+    public boolean asksForVolumes() {
+        return image.plane() != Plane.NONE && image.sliceSpacing() > 0;
+    }
+
+    /** The distance between the slices of a synthetic volume, in pixels. */
+    public double sliceDistance() {
+        return asksForVolumes() ? image.sliceSpacing() / image.spacing() : 1;
+    }
+
     /** Images per generator pass: up to 32 (and 32 × 64 × 64 pixels), fewer with a long site code, at least a batch. */
     public int rowsPerPass() {
-        int rows = Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (image.size() * image.size()));
+        int rows = Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (patchSize() * patchSize()));
         int maskCopies = generator.kind() == GeneratorKind.TRANSPOSED ? 1 + generator.siteCode() : 1;
         return Math.max(batchSize, rows / Math.max(1, maskCopies / 4));
     }
@@ -260,22 +284,26 @@ public record RunSettings(
      * @throws IllegalArgumentException naming the setting to change
      */
     public void requireNetworksFit() {
-        int size = dataset().imageSize();
-        int divisor = sizeMultiple();
-        int minSize = discriminatorNetwork().minSize();
-        require(
-                size >= 16 && size % divisor == 0,
-                "image.size " + size + " does not fit the networks' downsampling; choose a multiple of " + divisor
-                        + ", at least 16");
-        require(
-                size >= minSize,
-                "image.size " + size + " is too small for " + discriminator.layers() + " discriminator.layers, each of"
-                        + " which halves it; use fewer, or a size of " + minSize + " or more");
+        requireSideFits("image.size", dataset().imageSize());
+        requireSideFits("image.patch", patchSize());
         if (usesReferences()) {
             require(image.body(), "Reference scans need image.body");
             requireRange("The number of classes and tissue bands", paintedClasses(), 2, LabelMap.MAX_CLASSES);
             referenceChannel();
         }
+    }
+
+    private void requireSideFits(String path, int size) {
+        int divisor = sizeMultiple();
+        int minSize = discriminatorNetwork().minSize();
+        require(
+                size >= 16 && size % divisor == 0,
+                path + " " + size + " does not fit the networks' downsampling; choose a multiple of " + divisor
+                        + ", at least 16");
+        require(
+                size >= minSize,
+                path + " " + size + " is too small for " + discriminator.layers() + " discriminator.layers, each of"
+                        + " which halves it; use fewer, or a size of " + minSize + " or more");
     }
 
     private static void requireRange(String path, Number value, long min, long max) {
@@ -300,7 +328,9 @@ public record RunSettings(
 
     /** The images and masks that the networks see. */
     public record ImageSettings(
-            @Help("Width and height of the training images, in pixels") int size,
+            @Help("Width and height of the masks and of the synthetic images, in pixels") int size,
+            @Help("Larger images are trained on in patches of this side, except with the TRANSPOSED generator")
+                    int patch,
             @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
                     List<String> channels,
             @Help("Pixel values in the label files, one per class, background first") List<Integer> labels,
@@ -309,6 +339,9 @@ public record RunSettings(
             @Help("Plane in which volumes are sliced; NONE for pictures") Plane plane,
             @Help("Side of one training pixel: mm for volumes, pixels for pictures; 0 leaves it to --image-fit")
                     double spacing,
+            @Help(
+                            "Distance between the slices of synthetic volumes in mm, for which sites share their slices' order; 0 gives unrelated slices")
+                    double sliceSpacing,
             @Help("Condition the generator on each slice's body mask, which sites then share") boolean body,
             @Help("Without a spacing, RESIZE scales whole pictures and CROP extracts patches") Fit fit,
             @Help("Length of the shorter side before cropping, in pixels; 0 keeps the original size") int loadSize,
@@ -344,6 +377,10 @@ public record RunSettings(
                         "image.regions must join values of image.labels under a name, such as core=1+3");
             }
             require(spacing == 0 || (spacing >= 1e-4 && spacing <= 1000), "image.spacing must be 0, or 0.0001 to 1000");
+            requireRange("image.patch", patch, 16, 2048);
+            require(
+                    sliceSpacing == 0 || SlicePosition.isSpacing(sliceSpacing),
+                    "image.sliceSpacing must be 0, or 0.0001 to 1000");
             requireRange("image.loadSize", loadSize, 0, 8192);
             requireRange("image.sourceSize", sourceSize, 0, 65_536);
             requireRange("image.views", views, 1, 1024);
@@ -392,7 +429,8 @@ public record RunSettings(
             @Help("Generator architecture") GeneratorKind kind,
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
             @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
-            @Help("Number of samples in the synthetic data set; 0 means four per mask, or one with TRANSPOSED")
+            @Help(
+                            "Number of pictures or slices in the synthetic data set; 0 means four per mask, or one with TRANSPOSED")
                     int samples,
             @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks) {
 

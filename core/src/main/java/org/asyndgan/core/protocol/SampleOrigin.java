@@ -3,6 +3,7 @@ package org.asyndgan.core.protocol;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.mask.MaskComparison;
 
 /**
  * The provenance of a synthetic data set, for its data card.
@@ -14,6 +15,7 @@ import org.asyndgan.base.ErrorCode;
  * @param initialWeights provenance of the initial weights; empty if they were random
  * @param withdrawals the sites that are left out by their own decision, earliest first
  * @param revision rises if a site withdraws or returns after the last step; a higher revision replaces all earlier samples
+ * @param masks how the new masks compare with the real ones
  */
 public record SampleOrigin(
         long seed,
@@ -23,7 +25,8 @@ public record SampleOrigin(
         Optional<PrivacyStatement> privacy,
         Optional<WeightsOrigin> initialWeights,
         List<Withdrawal> withdrawals,
-        int revision) {
+        int revision,
+        MaskComparison masks) {
 
     public SampleOrigin {
         shares = List.copyOf(shares);

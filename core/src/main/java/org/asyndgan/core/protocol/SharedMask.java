@@ -1,10 +1,25 @@
 package org.asyndgan.core.protocol;
 
+import java.util.Optional;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
  * A mask that a site shares with the generator.
  *
  * @param id unique in the run; reveals nothing about the file or patient without the site's secret
+ * @param patch the part of the mask that is used in training, chosen by the site
+ * @param slice empty for a picture, or if the site withholds the order of its slices
  */
-public record SharedMask(SiteId site, String id, LabelMap labels) {}
+public record SharedMask(SiteId site, String id, LabelMap labels, Crop patch, Optional<SlicePosition> slice) {
+
+    /** Creates the mask of a picture that is trained on whole. */
+    public SharedMask(SiteId site, String id, LabelMap labels) {
+        this(site, id, labels, new Crop(0, 0, labels.height()), Optional.empty());
+    }
+
+    /** The labels inside the patch. */
+    public LabelMap patchLabels() {
+        return patch.of(labels);
+    }
+}

@@ -2,13 +2,13 @@ package org.asyndgan.core.segmentation;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.RandomAccess;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.core.checkpoint.ScratchFile;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SyntheticSample;
@@ -29,6 +29,7 @@ public final class SampleFile implements AutoCloseable {
     private final int side;
     private final RunSettings run;
     private final BitSet stored = new BitSet();
+    private final BitSet continuesVolume = new BitSet();
     private int gathered;
     private SyntheticSample first;
 
@@ -50,6 +51,7 @@ public final class SampleFile implements AutoCloseable {
                 first == null ? 0 : first.origin().revision() - sample.origin().revision();
         if (age < 0) {
             stored.clear();
+            continuesVolume.clear();
             gathered = 0;
             first = null;
         }
@@ -64,6 +66,7 @@ public final class SampleFile implements AutoCloseable {
         }
         file.write(sample.index(), encode(sample.toTrainingSample()));
         stored.set(sample.index());
+        continuesVolume.set(sample.index(), sample.slice() > 0);
         gathered++;
         if (first == null || sample.index() < first.index()) {
             first = sample;
@@ -94,7 +97,18 @@ public final class SampleFile implements AutoCloseable {
         if (!isWhole()) {
             throw new IllegalStateException("Only " + gathered + " of " + expected() + " samples have arrived");
         }
-        return new View();
+        return new LazyList<>(gathered, index -> decode(file.read(index, bytesPerSample(run)), run));
+    }
+
+    /** The {@link #samples} by volume; empty if they are pictures or unrelated slices. */
+    public List<List<TrainingSample>> volumes() {
+        List<List<TrainingSample>> volumes = new ArrayList<>();
+        for (int start = 0; start < gathered && !continuesVolume.isEmpty(); ) {
+            int end = continuesVolume.nextClearBit(start + 1);
+            volumes.add(samples().subList(start, end));
+            start = end;
+        }
+        return volumes;
     }
 
     @Override
@@ -122,18 +136,5 @@ public final class SampleFile implements AutoCloseable {
                 EightBit.decode(Arrays.copyOf(bytes, image), run.channels(), side, side),
                 LabelMap.adopt(
                         side, side, run.image().labels().size(), Arrays.copyOfRange(bytes, image, bytes.length)));
-    }
-
-    private final class View extends AbstractList<TrainingSample> implements RandomAccess {
-
-        @Override
-        public TrainingSample get(int index) {
-            return decode(file.read(Objects.checkIndex(index, size()), bytesPerSample(run)), run);
-        }
-
-        @Override
-        public int size() {
-            return gathered;
-        }
     }
 }

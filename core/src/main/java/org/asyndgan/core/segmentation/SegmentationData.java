@@ -70,7 +70,11 @@ public record SegmentationData(
         Seed seed = new Seed(run.seed()).at(site.site()).at("windows");
         int views = run.image().views();
         return IntStream.range(0, site.trainSize() * views)
-                .mapToObj(i -> site.sample(i / views, seed.at(i).value()).inEightBits())
+                .mapToObj(i -> site.sample(
+                                i / views,
+                                seed.at((long) site.firstSlice(i / views) * views + i % views)
+                                        .value())
+                        .inEightBits())
                 .toList();
     }
 

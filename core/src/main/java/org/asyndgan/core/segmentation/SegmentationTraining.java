@@ -1,20 +1,24 @@
 package org.asyndgan.core.segmentation;
 
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotSchedule;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.SegmentationScorer;
@@ -76,15 +80,24 @@ public final class SegmentationTraining implements AutoCloseable {
         this.run = run;
         this.network = network;
         this.optimizer = optimizer.apply(network.parameters());
-        this.validation =
-                validation.stream().anyMatch(TrainingSample::hasForeground) ? List.copyOf(validation) : List.of();
+        this.validation = validation.stream().anyMatch(TrainingSample::hasForeground) ? tiles(validation) : List.of();
         this.augmentation = SampleAugmentation.parse(run.segmentation().augmentation());
         this.seed = new Seed(run.seed()).at("segmentation");
     }
 
+    /** Keeps at most one tile with and one without foreground per image, on average, so that validation does not grow with their size. */
+    private List<TrainingSample> tiles(List<TrainingSample> images) {
+        Map<Boolean, List<TrainingSample>> byForeground = images.stream()
+                .flatMap(image -> image.tiles(run.patchSize()).stream())
+                .collect(Collectors.partitioningBy(TrainingSample::hasForeground));
+        return byForeground.values().stream()
+                .flatMap(tiles -> EvenlySpaced.of(tiles, images.size()).stream())
+                .toList();
+    }
+
     /** The memory needed for training, excluding the samples. */
     public static MemoryEstimate memory(RunSettings run) {
-        int side = run.image().size();
+        int side = run.patchSize();
         return run.uNet().memory(run.segmentation().batchSize(), side, side);
     }
 
@@ -103,17 +116,9 @@ public final class SegmentationTraining implements AutoCloseable {
     /** Sets up the paper's "AsynDGAN + real": real samples are repeated to about half the data. A list may be empty. */
     public void learnFrom(List<TrainingSample> synthetic, List<TrainingSample> real) {
         int repeats = real.isEmpty() ? 0 : Math.max(1, Math.round((float) synthetic.size() / real.size()));
-        learnFrom(new AbstractList<>() {
-            @Override
-            public TrainingSample get(int i) {
-                return i < synthetic.size() ? synthetic.get(i) : real.get((i - synthetic.size()) % real.size());
-            }
-
-            @Override
-            public int size() {
-                return synthetic.size() + repeats * real.size();
-            }
-        });
+        learnFrom(new LazyList<>(
+                synthetic.size() + repeats * real.size(),
+                i -> i < synthetic.size() ? synthetic.get(i) : real.get((i - synthetic.size()) % real.size())));
     }
 
     /**
@@ -164,10 +169,16 @@ public final class SegmentationTraining implements AutoCloseable {
         SplittableRandom random = seed.at("augment").at(position).random();
         int index = order[(int) (position % samples.size())];
         // As in nnU-Net, a third of the samples show foreground, however rare it is.
-        if (position % 3 == 0 && withForeground.length > 0 && 3L * withForeground.length < samples.size()) {
+        boolean hasPatches = run.patchSize() < run.image().size();
+        if (position % 3 == 0
+                && withForeground.length > 0
+                && (hasPatches || 3L * withForeground.length < samples.size())) {
             index = withForeground[random.nextInt(withForeground.length)];
         }
         TrainingSample sample = samples.get(index);
+        if (hasPatches) {
+            sample = sample.cropped(Crop.around(sample.labels(), position % 3 == 0 ? 1 : 0, run.patchSize(), random));
+        }
         Dihedral symmetry = run.image().symmetry().sample(random);
         return augmentation.of(new TrainingSample(symmetry.of(sample.image()), symmetry.of(sample.labels())), random);
     }
@@ -254,6 +265,10 @@ public final class SegmentationTraining implements AutoCloseable {
     /** The most likely class of every pixel, averaged over the flips of the run's symmetry. */
     public List<LabelMap> predict(List<FloatTensor> images) {
         var prediction = new AveragedPrediction(network, run.image().symmetry().flips());
+        if (run.patchSize() < images.get(0).dim(1)) {
+            var tiled = new TiledPrediction(prediction, run.patchSize());
+            return images.stream().map(tiled::of).map(LabelMap::mostLikely).toList();
+        }
         int size = run.segmentation().batchSize();
         List<LabelMap> masks = new ArrayList<>(images.size());
         for (int from = 0; from < images.size(); from += size) {

@@ -43,7 +43,7 @@ public final class DiscriminatorInput {
         List<DiscriminatorAugmentation> changes = new ArrayList<>();
         List<TrainingSample> changed = new ArrayList<>();
         for (TrainingSample sample : samples) {
-            var change = DiscriminatorAugmentation.sample(random, run.image().size());
+            var change = DiscriminatorAugmentation.sample(random, run.patchSize());
             changes.add(change);
             changed.add(change.apply(sample));
         }

@@ -44,7 +44,7 @@ public interface RealSamples {
         TrainingSample sample = masks.sample(
                 new MaskUse(mask, run.image().symmetry().sample(random).element()));
         return run.discriminator().augmented()
-                ? DiscriminatorAugmentation.sample(random, run.image().size()).apply(sample)
+                ? DiscriminatorAugmentation.sample(random, run.patchSize()).apply(sample)
                 : sample;
     }
 }

@@ -1,5 +1,7 @@
 package org.asyndgan.core.site;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -9,9 +11,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.core.painting.ClassStatistics;
@@ -26,9 +30,12 @@ import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.protocol.SiteManifest;
+import org.asyndgan.core.protocol.SlicePosition;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
@@ -54,10 +61,10 @@ public final class SharedMasks {
      *
      * @param dataset the data set, without augmentation, because each use of a mask chooses its own orientation
      * @param secret known to this site alone, at least 16 bytes
-     * @param viewsPerCase masks shared per training case: 1 for whole images, more for cropped patches
      * @param seed determines the positions of the patches
      */
-    public SharedMasks(SiteId site, SiteDataset dataset, byte[] secret, int viewsPerCase, Seed seed) {
+    public SharedMasks(SiteId site, SiteDataset dataset, byte[] secret, RunSettings run, Seed seed) {
+        int viewsPerCase = run.image().views();
         this.site = site;
         this.dataset = dataset;
         this.statistics = ClassStatistics.NONE;
@@ -65,9 +72,14 @@ public final class SharedMasks {
         for (int caseIndex = 0; caseIndex < dataset.trainSize(); caseIndex++) {
             for (int view = 0; view < viewsPerCase; view++) {
                 int number = caseIndex * viewsPerCase + view;
-                views.put(
-                        id("asyndgan mask", secret, number),
-                        new View(caseIndex, seed.at(number).value()));
+                int first = dataset.firstSlice(caseIndex);
+                long window = seed.at((long) first * viewsPerCase + view).value();
+                Crop patch = patchOf(
+                        run, dataset.mask(caseIndex, window), seed.at("patch").at(number));
+                // Further views would show the centre the same volume again.
+                Optional<SlicePosition> slice =
+                        run.asksForVolumes() && view == 0 ? Optional.of(position(caseIndex, secret)) : Optional.empty();
+                views.put(id("asyndgan mask", secret, number), new View(caseIndex, window, patch, slice));
             }
         }
     }
@@ -86,7 +98,39 @@ public final class SharedMasks {
                 ? run.seed()
                 : new KeyedRandom(secret).at("windows", run.seed()).nextLong();
         Seed windows = new Seed(seed).at(dataset.site()).at("windows");
-        return new SharedMasks(site, dataset, secret, run.image().views(), windows);
+        return new SharedMasks(site, dataset, secret, run, windows);
+    }
+
+    /** Chooses the part of a mask to train on: a third of the patches show a label if there is one, the others any part of the body. */
+    public static Crop patchOf(RunSettings run, LabelMap mask, Seed seed) {
+        if (mask.height() <= run.patchSize()) {
+            return new Crop(0, 0, mask.height());
+        }
+        SplittableRandom random = seed.random();
+        int firstLabel = run.image().body() ? BodyMask.BODY + 1 : 1;
+        int[] areas = mask.histogram();
+        if (random.nextInt(3) == 0 && Arrays.stream(areas).skip(firstLabel).sum() > 0) {
+            return Crop.around(mask, firstLabel, run.patchSize(), random);
+        }
+        boolean hasBody = run.image().body() && areas[BodyMask.BODY] > 0;
+        return Crop.around(mask, hasBody ? BodyMask.BODY : 0, run.patchSize(), random);
+    }
+
+    private SlicePosition position(int image, byte[] secret) {
+        int first = dataset.firstSlice(image);
+        long volume = HexFormat.fromHexDigitsToLong(id("asyndgan volume", secret, first), 0, 2 * Long.BYTES);
+        // All digits of a spacing could identify the scan.
+        double spacing = BigDecimal.valueOf(dataset.sliceSpacing(image))
+                .round(new MathContext(3))
+                .doubleValue();
+        return new SlicePosition(volume, image - first, spacing);
+    }
+
+    /** Returns a copy that does not tell which slices form a volume. */
+    public SharedMasks withoutSliceOrder() {
+        SharedMasks copy = new SharedMasks(this, statistics);
+        copy.views.replaceAll((id, view) -> new View(view.caseIndex(), view.seed(), view.patch(), Optional.empty()));
+        return copy;
     }
 
     /** Returns a copy whose manifest also has the class statistics, if the run's generator uses them. */
@@ -160,16 +204,19 @@ public final class SharedMasks {
 
     /** All masks, sorted by id, which is unrelated to file order. */
     public List<SharedMask> all() {
-        List<SharedMask> masks = new ArrayList<>(views.size());
-        views.forEach((id, view) -> masks.add(new SharedMask(site, id, dataset.mask(view.caseIndex(), view.seed()))));
-        return masks;
+        List<String> ids = ids();
+        return new LazyList<>(ids.size(), i -> {
+            View view = views.get(ids.get(i));
+            return new SharedMask(
+                    site, ids.get(i), dataset.mask(view.caseIndex(), view.seed()), view.patch(), view.slice());
+        });
     }
 
-    /** The total number of pixels in each of the K classes, over all masks. */
+    /** The total number of pixels in each of the K classes, over all patches. */
     public long[] pixels() {
         long[] sums = {};
         for (SharedMask mask : all()) {
-            int[] counts = mask.labels().histogram();
+            int[] counts = mask.patchLabels().histogram();
             sums = Arrays.copyOf(sums, counts.length);
             for (int k = 0; k < counts.length; k++) {
                 sums[k] += counts[k];
@@ -197,10 +244,10 @@ public final class SharedMasks {
         return views.containsKey(mask);
     }
 
-    /** Returns a mask in the orientation in which it was used. */
+    /** Returns a mask's patch in the orientation in which it was used. */
     public LabelMap labels(MaskUse use) {
         View view = views.get(use.mask());
-        return new Dihedral(use.flip()).of(dataset.mask(view.caseIndex(), view.seed()));
+        return new Dihedral(use.flip()).of(view.patch().of(dataset.mask(view.caseIndex(), view.seed())));
     }
 
     /** Each synthetic image of a batch with the mask that it was generated from. Missing channels are blank. */
@@ -212,13 +259,13 @@ public final class SharedMasks {
                 .toList();
     }
 
-    /** Returns a mask's real sample in the orientation used, with the image quantised to 8 bits like synthetic ones. */
+    /** Returns the real sample of a mask's patch in the orientation used, with the image quantised to 8 bits like synthetic ones. */
     public TrainingSample sample(MaskUse use) {
         View view = views.get(use.mask());
-        TrainingSample sample = dataset.sample(view.caseIndex(), view.seed());
+        TrainingSample sample = dataset.sample(view.caseIndex(), view.seed(), view.patch());
         Dihedral symmetry = new Dihedral(use.flip());
         return new TrainingSample(EightBit.rounded(symmetry.of(sample.image())), symmetry.of(sample.labels()));
     }
 
-    private record View(int caseIndex, long seed) {}
+    private record View(int caseIndex, long seed, Crop patch, Optional<SlicePosition> slice) {}
 }

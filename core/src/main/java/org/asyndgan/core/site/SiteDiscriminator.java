@@ -203,7 +203,7 @@ public final class SiteDiscriminator {
 
     /** Returns the reason to refuse a batch, if any. These rules keep an untrusted generator from steering D. */
     private Optional<String> faultOf(SyntheticBatch batch) {
-        int size = run.image().size();
+        int size = run.patchSize();
         int[] shape = {run.batchSize(), run.channels(), size, size};
         GeneratorVersion version = batch.generatedBy();
         if (!Arrays.equals(batch.images().shape(), shape)) {

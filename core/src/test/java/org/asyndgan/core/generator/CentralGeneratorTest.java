@@ -82,9 +82,7 @@ class CentralGeneratorTest {
     void takesTheSameStepWhetherBatchesAndPreviewsWereDrawnOrNot() {
         CentralGenerator replaying = started(RUN, new LinearNetwork(2, 1, 3, 4));
         generator.generate(List.of(FIRST));
-        assertThat(new SyntheticDataset(generator).previews())
-                .hasSize(1)
-                .isEqualTo(new SyntheticDataset(generator).previews());
+        assertThat(Previews.of(generator)).hasSize(1).isEqualTo(Previews.of(generator));
 
         assertThat(generator.apply(fold(FIRST, 1, 1, 1))).isEqualTo(replaying.apply(fold(FIRST, 1, 1, 1)));
     }
@@ -94,11 +92,11 @@ class CentralGeneratorTest {
         SiteId north = new SiteId("north");
         generator.masks().add(new SharedMask(north, "m", MASK), 0);
         generator.apply(joining(north, 1));
-        List<Preview> before = new SyntheticDataset(generator).previews();
+        List<Preview> before = Previews.of(generator);
 
         generator.apply(changing(MERCY, FoldRecord.Status.REVOKED, 1));
 
-        assertThat(new SyntheticDataset(generator).previews()).containsExactly(before.get(1));
+        assertThat(Previews.of(generator)).containsExactly(before.get(1));
     }
 
     @Test
@@ -109,7 +107,7 @@ class CentralGeneratorTest {
         }
         generator.apply(joining(north, 39));
 
-        new SyntheticDataset(generator).samples(samples -> true);
+        new SyntheticDataset(generator, () -> {}).samples(samples -> true);
 
         assertThat(passes).allMatch(pass -> 4 * pass.dim(0) <= RUN.rowsPerPass());
         assertThat(passes.stream().mapToInt(pass -> pass.dim(0)).sum()).isEqualTo(1 + 39);

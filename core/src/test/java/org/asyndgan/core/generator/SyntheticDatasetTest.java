@@ -25,6 +25,7 @@ import org.asyndgan.core.simulation.LinearNetwork;
 import org.asyndgan.core.simulation.Momentum;
 import org.asyndgan.core.simulation.WatchedNetwork;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,11 +104,20 @@ class SyntheticDatasetTest {
         promise(NORTH, Optional.empty());
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
-                        1, EQUAL_SHARES, 0, 0, Optional.empty(), Optional.empty(), List.of(), REVISION));
+                        1,
+                        EQUAL_SHARES,
+                        0,
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        REVISION,
+                        MaskComparison.NONE));
 
         promise(NORTH, weak);
         assertThat(publishSamples(0).get(0).get(0).origin())
-                .isEqualTo(new SampleOrigin(1, EQUAL_SHARES, 0, 0, weak, Optional.empty(), List.of(), REVISION));
+                .isEqualTo(new SampleOrigin(
+                        1, EQUAL_SHARES, 0, 0, weak, Optional.empty(), List.of(), REVISION, MaskComparison.NONE));
     }
 
     @Test
@@ -117,13 +127,29 @@ class SyntheticDatasetTest {
                 NORTH, FoldRecord.Status.JOINED, 1, CopyCheckStatus.NO_ALARM, Optional.empty(), 1));
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
-                        1, EQUAL_SHARES, 1, 0, Optional.empty(), Optional.empty(), List.of(), REVISION));
+                        1,
+                        EQUAL_SHARES,
+                        1,
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        REVISION,
+                        MaskComparison.NONE));
 
         promises.add(new FoldRecord.MemberChange(
                 NORTH, FoldRecord.Status.LEFT, 1, CopyCheckStatus.ALARM, Optional.empty(), 1));
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
-                        1, EQUAL_SHARES, 0, 1, Optional.empty(), Optional.empty(), List.of(), REVISION));
+                        1,
+                        EQUAL_SHARES,
+                        0,
+                        1,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        REVISION,
+                        MaskComparison.NONE));
     }
 
     @Test
@@ -201,7 +227,7 @@ class SyntheticDatasetTest {
         generator.masks().add(new SharedMask(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
         generator.apply(CentralGeneratorTest.joining(MERCY, 1));
         List<SyntheticSample> samples = new ArrayList<>();
-        new SyntheticDataset(generator).samples(samples::addAll);
+        new SyntheticDataset(generator, () -> {}).samples(samples::addAll);
         return samples;
     }
 
@@ -225,7 +251,7 @@ class SyntheticDatasetTest {
         generator.apply(CentralGeneratorTest.changing(NORTH, FoldRecord.Status.REVOKED, 10));
         List<SyntheticSample> samples = new ArrayList<>();
 
-        new SyntheticDataset(generator).samples(samples::addAll);
+        new SyntheticDataset(generator, () -> {}).samples(samples::addAll);
 
         assertThat(samples)
                 .extracting(SyntheticSample::labels)
@@ -248,7 +274,7 @@ class SyntheticDatasetTest {
             generator.masks().add(new SharedMask(MERCY, "m" + i, mask), i);
         }
         generator.apply(CentralGeneratorTest.joining(MERCY, 10));
-        SyntheticDataset dataset = new SyntheticDataset(generator);
+        SyntheticDataset dataset = new SyntheticDataset(generator, () -> {});
 
         dataset.samples(samples -> true);
 
@@ -278,7 +304,7 @@ class SyntheticDatasetTest {
         List<List<SyntheticSample>> passes = new ArrayList<>();
         var promised = new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), promises, List.of(), Map.of(), 0);
         generator.apply(new FoldStep(promised, Map.of()));
-        new SyntheticDataset(generator).samples(passes::add);
+        new SyntheticDataset(generator, () -> {}).samples(passes::add);
         return passes;
     }
 

@@ -204,7 +204,8 @@ class ReferenceStepTest {
     private static Site site(Path folder, long seed) {
         SiteId id = new SiteId(folder.getFileName().toString());
         SiteDataset dataset = stretched(folder);
-        var masks = new SharedMasks(id, dataset, id.slug().getBytes(StandardCharsets.UTF_8), 1, new Seed(3));
+        var masks = new SharedMasks(
+                id, dataset, id.slug().getBytes(StandardCharsets.UTF_8), RunSettings.DEFAULT, new Seed(3));
         Network d = DiscriminatorKind.PATCH.architecture(2, 1, 4, 1).open(seed);
         enlarge(d);
         List<TrainingSample> pairs = new ArrayList<>();

@@ -20,6 +20,7 @@ import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskComparison;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class SampleFileTest {
                 "sample-" + index,
                 index,
                 count,
+                0,
                 LabelMap.of(2, 2, 2, new byte[] {1, 0, 0, (byte) (index % 2)}),
                 EightBit.decode(new byte[] {(byte) level, 1, 2, 3, 4, 5, 6, -1}, 2, 2, 2),
                 new SampleOrigin(
@@ -85,6 +87,7 @@ class SampleFileTest {
                         Optional.empty(),
                         Optional.empty(),
                         List.of(),
-                        0));
+                        0,
+                        MaskComparison.NONE));
     }
 }

@@ -198,10 +198,12 @@ final class DryRun {
                         + " of "
                         + counted(manifest.images(), "image")
                         + (images.patients().isEmpty()
-                                ? "; manifest.csv does not name a patient for each. The policy therefore counts each image as one patient"
+                                ? "; manifest.csv does not name a patient for each. The policy counts "
+                                        + counted(images.patientCount(), "patient")
                                 : " of " + counted(images.patientCount(), "patient"))
                         + ". Each mask is " + size + " x " + size + " pixels with " + run.classes() + " classes.",
-                body(properties, images) + statistics(properties, run, manifest.statistics())
+                body(properties, images) + sliceOrder(properties, run)
+                        + statistics(properties, run, manifest.statistics())
                         + "It would also publish these counts of masks and images, and its state."
                         + (images.dataset().missingChannels().isEmpty()
                                 ? ""
@@ -248,6 +250,22 @@ final class DryRun {
                         .warning(properties.name())
                         .map(line -> line + "\n")
                         .orElse("");
+    }
+
+    private static String sliceOrder(SiteProperties properties, RunSettings run) {
+        if (!run.asksForVolumes()) {
+            return "";
+        }
+        if (properties.withholdSliceOrder()) {
+            return "The run asks which slices form a volume, but the site withholds that (withhold-slice-order)."
+                    + " The centre may still sort similar masks, and keeps any order that it has already received.\n";
+        }
+        return "It would publish the SLICE ORDER: which masks form a volume, and their distance."
+                + " The centre then has each scan's labels in 3-D."
+                + (run.image().body() && properties.sharesBody()
+                        ? " With body masks it also has the body's surface, and the surface of a head is A FACE."
+                        : "")
+                + " --withhold-slice-order keeps the order at the site.\n";
     }
 
     private static String statistics(SiteProperties properties, RunSettings run, ClassStatistics statistics) {

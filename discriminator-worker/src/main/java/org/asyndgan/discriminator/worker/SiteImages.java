@@ -93,7 +93,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
         boolean withholdsBody = run.image().body() && !properties.sharesBody();
         DatasetSettings settings = (withholdsBody ? run.with("image.body", false) : run).dataset();
         int size = run.image().size();
-        MemoryEstimate network = run.discriminatorNetwork().memory(run.batchSize(), size, size);
+        MemoryEstimate network = run.discriminatorNetwork().memory(run.batchSize(), run.patchSize(), run.patchSize());
         network.plusImages(CaseMemory.of(folder, run.dataset()).loading() + heldBytes)
                 .require();
 
@@ -182,6 +182,9 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     /** Returns the masks that the site would share, with the class statistics if it allows that. */
     SharedMasks shared(SiteProperties properties, byte[] secret) {
         SharedMasks masks = SharedMasks.of(run, dataset, secret);
+        if (properties.withholdSliceOrder()) {
+            masks = masks.withoutSliceOrder();
+        }
         return properties.sharesStatistics() ? masks.withStatistics(run) : masks;
     }
 
@@ -190,11 +193,9 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
         return dataset.patients();
     }
 
-    /** Returns the number of patients. If any patient id is missing, each image counts as one patient. */
+    /** Returns the number of patients, as {@link SiteDataset#imagesByPatient} counts them. */
     long patientCount() {
-        return patients().isEmpty()
-                ? dataset.trainSize()
-                : patients().stream().distinct().count();
+        return dataset.imagesByPatient().size();
     }
 
     /** The longer side of a case at the run's scale, before padding or cropping. The name must not leave the site. */

@@ -39,7 +39,8 @@ final class SitePolicy {
             "discriminator.kind=MULTI_SCALE",
             // HINGE is excluded: its gradient is zero beyond the margin, so a centre could freeze the discriminator.
             "loss=CROSS_ENTROPY/LEAST_SQUARES",
-            "image.size=32..256",
+            "image.size=32..512",
+            "image.patch=32..256",
             "image.views=1..32",
             "generator.realMasks=false");
 

@@ -37,6 +37,9 @@ public record SiteProperties(
         @Flag("Does not share the mean and spread of each class's intensities. Other sites' are used instead.")
                 @Bindable(defaultValue = "false")
                 boolean withholdStatistics,
+        @Flag("Does not tell which slices form a volume. Synthetic volumes then take their shapes from other sites.")
+                @Bindable(defaultValue = "false")
+                boolean withholdSliceOrder,
         @Flag("Also sends losses and scores of real images, and compute times.") @Bindable(defaultValue = "false")
                 boolean sendRealScores,
         @Flag("What the site does if a synthetic image copies a real one. The check is off under differential privacy.")

@@ -153,7 +153,7 @@ class SiteViewTest {
                 new SiteId("mercy"),
                 SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs),
                 "a secret of the test".getBytes(StandardCharsets.UTF_8),
-                1,
+                RunSettings.DEFAULT,
                 new Seed(1));
     }
 }

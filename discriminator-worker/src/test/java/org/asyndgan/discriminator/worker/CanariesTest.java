@@ -135,7 +135,7 @@ class CanariesTest {
                 new SiteId("mercy"),
                 SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), pairs),
                 "secret".getBytes(StandardCharsets.UTF_8),
-                1,
+                RunSettings.DEFAULT,
                 new Seed(3));
     }
 

@@ -155,6 +155,7 @@ class SiteImagesTest {
                 false,
                 false,
                 false,
+                false,
                 CopyCheck.Mode.PAUSE,
                 null,
                 1e-5,

@@ -71,6 +71,7 @@ class SiteTelemetryTest {
                         false,
                         false,
                         false,
+                        false,
                         sends,
                         CopyCheck.Mode.PAUSE,
                         null,

@@ -424,6 +424,11 @@ final class GeneratorTelemetry implements GeneratorObserver {
     }
 
     @Override
+    public void buildingMasks() {
+        context.checkStop();
+    }
+
+    @Override
     public void masksDiffer(String warning) {
         telemetry.event(MASKS_DIFFER).with("reason", warning).emit();
     }

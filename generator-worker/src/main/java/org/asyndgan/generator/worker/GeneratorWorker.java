@@ -99,7 +99,7 @@ public final class GeneratorWorker implements WorkerRole {
 
     /** The network, the index of the masks, and the weights: current, averaged, of open batches and of teachers. */
     static MemoryEstimate memory(RunSettings run, int sites) {
-        int side = run.image().size();
+        int side = run.patchSize();
         boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
         int staleness = run.allowedStaleness(sites);
         int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / RunSettings.STALENESS_PER_OPEN_BATCH + sites);

@@ -28,7 +28,7 @@ public record CaseWriter(Path folder, String suffix) {
     public static final String PNG = ".png";
     public static final String NIFTI = ".nii.gz";
 
-    /** The distance between stacked samples in pixels. nnU-Net slices along the coarsest axis. */
+    /** The distance between unrelated samples in pixels. nnU-Net slices along the coarsest axis. */
     private static final int SLICE_DISTANCE = 4;
 
     /** Whether the case is complete. */
@@ -48,14 +48,20 @@ public record CaseWriter(Path folder, String suffix) {
         PngFile.write(label, values(labels.size(), labels::at), 1, labels.height(), labels.width(), false);
     }
 
-    /** Writes samples as the slices of one volume, in the run's plane and spacing and in exported units. */
-    public void stack(String name, List<TrainingSample> samples, DatasetSettings run) throws IOException {
+    /**
+     * Writes samples as the slices of one volume, in the run's plane and spacing and in exported units.
+     *
+     * @param sliceSpacing in mm; 0 for unrelated samples
+     */
+    public void stack(String name, List<TrainingSample> samples, DatasetSettings run, double sliceSpacing)
+            throws IOException {
         Path label = newLabel(name, NIFTI);
         int side = run.imageSize();
+        double distance = sliceSpacing > 0 ? sliceSpacing : SLICE_DISTANCE * run.spacing();
         int area = side * side;
         float[] voxels = new float[samples.size() * area];
-        AtomicFile.Writing volume = file ->
-                Slices.write(file, run.plane(), run.spacing(), SLICE_DISTANCE * run.spacing(), side, side, voxels);
+        AtomicFile.Writing volume =
+                file -> Slices.write(file, run.plane(), run.spacing(), distance, side, side, voxels);
         for (int c = 0; c < run.channels().size(); c++) {
             for (int z = 0; z < samples.size(); z++) {
                 FloatTensor image = samples.get(z).image();

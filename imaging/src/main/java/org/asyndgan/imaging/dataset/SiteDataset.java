@@ -23,12 +23,15 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.BodyCoverage;
 import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resize;
 
 /**
  * One site's real cases in memory, at the run's scale but not yet cropped. Every slice of a volume is one image.
@@ -126,7 +129,7 @@ public final class SiteDataset {
             }
         }
         List<WorkingCase> cases = train.stream()
-                .map(sample -> new WorkingCase(sample.image(), sample.labels(), "", ""))
+                .map(sample -> new WorkingCase(sample.image(), sample.labels(), WorkingCase.Source.NONE))
                 .toList();
         return new SiteDataset(
                 name, settings, Set.of(), BodyCoverage.NONE, split -> split == Split.TRAIN ? cases : List.of());
@@ -277,6 +280,55 @@ public final class SiteDataset {
         return train.get(index).sample(window(index, seed));
     }
 
+    /** Returns a patch of {@link #sample(int, long)}, without decoding the rest. */
+    public TrainingSample sample(int index, long seed, Crop patch) {
+        return train.get(index).sample(window(index, seed).then(patch));
+    }
+
+    /** The index of the first slice of a training image's volume. With equal seeds, all its slices get the same crop. */
+    public int firstSlice(int index) {
+        return index - train.get(index).source().slice();
+    }
+
+    /** The distance between the slices of a training image's volume, in mm. */
+    public double sliceSpacing(int index) {
+        return train.get(index).source().sliceSpacing();
+    }
+
+    /** The masks of a split's cases, cropped at the centre: volumes at this slice spacing in mm, or single slices if 0. */
+    public List<CaseMask> caseMasks(Split split, double sliceSpacing) {
+        return grouped(split, sliceSpacing).stream()
+                .map(slices -> CaseMask.generate(slices.size(), z -> centre(slices.get(z))
+                        .of(slices.get(z).labels())))
+                .toList();
+    }
+
+    /** Views of the same cases as {@link #caseMasks}, with their images. */
+    public List<List<TrainingSample>> caseSamples(Split split, double sliceSpacing) {
+        return grouped(split, sliceSpacing).stream()
+                .<List<TrainingSample>>map(slices ->
+                        new LazyList<>(slices.size(), z -> slices.get(z).sample(centre(slices.get(z)))))
+                .toList();
+    }
+
+    private List<List<WorkingCase>> grouped(Split split, double sliceSpacing) {
+        List<List<WorkingCase>> groups = new ArrayList<>();
+        for (WorkingCase image : cases.get(split)) {
+            if (image.source().slice() == 0 || sliceSpacing == 0) {
+                groups.add(new ArrayList<>());
+            }
+            groups.get(groups.size() - 1).add(image);
+        }
+        groups.replaceAll(slices -> Resize.slices(slices, slices.get(0).source().sliceSpacing(), sliceSpacing));
+        return groups;
+    }
+
+    private Crop centre(WorkingCase image) {
+        LabelMap labels = image.labels();
+        int side = settings.imageSize();
+        return new Crop((labels.height() - side) / 2, (labels.width() - side) / 2, side);
+    }
+
     /** Returns only the labels of {@link #sample}, for the same index and seed. */
     public LabelMap mask(int index, long seed) {
         return window(index, seed).of(train.get(index).labels());
@@ -302,7 +354,7 @@ public final class SiteDataset {
 
     private Crop window(int index, long seed) {
         LabelMap labels = train.get(index).labels();
-        SplittableRandom random = new SplittableRandom(mixed(seed + mixed(index + 1L)));
+        SplittableRandom random = new SplittableRandom(mixed(seed + mixed(firstSlice(index) + 1L)));
         return Crop.random(labels.height(), labels.width(), settings.imageSize(), random);
     }
 

@@ -2,6 +2,7 @@ package org.asyndgan.imaging.dataset;
 
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.RandomFeatures;
@@ -23,6 +24,17 @@ public record TrainingSample(FloatTensor image, LabelMap labels) {
 
     public boolean hasForeground() {
         return labels.histogram()[0] < labels.size();
+    }
+
+    public TrainingSample cropped(Crop crop) {
+        return new TrainingSample(crop.of(image), crop.of(labels));
+    }
+
+    /** The smallest set of patches that covers the sample. */
+    public List<TrainingSample> tiles(int side) {
+        return Crop.grid(labels.height(), labels.width(), side).stream()
+                .map(this::cropped)
+                .toList();
     }
 
     /** The sample with its image quantised to 8 bits, like synthetic images. */

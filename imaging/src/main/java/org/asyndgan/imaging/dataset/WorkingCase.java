@@ -20,22 +20,20 @@ final class WorkingCase {
     private final int channels;
     private final char[] samples;
     private final LabelMap labels;
-    private final String name;
-    private final String patient;
+    private final Source source;
 
-    WorkingCase(FloatTensor image, LabelMap labels, String name, String patient) {
-        this(new char[image.size()], labels, name, patient);
+    WorkingCase(FloatTensor image, LabelMap labels, Source source) {
+        this(new char[image.size()], labels, source);
         for (int i = 0; i < samples.length; i++) {
             samples[i] = (char) Math.round((image.at(i) + 1) / 2 * STEPS);
         }
     }
 
-    private WorkingCase(char[] samples, LabelMap labels, String name, String patient) {
+    private WorkingCase(char[] samples, LabelMap labels, Source source) {
         this.channels = samples.length / labels.size();
         this.samples = samples;
         this.labels = labels;
-        this.name = name;
-        this.patient = patient;
+        this.source = source;
     }
 
     /** Returns every slice of a case, with or without labels. */
@@ -54,14 +52,17 @@ final class WorkingCase {
             slices.add(new WorkingCase(
                     frame.around(images.apply(z)),
                     frame.around(labels),
-                    loaded.file().name() + (scan.slices() > 1 ? ", slice " + z : ""),
-                    loaded.file().patient().orElse("")));
+                    new Source(
+                            loaded.file().name() + (scan.slices() > 1 ? ", slice " + z : ""),
+                            loaded.file().patient().orElse(""),
+                            z,
+                            scan.spacing()[0])));
         }
         return slices;
     }
 
     WorkingCase with(LabelMap other) {
-        return new WorkingCase(samples, other, name, patient);
+        return new WorkingCase(samples, other, source);
     }
 
     TrainingSample sample(Crop window) {
@@ -74,12 +75,12 @@ final class WorkingCase {
     }
 
     String name() {
-        return name;
+        return source.name();
     }
 
     /** The patient id, or the empty string. */
     String patient() {
-        return patient;
+        return source.patient();
     }
 
     void addTo(MessageDigest digest) {
@@ -95,5 +96,14 @@ final class WorkingCase {
 
     LabelMap labels() {
         return labels;
+    }
+
+    Source source() {
+        return source;
+    }
+
+    /** Where an image comes from. A picture is slice 0; {@code sliceSpacing} is in mm. */
+    record Source(String name, String patient, int slice, double sliceSpacing) {
+        static final Source NONE = new Source("", "", 0, 1);
     }
 }

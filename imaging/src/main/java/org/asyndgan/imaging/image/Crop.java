@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.image;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
@@ -26,6 +27,32 @@ public record Crop(int top, int left, int side) {
         requireRoom(height, width, side);
         int top = random.nextInt(height - side + 1);
         return new Crop(top, random.nextInt(width - side + 1), side);
+    }
+
+    /** A crop around a random pixel of class {@code minClass} or higher; uniformly random if there is none. */
+    public static Crop around(LabelMap labels, int minClass, int side, SplittableRandom random) {
+        requireRoom(labels.height(), labels.width(), side);
+        int candidates = Arrays.stream(labels.histogram()).skip(minClass).sum();
+        if (candidates == 0) {
+            return random(labels.height(), labels.width(), side, random);
+        }
+        int position = -1;
+        for (int remaining = 1 + random.nextInt(candidates); remaining > 0; ) {
+            remaining -= labels.at(++position) >= minClass ? 1 : 0;
+        }
+        // Anywhere in the middle half, so that a network does not learn to expect a small structure at the centre.
+        int top = position / labels.width() - side / 4 - random.nextInt(side / 2);
+        int left = position % labels.width() - side / 4 - random.nextInt(side / 2);
+        return new Crop(
+                Math.max(0, Math.min(labels.height() - side, top)),
+                Math.max(0, Math.min(labels.width() - side, left)),
+                side);
+    }
+
+    /** The crop that results from applying this one and then {@code inner}. */
+    public Crop then(Crop inner) {
+        inner.requireInside(side, side);
+        return new Crop(top + inner.top, left + inner.left, inner.side);
     }
 
     /**
@@ -58,6 +85,9 @@ public record Crop(int top, int left, int side) {
 
     public LabelMap of(LabelMap labels) {
         requireInside(labels.height(), labels.width());
+        if (labels.size() == side * side) {
+            return labels;
+        }
         return LabelMap.generate(
                 side, side, labels.classes(), p -> labels.at(source(p, labels.height(), labels.width())));
     }

@@ -3,11 +3,13 @@ package org.asyndgan.imaging.image;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
 
 /**
  * Resamples images and labels.
@@ -22,6 +24,9 @@ import org.asyndgan.base.FloatTensor;
  */
 public record Resize(int height, int width) {
 
+    /** Limits the slices that a wrong or hostile spacing can create. */
+    private static final int MAX_STRETCH = 16;
+
     /** Objects smaller than this fraction of an output pixel are treated as noise. */
     private static final double MIN_OBJECT = 0.25;
 
@@ -30,6 +35,13 @@ public record Resize(int height, int width) {
             throw new IllegalArgumentException(
                     "An image cannot be resized to " + height + " x " + width + "; it needs at least one pixel");
         }
+    }
+
+    /** Resamples a volume from one slice spacing to another, by taking the nearest slices. A single slice is kept. */
+    public static <T> List<T> slices(List<T> slices, double from, double to) {
+        int depth = slices.size();
+        int count = depth == 1 ? 1 : (int) Math.max(1, Math.round(depth * Math.min(MAX_STRETCH, from / to)));
+        return new LazyList<>(count, z -> slices.get((int) ((z + 0.5) * depth / count)));
     }
 
     /**

@@ -42,7 +42,8 @@ public final class ImageSurvey {
     private final Laterality laterality = new Laterality();
 
     /** The size of a case: its sides in mm for a volume, otherwise in pixels, and its shorter side in pixels. */
-    private record Extent(Plane plane, double shorter, double longer, int pixels) {}
+    private record Extent(
+            Plane plane, double shorter, double longer, int pixels, double pixelSpacing, double sliceSpacing) {}
 
     void add(LoadedCase loaded) {
         Scan scan = loaded.scan();
@@ -53,8 +54,13 @@ public final class ImageSurvey {
         double high = scan.height() * scan.spacing()[1];
         double wide = scan.width() * scan.spacing()[2];
         Plane plane = scan.volume().map(Slices::plane).orElse(Plane.NONE);
-        extents.add(
-                new Extent(plane, Math.min(high, wide), Math.max(high, wide), Math.min(scan.height(), scan.width())));
+        extents.add(new Extent(
+                plane,
+                Math.min(high, wide),
+                Math.max(high, wide),
+                Math.min(scan.height(), scan.width()),
+                Math.min(scan.spacing()[1], scan.spacing()[2]),
+                scan.spacing()[0]));
         if (loaded.file().split() == Split.TRAIN) {
             scan.channelNames().forEach(name -> trained.putIfAbsent(key(name), name));
             laterality.add(loaded.file().group(), loaded.label(), scan.height());
@@ -125,6 +131,20 @@ public final class ImageSurvey {
         return (int) quantile(Extent::pixels, share);
     }
 
+    /** The median side of a pixel of the volumes, in mm. */
+    public double pixelSpacing() {
+        return median(Extent::pixelSpacing);
+    }
+
+    /** The side of the square that most volumes fit into, in mm. */
+    public double fieldOfView() {
+        return quantile(Extent::longer, FITTING_VOLUMES);
+    }
+
+    private double median(ToDoubleFunction<Extent> millimetres) {
+        return Math.max(1, Math.round(quantile(millimetres, 0.5) * 1e4)) / 1e4;
+    }
+
     private double quantile(ToDoubleFunction<Extent> measure, double share) {
         double[] sorted = extents.stream().mapToDouble(measure).sorted().toArray();
         return sorted[(int) Math.ceil(share * (sorted.length - 1))];
@@ -134,7 +154,10 @@ public final class ImageSurvey {
     public Map<String, Object> scale(int size) {
         if (plane() != Plane.NONE) {
             return Map.of(
-                    "image.spacing", Math.ceil(quantile(Extent::longer, FITTING_VOLUMES) / size * 1e4 - 0.01) / 1e4);
+                    "image.spacing",
+                    Math.ceil(fieldOfView() / size * 1e4 - 0.01) / 1e4,
+                    "image.sliceSpacing",
+                    median(Extent::sliceSpacing));
         }
         // A square crop shows only part of an oblong picture; several crops cover it.
         double aspect = quantile(extent -> extent.longer() / extent.shorter(), 0.5);

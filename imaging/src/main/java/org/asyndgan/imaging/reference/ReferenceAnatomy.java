@@ -7,6 +7,7 @@ import java.util.List;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.BodyMask;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 
@@ -50,6 +51,10 @@ public final class ReferenceAnatomy {
         Match match = best.get(seed.at("slice").random().nextInt(best.size()));
         LabelMap upright = match.body().mask();
         return match.turn().inverse().of(LabelMap.generate(upright.height(), upright.width(), classes, match::classAt));
+    }
+
+    public CaseMask fill(CaseMask mask, Seed seed) {
+        return mask.map(slice -> fill(slice, seed));
     }
 
     /** The {@linkplain BodyShape#distance distance} from a mask's body to the most similar reference slice. */

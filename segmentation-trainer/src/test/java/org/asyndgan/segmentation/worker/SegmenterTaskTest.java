@@ -32,6 +32,7 @@ import org.asyndgan.core.segmentation.SegmentationData;
 import org.asyndgan.core.segmentation.UNetScore;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.worker.telemetry.Meters;
@@ -309,6 +310,7 @@ class SegmenterTaskTest implements SampleInbox {
                 "sample-" + index,
                 index,
                 count,
+                0,
                 LabelMap.of(SIDE, SIDE, 2, labels),
                 FloatTensor.of(image, 1, SIDE, SIDE),
                 new SampleOrigin(
@@ -319,7 +321,8 @@ class SegmenterTaskTest implements SampleInbox {
                         Optional.empty(),
                         Optional.empty(),
                         List.of(),
-                        revision));
+                        revision,
+                        MaskComparison.NONE));
     }
 
     private Path writeSite(String name, int pairs) throws IOException {

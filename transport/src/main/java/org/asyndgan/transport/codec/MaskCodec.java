@@ -1,19 +1,43 @@
 package org.asyndgan.transport.codec;
 
+import java.util.Optional;
 import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
+import org.asyndgan.core.protocol.SlicePosition;
+import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.schemas.MaskMessage;
+import org.asyndgan.schemas.SliceField;
 
-record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, MaskMessage> {
+record MaskCodec(PixelCodec pixels, int patchSize, SiteId site) implements Codec<SharedMask, MaskMessage> {
 
     @Override
     public MaskMessage encode(SharedMask mask) {
-        return new MaskMessage(mask.id(), PixelCodec.encode(mask.labels()));
+        SliceField slice = mask.slice()
+                .map(at -> new SliceField(at.volume(), at.index(), at.spacing()))
+                .orElse(null);
+        return new MaskMessage(
+                mask.id(),
+                PixelCodec.encode(mask.labels()),
+                mask.patch().top(),
+                mask.patch().left(),
+                slice);
     }
 
     @Override
     public SharedMask decode(MaskMessage message) {
-        return new SharedMask(site, Fields.name("mask id", message.getId()), pixels.labels(message.getLabels()));
+        Crop patch = new Crop(message.getPatchTop(), message.getPatchLeft(), patchSize);
+        Fields.require(
+                Math.max(patch.top(), patch.left()) <= pixels.size() - patchSize,
+                "the patch at row %d, column %d is outside the mask",
+                patch.top(),
+                patch.left());
+        return new SharedMask(
+                site,
+                Fields.name("mask id", message.getId()),
+                pixels.labels(message.getLabels()),
+                patch,
+                Optional.ofNullable(message.getSlice())
+                        .map(at -> new SlicePosition(at.getVolume(), at.getIndex(), at.getSpacing())));
     }
 
     @Override

@@ -19,6 +19,11 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         this(run.batchSize(), run.channels(), run.image().size(), run.classes());
     }
 
+    /** For batches and gradients, which show patches. */
+    static PixelCodec ofPatches(RunSettings run) {
+        return new PixelCodec(run.batchSize(), run.channels(), run.patchSize(), run.classes());
+    }
+
     long maskBytes() {
         return (long) size * size;
     }

@@ -6,12 +6,15 @@ import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.core.protocol.WeightsOrigin;
 import org.asyndgan.core.protocol.Withdrawal;
+import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.schemas.MaskComparisonField;
 import org.asyndgan.schemas.SampleMessage;
+import org.asyndgan.schemas.ShapeField;
 import org.asyndgan.schemas.ShareField;
 import org.asyndgan.schemas.WeightsOriginField;
 import org.asyndgan.schemas.WithdrawalField;
 
-record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMessage> {
+record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<SyntheticSample, SampleMessage> {
 
     /** Room for the shares and withdrawals of 10,000 sites. */
     private static final int MAX_SHARES_BYTES = 10_000 * 6 * Double.BYTES;
@@ -24,6 +27,7 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 sample.id(),
                 sample.index(),
                 sample.count(),
+                sample.slice(),
                 PixelCodec.encode(sample.labels()),
                 PixelCodec.encode(sample.image()),
                 origin.seed(),
@@ -37,7 +41,32 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 origin.withdrawals().stream()
                         .map(site -> new WithdrawalField(site.step(), site.isCopyAlarm()))
                         .toList(),
-                origin.revision());
+                origin.revision(),
+                origin.masks().rows().stream()
+                        .map(row -> new MaskComparisonField(
+                                row.classIndex(), encodeShape(row.real()), encodeShape(row.generated())))
+                        .toList());
+    }
+
+    private static ShapeField encodeShape(MaskComparison.Summary shape) {
+        return new ShapeField(
+                shape.present(), shape.size(), shape.split(), shape.holes(), shape.unusualContact(), shape.side());
+    }
+
+    private MaskComparison.Row decodeRow(MaskComparisonField row) {
+        int k = row.getClassIndex();
+        Fields.require(k >= 0 && k < classesWithBody, "class %d is out of range", k);
+        return new MaskComparison.Row(k, decodeShape(row.getReal()), decodeShape(row.getGenerated()));
+    }
+
+    private static MaskComparison.Summary decodeShape(ShapeField shape) {
+        return new MaskComparison.Summary(
+                shape.getPresent(),
+                shape.getSize(),
+                shape.getSplit(),
+                shape.getHoles(),
+                shape.getUnusualContact(),
+                shape.getSide());
     }
 
     private static WeightsOriginField encodeOrigin(WeightsOrigin origin) {
@@ -69,12 +98,15 @@ record SampleCodec(PixelCodec pixels) implements Codec<SyntheticSample, SampleMe
                 message.getWithdrawals().stream()
                         .map(site -> new Withdrawal(Fields.atLeast(0, "step", site.getStep()), site.getCopyAlarm()))
                         .toList(),
-                (int) Fields.atLeast(0, "revision", message.getRevision()));
+                (int) Fields.atLeast(0, "revision", message.getRevision()),
+                new MaskComparison(
+                        message.getMasks().stream().map(this::decodeRow).toList()));
         return new SyntheticSample(
                 Fields.decode(message.getGeneratedBy()),
                 Fields.name("sample id", message.getId()),
                 message.getIndex(),
                 message.getCount(),
+                message.getSlice(),
                 pixels.labels(message.getLabels()),
                 pixels.image(message.getImage()),
                 origin);

@@ -55,15 +55,15 @@ public record Topics(String federation, RunSettings run) {
     }
 
     public Topic<SharedMask> masks(SiteId site) {
-        return of(TopicKind.MASKS, Optional.of(site), new MaskCodec(new PixelCodec(run), site));
+        return of(TopicKind.MASKS, Optional.of(site), new MaskCodec(new PixelCodec(run), run.patchSize(), site));
     }
 
     public Topic<SyntheticBatch> synthetic(SiteId site) {
-        return of(TopicKind.SYNTHETIC, Optional.of(site), new BatchCodec(new PixelCodec(run), site));
+        return of(TopicKind.SYNTHETIC, Optional.of(site), new BatchCodec(PixelCodec.ofPatches(run), site));
     }
 
     public Topic<PositionedAnswer> gradients(SiteId site) {
-        return of(TopicKind.GRADIENTS, Optional.of(site), new AnswerCodec(new PixelCodec(run), site));
+        return of(TopicKind.GRADIENTS, Optional.of(site), new AnswerCodec(PixelCodec.ofPatches(run), site));
     }
 
     public Topic<FoldRecord> journal() {
@@ -71,7 +71,7 @@ public record Topics(String federation, RunSettings run) {
     }
 
     public Topic<SyntheticSample> samples() {
-        return of(TopicKind.SAMPLES, new SampleCodec(new PixelCodec(run.with("image.body", false))));
+        return of(TopicKind.SAMPLES, new SampleCodec(new PixelCodec(run.with("image.body", false)), run.classes()));
     }
 
     public Topic<Preview> previews() {

@@ -42,7 +42,7 @@ class InvalidMessagesTest {
 
     @Test
     void masks() {
-        var mask = new Sample(TOPICS.masks(MERCY), new MaskMessage("m", labels()));
+        var mask = new Sample(TOPICS.masks(MERCY), new MaskMessage("m", labels(), 0, 0, null));
 
         mask.refuses("labels.size", 4000, "the mask has size 4000 and 2 classes, but the run requires 16 and 2");
         mask.refuses("labels.classes", 129, "the mask has size 16 and 129 classes, but the run requires 16 and 2");
@@ -125,6 +125,7 @@ class InvalidMessagesTest {
                         "s",
                         0,
                         4,
+                        0,
                         labels(),
                         tensor(1, 16, 16),
                         1L,
@@ -134,7 +135,8 @@ class InvalidMessagesTest {
                         null,
                         null,
                         List.of(),
-                        0));
+                        0,
+                        List.of()));
 
         sample.refuses("image.shape", List.of(1, 8, 32), "requires [1, 16, 16]");
         sample.refuses("index", 4, "Sample 4 is out of range for data set size 4");

@@ -48,6 +48,7 @@ import org.asyndgan.core.protocol.Withdrawal;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.transport.Decoded;
 import org.asyndgan.transport.SharedStack;
 
@@ -285,6 +286,7 @@ class RoundTripIT {
                         id,
                         count - 1,
                         count,
+                        0,
                         labels,
                         EightBit.rounded(labels.oneHot()),
                         new SampleOrigin(
@@ -297,7 +299,8 @@ class RoundTripIT {
                                         ? Optional.empty()
                                         : Optional.of(new WeightsOrigin(true, 2, 3, 4, privacy.orElse(null))),
                                 List.of(new Withdrawal(version.step(), count % 2 == 0)),
-                                count / 5)));
+                                count / 5,
+                                MaskComparison.NONE)));
     }
 
     @Provide

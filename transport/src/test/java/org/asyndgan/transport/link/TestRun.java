@@ -42,6 +42,7 @@ import org.asyndgan.core.protocol.SiteShare;
 import org.asyndgan.core.protocol.SyntheticBatch;
 import org.asyndgan.core.protocol.SyntheticSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.transport.Faults;
 import org.asyndgan.transport.Resources;
 import org.asyndgan.transport.SharedStack;
@@ -250,6 +251,7 @@ final class TestRun implements AutoCloseable {
                 "sample-" + index,
                 index,
                 count,
+                0,
                 mask(MERCY, "m", index).labels(),
                 stripes(1, 1, SIZE, SIZE),
                 new SampleOrigin(
@@ -260,7 +262,8 @@ final class TestRun implements AutoCloseable {
                         Optional.empty(),
                         Optional.empty(),
                         List.of(),
-                        revision));
+                        revision,
+                        MaskComparison.NONE));
     }
 
     static byte[] garbage() {
