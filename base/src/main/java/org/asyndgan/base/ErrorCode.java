@@ -160,7 +160,9 @@ public enum ErrorCode {
     RUN_DATA_CHANGED(711),
     DATASET_NOT_WRITTEN(712),
     LEDGER_CONFLICT(713),
-    SITE_UNAVAILABLE(714);
+    SITE_UNAVAILABLE(714),
+    GENERATOR_FILE_UNUSABLE(715),
+    MASK_MISFIT(716);
 
     private final int number;
 

@@ -106,7 +106,7 @@ public final class DatasetCommand implements Runnable {
                 folder.write(samples, run, known);
                 print(samples.expected() + " synthetic images with their masks are in " + target
                         + "; to train nnU-Net on them:");
-                print(folder.nnUNet(run));
+                print(folder.nnUNet(folder.run()));
             }
         }
         return folder;

@@ -1,5 +1,6 @@
 package org.asyndgan.command;
 
+import org.asyndgan.core.generator.GeneratorFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ public final class ExportCommand implements Runnable {
                     .getOut()
                     .println(
                             "It refines paintings, and the file omits the sites' class statistics from which they are made."
-                                    + " Use it with --initial-weights, in a run whose sites publish theirs.");
+                                    + " Use it with --initial-weights, in a run whose sites publish theirs. `generate` needs the finished run's " + GeneratorFile.NAME + ".");
         }
     }
 

@@ -31,13 +31,13 @@ class SettingsCountTest {
             "tensorboard");
 
     @Test
-    void aRunHas45() {
-        assertThat(RunSettings.DEFAULT.values()).hasSize(45);
+    void aRunHas47() {
+        assertThat(RunSettings.DEFAULT.values()).hasSize(47);
     }
 
     /** A name that several parties have, such as labelMap, counts once. */
     @Test
-    void partiesHave29AndTheirProcesses11() {
+    void partiesHave30AndTheirProcesses11() {
         Set<String> names = new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests())
                         .withImportOption(location -> location.contains("Properties.class"))
@@ -48,6 +48,6 @@ class SettingsCountTest {
                         .map(RecordComponent::getName)
                         .collect(Collectors.toSet());
 
-        assertThat(names).containsAll(OF_A_PROCESS).hasSize(29 + 11);
+        assertThat(names).containsAll(OF_A_PROCESS).hasSize(30 + 11);
     }
 }

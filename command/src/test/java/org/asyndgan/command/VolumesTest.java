@@ -1,5 +1,7 @@
 package org.asyndgan.command;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.awt.image.BufferedImage;
@@ -64,7 +66,7 @@ class VolumesTest {
                         folder.resolve("sheet.png").toString());
 
         BufferedImage sheet = ImageIO.read(folder.resolve("sheet.png").toFile());
-        int side = 2 * RunSettings.DEFAULT.image().size();
+        int side = 2 * SIDE;
         // The first image gets brighter to the right, and the right half of the mask beside it is liver.
         assertThat(sheet.getRGB(side / 4, side / 2) & 0xff).isLessThan(sheet.getRGB(3 * side / 4, side / 2) & 0xff);
         assertThat(sheet.getRGB(side + side / 4, side / 2)).isNotEqualTo(sheet.getRGB(side + 3 * side / 4, side / 2));
@@ -87,7 +89,8 @@ class VolumesTest {
                 .isEqualTo(DataSettings.apply(RunSettings.DEFAULT, Set.of(), found, DatasetSummary.of(found), false));
         assertThat(run.image().channels()).containsExactly("CT:-160..240");
         assertThat(run.image().classNames()).containsExactly("background", "liver");
-        assertThat(run.image().spacing()).isEqualTo(0.5);
+        assertThat(run.image().spacing()).isEqualTo(1);
+ assertThat(run.image().sliceSpacing()).isEqualTo(5);
     }
 
     @Test
@@ -118,10 +121,11 @@ class VolumesTest {
         var local = new LocalSettings(folder.resolve("long").toString(), List.of(), true, Map.of());
         LocalData found = LocalData.of(local, RunFolder.create(folder.resolve("runs"), "first"), Plane.SAGITTAL);
 
-        RunSettings run = DataSettings.apply(requested, Set.of("image.plane"), found.folder(), found.summary(), false);
+        RunSettings run = DataSettings.apply(requested, Set.of("image.plane", "image.size"), found.folder(), found.summary(), false);
 
         // A sagittal slice is 16 x 5 = 80 mm high and must fit into 64 pixels; an axial one has only 32 mm.
         assertThat(run.image().spacing()).isEqualTo(1.25);
+ assertThat(DataSettings.describe(run, found.summary())).contains("1.3 times coarser than the data");
         assertThat(run.image().symmetry()).isEqualTo(Augmentation.NONE);
         assertThat(found.summary().trainImages()).isEqualTo(SIDE);
     }
@@ -143,8 +147,9 @@ class VolumesTest {
         return said("inspect", "--data=" + data, "--sheet=" + folder.resolve("sheet.png"));
     }
 
-    @Test
-    void aSiteSharesTheMasksOfTheirSlices() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSiteSharesTheMasksOfTheirSlicesAndDecidesOnTheirOrder(boolean withholds) throws IOException {
         String said = said(
                 "site",
                 "--run=first",
@@ -155,10 +160,15 @@ class VolumesTest {
                 "--image-channels=CT",
                 "--image-plane=axial",
                 "--image-spacing=1",
+                "--image-slice-spacing=3",
+                "--image-body=true",
+                "--withhold-slice-order=" + withholds,
                 "--image-size=" + SIDE,
                 "--dry-run=" + folder.resolve("leaves"));
 
         assertThat(said).contains("site mercy would publish 1 mask");
+        assertThat(said.contains("SLICE ORDER") && said.contains("A FACE")).isEqualTo(!withholds);
+        assertThat(Files.readString(folder.resolve("leaves/masks.json"))).contains(withholds ? "\"slice\" : null" : "\"spacing\" : 5.0");
     }
 
     @Test
@@ -176,11 +186,11 @@ class VolumesTest {
                 .containsExactly("pTs");
     }
 
-    private static String said(String... arguments) {
+    static String said(String... arguments) {
         return output(0, arguments);
     }
 
-    private static String refusal(String... arguments) {
+    static String refusal(String... arguments) {
         return output(1, arguments);
     }
 

@@ -176,6 +176,11 @@ public record SyntheticFolder(Path path) {
      * @throws CodedException ADG-712 if the disk is too full or the data set cannot be written
      */
     public void write(SampleFile samples, RunSettings requested, List<UNetScore> scores) {
+        write(samples, requested, scores, "");
+    }
+
+    /** Writes the data set with further Markdown at the end of its data card. */
+    public void write(SampleFile samples, RunSettings requested, List<UNetScore> scores, String appendix) {
         RunSettings run = describing(samples, requested);
         if (exists()) {
             return;
@@ -196,7 +201,7 @@ public record SyntheticFolder(Path path) {
                 }
             }
             Files.writeString(partial.resolve(RUN_FILE), run.toJson());
-            Files.writeString(partial.resolve("README.md"), new DataCard(run, samples.first(), scores).text());
+            Files.writeString(partial.resolve("README.md"), new DataCard(run, samples.first(), scores).text() + appendix);
             Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UncheckedIOException e) {
             throw unwritable(e);
@@ -271,7 +276,16 @@ public record SyntheticFolder(Path path) {
         new DatasetJson(channels, labels.labels()).writeTo(folder, trainingCases, ending(run), labels.regionOrder());
     }
 
-    public void requireEmpty() throws IOException {
+    /** Fails with ADG-712 unless the folder is missing or empty. */
+    public void requireNew() {
+        try {
+            requireEmpty();
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    void requireEmpty() throws IOException {
         if (Files.exists(path)) {
             try (Stream<Path> entries = Files.list(path)) {
                 if (entries.findAny().isPresent()) {

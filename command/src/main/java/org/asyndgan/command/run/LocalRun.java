@@ -1,5 +1,6 @@
 package org.asyndgan.command.run;
 
+import org.asyndgan.core.generator.GeneratorFile;
 import static org.asyndgan.command.run.ManagedWorkers.GENERATOR;
 import static org.asyndgan.command.run.ManagedWorkers.SEGMENTER;
 
@@ -196,6 +197,8 @@ public final class LocalRun {
             new ScoreTable(scores).byClass().markdown().lines().forEach(screen::note);
         }
         screen.note("Report: " + folder.report());
+        screen.note("For more cases: ./asyndgan generate --cases 100 --out more --generator " + folder.stateOf(GENERATOR).resolve(GeneratorFile.NAME)
+                + folder.local().referenceFolder().map(path -> " --reference " + path).orElse(""));
         screen.note("The synthetic data set is in " + synthetic.path() + "; to train nnU-Net on it:");
         screen.note(synthetic.nnUNet(synthetic.run()));
     }

@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.core.checkpoint.NetworkFile;
 import static org.asyndgan.core.checkpoint.Snapshot.AVERAGE;
 import static org.asyndgan.core.checkpoint.Snapshot.WEIGHTS;
 import static org.asyndgan.nn.architecture.GeneratorArchitecture.IMAGE;
@@ -309,6 +310,13 @@ public final class CentralGenerator {
         passes.begin(List.of());
         network.parameters().assign(average);
         return CaseRenderer.of(run, references, network);
+    }
+
+    /** The averaged weights, with their provenance. */
+    NetworkFile averagedWeights() {
+        network.parameters().assign(average);
+        NetworkFile file = NetworkFile.of("generator", run, network.parameters(), Map.of());
+        return origin().map(file::withOrigin).orElse(file);
     }
 
     Style style(SiteId site) {

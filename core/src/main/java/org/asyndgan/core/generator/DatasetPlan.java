@@ -65,6 +65,10 @@ public final class DatasetPlan {
         return masks;
     }
 
+    boolean hasVolumes() {
+        return hasVolumes;
+    }
+
     /** The site whose style a case has. */
     public SiteId style(int index) {
         return styles.get(index);

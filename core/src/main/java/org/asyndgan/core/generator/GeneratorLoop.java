@@ -57,6 +57,7 @@ public final class GeneratorLoop {
     private double waitingSince;
     private double commitSeconds;
     private double revisionCheckedAt;
+    private Optional<SyntheticDataset> published = Optional.empty();
 
     /** Whether recovery has reproduced every record so far. If not, later checksums cannot match either. */
     private boolean isBitExact = true;
@@ -309,10 +310,16 @@ public final class GeneratorLoop {
             SyntheticDataset dataset = new SyntheticDataset(generator, observer::buildingMasks);
             if (dataset.samples(this::publishUnlessRevised)) {
                 dataset.warnings().forEach(observer::masksDiffer);
+                published = Optional.of(dataset);
                 return true;
             }
         }
         return false;
+    }
+
+    /** Returns the generator of the data set; call it after {@link #publishSamples} has completed that. */
+    public GeneratorFile generatorFile() {
+        return published.orElseThrow().file(observer::buildingMasks);
     }
 
     private boolean publishUnlessRevised(List<SyntheticSample> samples) {

@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import org.asyndgan.imaging.image.PackedLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,8 @@ import org.asyndgan.imaging.image.CaseMask;
 final class SyntheticDataset {
 
     private static final int SAMPLES_PER_WRITE = 8;
+    private static final int MAX_EXAMPLES = 5000;
+    private static final int MAX_EXAMPLE_BYTES = 32 << 20;
 
     private final CentralGenerator generator;
     private final RunSettings run;
@@ -65,6 +68,27 @@ final class SyntheticDataset {
     /** Describes the classes in which the new masks differ much from the real ones. */
     List<String> warnings() {
         return origin.masks().warnings(run::className);
+    }
+
+    /** Returns the generator that made this data set, with new masks even if the data set has real ones. */
+    GeneratorFile file(Runnable progress) {
+        List<CaseMask> masks = run.generator().realMasks() ? plan.newMasks(progress) : plan.masks();
+        List<GeneratorFile.Example> examples = new ArrayList<>();
+        long bytes = 0;
+        for (int index : new Seed(run.seed()).at("examples").permutation(masks.size())) {
+            if (bytes < MAX_EXAMPLE_BYTES && examples.size() < MAX_EXAMPLES) {
+                var example = new GeneratorFile.Example(plan.style(index), masks.get(index).packed().stream().map(PackedLabels::toArray).toList());
+                examples.add(example);
+                bytes += example.slices().stream().mapToLong(slice -> slice.length + 4).sum();
+            }
+        }
+        return new GeneratorFile(
+                plan.hasVolumes() ? run : run.with("image.sliceSpacing", 0.0),
+                generator.averagedWeights(),
+                generator.version(),
+                origin,
+                generator.state().learnt(run.weighting()).keySet().stream().map(generator::style).toList(),
+                examples);
     }
 
     private SampleOrigin origin() {

@@ -1,5 +1,6 @@
 package org.asyndgan.core.memory;
 
+import org.asyndgan.core.generator.GeneratorFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,11 @@ public final class InProcessRun {
     /** Counts the masks, batches and gradients exchanged so far, by site name. */
     public Map<String, ExchangedBytes> exchanged() {
         return log.exchanged();
+    }
+
+    /** Returns the generator of the data set, after {@link #publishSamples}. */
+    public GeneratorFile generatorFile() {
+        return loop.generatorFile();
     }
 
     /** Generates the synthetic data set. */

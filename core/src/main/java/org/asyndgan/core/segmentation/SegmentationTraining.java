@@ -87,6 +87,9 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** Keeps at most one tile with and one without foreground per image, on average, so that validation does not grow with their size. */
     private List<TrainingSample> tiles(List<TrainingSample> images) {
+        if (run.patchSize() == run.image().size()) {
+            return List.copyOf(images);
+        }
         Map<Boolean, List<TrainingSample>> byForeground = images.stream()
                 .flatMap(image -> image.tiles(run.patchSize()).stream())
                 .collect(Collectors.partitioningBy(TrainingSample::hasForeground));

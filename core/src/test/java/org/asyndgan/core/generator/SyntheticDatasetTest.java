@@ -48,8 +48,8 @@ class SyntheticDatasetTest {
     private RunSettings base = LinearNetwork.RUN;
 
     @Test
-    void drawsEveryMaskOnceInTheStyleOfItsSiteAndPublishesWholePasses() {
-        assertThat(publishSamples(0)).extracting(List::size).containsExactly(3, 1);
+    void drawsEveryMaskOnceInTheStyleOfItsSite() {
+        assertThat(publishSamples(0)).extracting(List::size).containsExactly(4);
 
         assertThat(drawn).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
     }
@@ -59,7 +59,8 @@ class SyntheticDatasetTest {
         assertThat(publishSamples(12).stream().flatMap(List::stream).map(SyntheticSample::index))
                 .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
         assertThat(drawn.subList(0, 3)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
-        assertThat(drawn.subList(3, 6)).containsExactlyInAnyOrder("0 as north", "1 as north", "2 as north");
+        // North's share is 3 of 12, of which its own mask takes one.
+        assertThat(drawn.subList(3, 6)).map(text -> text.substring(5)).containsExactly("north", "north", "mercy");
         assertThat(drawn.subList(6, 9)).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy");
         assertThat(drawn.subList(9, 12)).containsExactly("3 as north", "3 as mercy", "3 as mercy");
     }
@@ -234,7 +235,7 @@ class SyntheticDatasetTest {
     /** Each mask is a random pattern. Those of the revoked site are the only ones with class 2. */
     @Test
     void publishesByDefaultNoRealMaskAndNoPartOfARevokedSite() {
-        RunSettings run = LinearNetwork.RUN.with(Map.of("generator.siteCode", 0, "generator.samples", 50));
+        RunSettings run = LinearNetwork.RUN.with(Map.of("image.size", 16, "image.labels", List.of(0, 1, 2), "generator.siteCode", 0, "generator.samples", 50));
         Network network = new LinearNetwork(3, 1, 0, 0, 0);
         var generator =
                 new CentralGenerator(run, network, new Momentum(network.parameters()), initial, References.NONE);
@@ -264,7 +265,7 @@ class SyntheticDatasetTest {
     /** A structure is never its own donor, so the only lesion is lost. */
     @Test
     void warnsOfAClassThatTheNewMasksLack() {
-        RunSettings run = LinearNetwork.RUN.with(Map.of("image.body", true, "generator.siteCode", 0));
+        RunSettings run = LinearNetwork.RUN.with(Map.of("image.size", 16, "image.body", true, "generator.siteCode", 0));
         Network network = new LinearNetwork(3, 1, 0, 0, 0);
         var generator =
                 new CentralGenerator(run, network, new Momentum(network.parameters()), initial, References.NONE);

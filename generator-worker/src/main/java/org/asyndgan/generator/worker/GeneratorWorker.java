@@ -1,5 +1,6 @@
 package org.asyndgan.generator.worker;
 
+import org.asyndgan.core.generator.GeneratorFile;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
@@ -208,6 +209,9 @@ public final class GeneratorWorker implements WorkerRole {
             telemetry.beginPoll(loop);
             if (loop.canPublish()) {
                 isPublished = loop.publishSamples();
+                if (isPublished) {
+                    loop.generatorFile().writeTo(context.state().resolve(GeneratorFile.NAME));
+                }
                 return 1;
             }
             int work = loop.pollOnce();

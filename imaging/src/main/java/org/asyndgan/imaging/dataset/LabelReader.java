@@ -38,9 +38,12 @@ public final class LabelReader {
      * @throws CodedException ADG-206 if one is not a valid image, ADG-215 if they have too many colours
      */
     public static LabelReader of(SiteFolder site) {
+        return of(site.cases().stream().map(CaseFiles::label).toList(), site.labelMapping());
+    }
+
+    static LabelReader of(List<Path> files, LabelMapping mapping) {
         Optional<Reference> longest = Optional.empty();
-        List<Path> labels = site.cases().stream()
-                .map(CaseFiles::label)
+        List<Path> labels = files.stream()
                 .filter(SiteFolder::isImage)
                 .toList();
         boolean hasRgb = false;
@@ -56,7 +59,7 @@ public final class LabelReader {
             }
         }
         Optional<ColourTable> table = ColourTable.of(labels, hasRgb);
-        return new LabelReader(site.labelMapping(), table.isPresent() ? Optional.empty() : longest, table);
+        return new LabelReader(mapping, table.isPresent() ? Optional.empty() : longest, table);
     }
 
     private static boolean isInColour(Path file) {

@@ -324,9 +324,7 @@ public final class SiteDataset {
     }
 
     private Crop centre(WorkingCase image) {
-        LabelMap labels = image.labels();
-        int side = settings.imageSize();
-        return new Crop((labels.height() - side) / 2, (labels.width() - side) / 2, side);
+        return Crop.centred(image.labels(), settings.imageSize());
     }
 
     /** Returns only the labels of {@link #sample}, for the same index and seed. */

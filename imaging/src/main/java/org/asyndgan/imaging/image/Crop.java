@@ -22,6 +22,11 @@ public record Crop(int top, int left, int side) {
         }
     }
 
+    /** The middle of a mask. */
+    public static Crop centred(LabelMap labels, int side) {
+        return new Crop((labels.height() - side) / 2, (labels.width() - side) / 2, side);
+    }
+
     /** A uniformly random crop. */
     public static Crop random(int height, int width, int side, SplittableRandom random) {
         requireRoom(height, width, side);

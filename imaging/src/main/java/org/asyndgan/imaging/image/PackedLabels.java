@@ -27,20 +27,23 @@ public final class PackedLabels {
 
     public static PackedLabels of(LabelMap labels) {
         byte[] pixels = labels.toArray();
-        var runs = new ByteArrayOutputStream();
+        // The runs overwrite the pixels that have been read.
+        int length = 0;
         int start = 0;
         while (start < pixels.length) {
-            // The first pixel that differs from its successor ends the run.
-            int repeats = Arrays.mismatch(pixels, start, pixels.length, pixels, start + 1, pixels.length);
-            runs.write(pixels[start]);
-            start += repeats + 1;
-            while (repeats > 0) {
+            int end = start + 1;
+            while (end < pixels.length && pixels[end] == pixels[start]) {
+                end++;
+            }
+            pixels[length++] = pixels[start];
+            for (int repeats = end - start - 1; repeats > 0; ) {
                 int root = Math.min(MAX_ROOT, (int) Math.sqrt(repeats));
-                runs.write(-root);
+                pixels[length++] = (byte) -root;
                 repeats -= root * root;
             }
+            start = end;
         }
-        return new PackedLabels(labels.height(), labels.width(), labels.classes(), runs.toByteArray());
+        return new PackedLabels(labels.height(), labels.width(), labels.classes(), Arrays.copyOf(pixels, length));
     }
 
     /** Decodes the map; throws {@link IllegalArgumentException} if the bytes do not describe one of this shape. */

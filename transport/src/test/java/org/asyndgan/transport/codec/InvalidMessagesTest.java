@@ -1,5 +1,6 @@
 package org.asyndgan.transport.codec;
 
+import org.asyndgan.schemas.SliceField;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
@@ -42,8 +43,13 @@ class InvalidMessagesTest {
 
     @Test
     void masks() {
-        var mask = new Sample(TOPICS.masks(MERCY), new MaskMessage("m", labels(), 0, 0, null));
+        var mask = new Sample(TOPICS.masks(MERCY), new MaskMessage("m", labels(), 0, 0, new SliceField(7L, 0, 3.0)));
 
+        mask.refuses("patchTop", 1, "outside the mask");
+        mask.refuses("patchLeft", Integer.MAX_VALUE, "outside the mask");
+        mask.refuses("patchLeft", -1, "must start inside");
+        mask.refuses("slice.index", -1, "out of range");
+        mask.refuses("slice.spacing", Double.NaN, "out of range");
         mask.refuses("labels.size", 4000, "the mask has size 4000 and 2 classes, but the run requires 16 and 2");
         mask.refuses("labels.classes", 129, "the mask has size 16 and 129 classes, but the run requires 16 and 2");
         mask.refuses("labels.data", ByteBuffer.allocate(4), "there are 4 bytes for 256 elements");
