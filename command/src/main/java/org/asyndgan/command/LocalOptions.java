@@ -109,7 +109,7 @@ final class LocalOptions {
             RunSettings settled = RunFlags.checked(plan.settle(requested, data, screen::note));
             LocalSettings local = plan.local();
             RunSettings run = LocalReferences.read(
-                            settled, local.referenceFolder(), data.folder(), local.withholdsBody(), screen::note)
+                            settled, local.referenceFolder(), data.folder(), local.withholdsStatistics(), screen::note)
                     .pinnedIn(settled);
             if (data.summary().images().lacksChannels()
                     || plan.given().stream().anyMatch(RunFlags.FROM_DATA::contains)) {

@@ -14,10 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.command.progress.Screen;
+import org.asyndgan.core.generator.CentralGenerator;
 import org.asyndgan.core.generator.References;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.site.LocalSite;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.experiment.InProcessTraining;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -28,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Uses round phantoms with a dark spot, which is in the upper half at the site and in the lower half in the references. */
@@ -71,12 +77,31 @@ class ReferenceOptionTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sitesThatWithholdBodiesGetTheOutlineOfTheReferences(boolean oneShares) {
+        List<TrainingSample> samples = generateWithoutBodies(oneShares);
+
+        assertThat(samples)
+                .isNotEmpty()
+                .isEqualTo(generateWithoutBodies(oneShares))
+                .allSatisfy(sample -> {
+                    assertThat(sample.image().at(0)).isEqualTo(-1);
+                    // The spot's brightest pixels rank in a band of bright tissue.
+                    float spot = (sample.image().at(LOWER - SIDE)
+                                    + sample.image().at(LOWER)
+                                    + sample.image().at(LOWER + SIDE))
+                            / 3;
+                    assertThat(spot).isLessThan(sample.image().at(UPPER) - 0.5f);
+                });
+    }
+
     @Test
     void refusesScansOfAnotherSizeInTheCommandAndWhenSitesJoin() throws IOException {
         write(scans.resolve("a.nii.gz"), phantom(7, LOWER, 100));
 
-        assertThat(refusal(scans)).contains("size or shape", "ADG-225");
-        assertThatThrownBy(this::generate).hasMessageContainingAll("size or shape", "ADG-225");
+        assertThat(refusal(scans)).contains("site mercy", "size or shape", "ADG-225");
+        assertThatThrownBy(this::generate).hasMessageContainingAll("site mercy", "size or shape", "ADG-225");
     }
 
     @Test
@@ -142,6 +167,26 @@ class ReferenceOptionTest {
         RunSettings run = pinned(RUN);
         SiteDataset images = SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset());
         try (var training = new InProcessTraining(run, References.of(run, Optional.of(scans)), List.of(images));
+                Screen screen = Screen.open()) {
+            return training.finish(screen);
+        }
+    }
+
+    /** The second site shares either both bodies and statistics, or neither. */
+    private List<TrainingSample> generateWithoutBodies(boolean secondShares) {
+        RunSettings run = pinned(RUN.with("image.sliceSpacing", 6));
+        SiteDataset first = SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset());
+        SiteDataset second = SiteDataset.pooled("second", List.of(first));
+        byte[] secret = new byte[16];
+        List<LocalSite> sites = Stream.of(
+                        SharedMasks.of(run, first.withoutBody(), secret).withStatistics(run, first),
+                        secondShares
+                                ? SharedMasks.of(run, second, secret).withStatistics(run)
+                                : SharedMasks.of(run, second.withoutBody(), secret))
+                .map(masks -> LocalSite.of(run, masks, secret, Optional.empty()))
+                .toList();
+        References references = References.of(run, Optional.of(scans));
+        try (var training = new InProcessTraining(run, references, CentralGenerator.network(run), sites, Map.of());
                 Screen screen = Screen.open()) {
             return training.finish(screen);
         }

@@ -1,9 +1,10 @@
 package org.asyndgan.command.plan;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -24,27 +25,31 @@ public final class LocalReferences {
     /**
      * Reads and checks the references for a new run.
      *
-     * @param withholdsBody whether the sites keep their body masks, as they do under differential privacy
+     * @param withholdsStatistics whether the sites keep their class statistics, as they do under differential privacy
      * @throws CodedException ADG-224 to ADG-226
      */
     public static References read(
-            RunSettings run, Optional<Path> folder, DatasetFolder data, boolean withholdsBody, Consumer<String> notes) {
-        if (folder.isPresent() && withholdsBody) {
+            RunSettings run,
+            Optional<Path> folder,
+            DatasetFolder data,
+            boolean withholdsStatistics,
+            Consumer<String> notes) {
+        if (folder.isPresent() && withholdsStatistics) {
             throw new CodedException(
                     ErrorCode.REFERENCE_MISFIT,
-                    "--reference needs body masks, which sites do not share under differential privacy or with"
-                            + " withhold-body. Remove that setting or --reference.");
+                    "--reference needs class statistics, which sites do not share under differential privacy or with"
+                            + " withhold-statistics. Remove that setting or --reference.");
         }
         References references = References.forNewRun(run, folder);
         if (folder.isEmpty()) {
             return references;
         }
-        List<LabelMap> masks = new ArrayList<>();
+        Map<String, List<LabelMap>> masks = new TreeMap<>();
         for (SiteFolder site : data.sites()) {
             site.cases()
                     .forEach(one ->
                             requireNoCopy(Scan.read(one.scan(), run.image().plane()), references));
-            masks.addAll(SiteDataset.sampleMasks(site, run.classTable(), run.dataset()));
+            masks.put(site.name(), SiteDataset.sampleMasks(site, run.classTable(), run.dataset()));
         }
         references.requireFit(run, masks);
         notes.accept(references.describe());

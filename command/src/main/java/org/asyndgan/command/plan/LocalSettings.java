@@ -41,6 +41,11 @@ public record LocalSettings(String data, List<String> labelMap, boolean baseline
         return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-body"));
     }
 
+    /** Whether the sites keep their class statistics, for the same reasons. */
+    public boolean withholdsStatistics() {
+        return hasDifferentialPrivacy() || Boolean.parseBoolean(properties.get("asyndgan.site.withhold-statistics"));
+    }
+
     /** Returns all settings, keyed by name. */
     public Map<String, Object> values() {
         Map<String, Object> values = new TreeMap<>(properties);

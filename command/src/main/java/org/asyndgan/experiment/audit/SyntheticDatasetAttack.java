@@ -12,6 +12,7 @@ import org.asyndgan.core.generator.GeneratorInput;
 import org.asyndgan.core.painting.Painter;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.metric.RandomFeatures;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
@@ -28,6 +29,7 @@ final class SyntheticDatasetAttack {
     private final AuditedSite site;
     private final Network generator;
     private final Painter painter;
+    private final boolean hasBodies;
     private final RandomFeatures features;
     private final SplittableRandom noise = new SplittableRandom(1);
 
@@ -36,6 +38,8 @@ final class SyntheticDatasetAttack {
         this.site = site;
         this.generator = generator;
         this.painter = painter;
+        this.hasBodies =
+                run.image().body() && site.masks().all().stream().anyMatch(mask -> BodyMask.hasBody(mask.labels()));
         this.features = new RandomFeatures(run.channels(), run.classes());
     }
 
@@ -100,7 +104,7 @@ final class SyntheticDatasetAttack {
         long seed = noise.nextLong();
         NamedTensors inputs = GeneratorInput.of(
                         site.run(),
-                        List.of(site.references().fill(mask, new Seed(seed))),
+                        List.of(site.references().fill(mask, hasBodies, new Seed(seed))),
                         site.masks().site(),
                         painter,
                         seed)

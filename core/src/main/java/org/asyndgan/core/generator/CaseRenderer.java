@@ -36,14 +36,15 @@ public record CaseRenderer(RunSettings run, References references, Function<Cond
     public List<TrainingSample> render(CaseMask mask, Style style, Seed seed) {
         boolean dropsBody = run.image().body() && !style.hasBodies();
         CaseMask shown = dropsBody ? mask.map(slice -> BodyMask.withheld(BodyMask.removed(slice))) : mask;
-        CaseMask filled = references.fill(shown, seed);
+        CaseMask filled = references.fill(shown, style.hasBodies(), seed);
+        boolean isBackgroundAir = style.hasBodies() || run.usesReferences();
         return new LazyList<>(mask.depth(), z -> {
             LabelMap painted = filled.slice(z);
             FloatTensor image = images.apply(
                             GeneratorInput.condition(run, painted, style.site(), style.painter(), seed.value(), z))
                     .row(0);
             return new TrainingSample(
-                    style.hasBodies() ? BodyMask.withCleanBackground(image, painted) : image,
+                    isBackgroundAir ? BodyMask.withCleanBackground(image, painted) : image,
                     run.image().body() ? BodyMask.removed(mask.slice(z)) : mask.slice(z));
         });
     }

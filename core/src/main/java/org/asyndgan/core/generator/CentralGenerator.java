@@ -150,7 +150,9 @@ public final class CentralGenerator {
 
     /** Fails with ADG-225 if the run's reference scans do not fit the members' masks, or cannot be painted. */
     void requireReferencesFit() {
-        references.requireFit(run, masks.all(List.copyOf(members().keySet())));
+        Map<String, List<LabelMap>> masksBySite = new TreeMap<>();
+        members().keySet().forEach(site -> masksBySite.put(site.slug(), masks.all(List.of(site))));
+        references.requireFit(run, masksBySite);
         references.requireBands(run, state.usableStatistics());
     }
 
@@ -268,8 +270,10 @@ public final class CentralGenerator {
 
     private GeneratorInput patches(List<MaskUse> uses, SiteId site, long[] seeds) {
         List<LabelMap> filled = IntStream.range(0, uses.size())
-                .mapToObj(
-                        row -> masks.patch(site, uses.get(row), whole -> references.fill(whole, new Seed(seeds[row]))))
+                .mapToObj(row -> masks.patch(
+                        site,
+                        uses.get(row),
+                        whole -> references.fill(whole, masks.hasBodies(site), new Seed(seeds[row]))))
                 .toList();
         return GeneratorInput.of(run, filled, site, style(site).painter(), seeds);
     }
@@ -296,7 +300,7 @@ public final class CentralGenerator {
         passes.begin(List.of());
         network.parameters().assign(average);
         List<LabelMap> filled = IntStream.range(0, labels.size())
-                .mapToObj(row -> references.fill(labels.get(row), new Seed(noise[row])))
+                .mapToObj(row -> references.fill(labels.get(row), masks.hasBodies(style), new Seed(noise[row])))
                 .toList();
         return network.forward(
                         GeneratorInput.of(run, filled, style, style(style).painter(), noise)

@@ -175,7 +175,7 @@ public final class MaskLibrary {
                 && Arrays.stream(masks.inUse).anyMatch(slot -> packed(slot).contains(BodyMask.BODY));
     }
 
-    /** Whether a member shares body masks. If so, class 0 is air in its style; otherwise it includes the patient. */
+    /** Whether a member shares body masks. */
     boolean hasBodies(SiteId site) {
         return of(site).hasBodies;
     }

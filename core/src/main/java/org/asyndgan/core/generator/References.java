@@ -23,7 +23,7 @@ import org.asyndgan.imaging.reference.ReferenceScan;
 /** The reference scans of a run, if it has any. Only the centre reads them; the run file has their checksum. Immutable. */
 public final class References {
 
-    public static final References NONE = new References(List.of(), "", Augmentation.NONE);
+    public static final References NONE = new References(List.of(), "", Augmentation.NONE, 0);
 
     /** The help text of {@code --reference}. */
     public static final String HELP =
@@ -34,10 +34,10 @@ public final class References {
     private final String channel;
     private final ReferenceAnatomy anatomy;
 
-    private References(List<ReferenceScan> scans, String channel, Augmentation symmetry) {
+    private References(List<ReferenceScan> scans, String channel, Augmentation symmetry, double sliceSpacing) {
         this.scans = scans;
         this.channel = channel;
-        this.anatomy = new ReferenceAnatomy(scans, symmetry);
+        this.anatomy = new ReferenceAnatomy(scans, symmetry, sliceSpacing);
     }
 
     /**
@@ -61,7 +61,8 @@ public final class References {
         var references = new References(
                 ReferenceScan.readAll(folder.get(), run.dataset(), channel),
                 name,
-                run.image().symmetry());
+                run.image().symmetry(),
+                run.image().sliceSpacing());
         if (run.usesReferences() && !run.reference().checksum().equals(references.checksum())) {
             throw changed(
                     run,
@@ -121,9 +122,9 @@ public final class References {
     }
 
     /** Fails with ADG-225 if there are references and they do not fit the sites' masks. */
-    public void requireFit(RunSettings run, List<LabelMap> masks) {
+    public void requireFit(RunSettings run, Map<String, List<LabelMap>> masksBySite) {
         if (!scans.isEmpty()) {
-            ReferenceFit.require(anatomy, masks, run.classTable());
+            ReferenceFit.require(anatomy, masksBySite, run.classTable());
         }
     }
 
@@ -133,20 +134,26 @@ public final class References {
                 .flatMap(site -> site.entries().stream())
                 .anyMatch(entry -> entry.classIndex() >= run.classes());
         if (!scans.isEmpty() && !hasBands) {
-            throw misfit(
-                    "a site with at least " + ClassStatistics.MIN_PATIENTS + " patients that has the channel " + channel
-                            + " and shares body masks and class statistics, but none has joined. Start a run without --reference");
+            throw misfit("a site with at least " + ClassStatistics.MIN_PATIENTS + " patients that has the channel "
+                    + channel + " and shares class statistics, but none has joined. Start a run without --reference");
         }
     }
 
-    /** Returns the map to paint for a mask, which has {@link RunSettings#paintedClasses} classes. */
-    public LabelMap fill(LabelMap mask, Seed seed) {
-        return scans.isEmpty() ? mask : anatomy.fill(mask, seed.at("reference"));
+    /**
+     * Returns the map to paint for a whole mask, which has {@link RunSettings#paintedClasses} classes.
+     *
+     * @param hasBodies whether the mask's site shares bodies; if not, the outline is a reference's too
+     */
+    public LabelMap fill(LabelMap mask, boolean hasBodies, Seed seed) {
+        return scans.isEmpty() ? mask : fill(CaseMask.of(mask), hasBodies, seed).slice(0);
     }
 
     /** Fills all slices of a case from one reference scan. */
-    CaseMask fill(CaseMask mask, Seed seed) {
-        return scans.isEmpty() ? mask : anatomy.fill(mask, seed.at("reference"));
+    CaseMask fill(CaseMask mask, boolean hasBodies, Seed seed) {
+        if (scans.isEmpty()) {
+            return mask;
+        }
+        return hasBodies ? anatomy.fill(mask, seed.at("reference")) : anatomy.surround(mask, seed.at("reference"));
     }
 
     public List<ReferenceScan> scans() {

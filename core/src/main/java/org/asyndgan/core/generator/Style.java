@@ -6,6 +6,6 @@ import org.asyndgan.core.protocol.SiteId;
 /**
  * What the generator needs to imitate one site.
  *
- * @param hasBodies whether it was trained on masks with a body; class 0 is then air, and otherwise includes the patient
+ * @param hasBodies whether its site shares bodies; without them or reference scans, class 0 includes the patient
  */
 public record Style(SiteId site, Painter painter, boolean hasBodies) {}

@@ -84,9 +84,9 @@ public final class SharedMasks {
         }
     }
 
-    private SharedMasks(SharedMasks masks, ClassStatistics statistics) {
+    private SharedMasks(SharedMasks masks, SiteDataset dataset, ClassStatistics statistics) {
         this.site = masks.site;
-        this.dataset = masks.dataset;
+        this.dataset = dataset;
         this.views.putAll(masks.views);
         this.statistics = statistics;
     }
@@ -128,14 +128,22 @@ public final class SharedMasks {
 
     /** Returns a copy that does not tell which slices form a volume. */
     public SharedMasks withoutSliceOrder() {
-        SharedMasks copy = new SharedMasks(this, statistics);
+        SharedMasks copy = new SharedMasks(this, dataset, statistics);
         copy.views.replaceAll((id, view) -> new View(view.caseIndex(), view.seed(), view.patch(), Optional.empty()));
         return copy;
     }
 
     /** Returns a copy whose manifest also has the class statistics, if the run's generator uses them. */
     public SharedMasks withStatistics(RunSettings run) {
-        return run.generatorNetwork().paints() ? new SharedMasks(this, measure(run)) : this;
+        return withStatistics(run, dataset);
+    }
+
+    /** Measures the statistics on {@code measured}: the same images, whose masks may have bodies that are not shared. */
+    public SharedMasks withStatistics(RunSettings run, SiteDataset measured) {
+        if (!run.generatorNetwork().paints()) {
+            return this;
+        }
+        return new SharedMasks(this, dataset, new SharedMasks(this, measured, statistics).measure(run));
     }
 
     /** Measures the crops that the discriminator sees, without publishing anything. */

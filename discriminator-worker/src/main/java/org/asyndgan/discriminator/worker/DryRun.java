@@ -237,7 +237,10 @@ final class DryRun {
             return "";
         }
         if (!properties.sharesBody()) {
-            return "The run asks for body masks, but the site withholds them (withhold-body, or differential privacy).\n";
+            return "The run asks for body masks, but the site withholds them (withhold-body, or differential privacy)."
+                    + (properties.findsBody(run)
+                            ? " It uses them only to measure the class statistics inside and outside the body.\n"
+                            : "\n");
         }
         return "Each mask includes a BODY MASK, derived from the image's pixels: "
                 + (run.dataset().hasVolumes()

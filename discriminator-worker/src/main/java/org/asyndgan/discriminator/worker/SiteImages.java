@@ -29,10 +29,11 @@ import org.slf4j.LoggerFactory;
 /**
  * A site's images, loaded with the settings of one run.
  *
+ * @param measured the same images for the class statistics only; their masks may have bodies that the site withholds
  * @param heapBytes upper bound of their heap usage
  * @param smallest the training case with the lowest resolution
  */
-record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize smallest) {
+record SiteImages(RunSettings run, SiteDataset dataset, SiteDataset measured, long heapBytes, CaseSize smallest) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteImages.class);
     private static final int MAX_ZOOM = 8;
@@ -90,8 +91,8 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
     private static SiteImages load(SiteProperties properties, Path state, RunSettings run, long heldBytes) {
         run.requireNetworksFit();
         SiteFolder folder = list(properties, state);
-        boolean withholdsBody = run.image().body() && !properties.sharesBody();
-        DatasetSettings settings = (withholdsBody ? run.with("image.body", false) : run).dataset();
+        boolean skipsBody = run.image().body() && !properties.findsBody(run);
+        DatasetSettings settings = (skipsBody ? run.with("image.body", false) : run).dataset();
         int size = run.image().size();
         MemoryEstimate network = run.discriminatorNetwork().memory(run.batchSize(), run.patchSize(), run.patchSize());
         network.plusImages(CaseMemory.of(folder, run.dataset()).loading() + heldBytes)
@@ -110,7 +111,8 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
                                 CaseSize::min);
                     }
                 });
-        SiteDataset dataset = withholdsBody ? read.dataset().withEmptyBody() : read.dataset();
+        SiteDataset measured = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
+        SiteDataset dataset = skipsBody || properties.sharesBody() ? measured : measured.withoutBody();
         long masks = (long) dataset.trainSize() * run.image().views();
         if (masks > MaskLibrary.maxMasksPerSite(run)) {
             throw SettingsException.refused("The site would share " + masks + " masks, but the generator accepts"
@@ -128,7 +130,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
             LOG.warn("The data has warnings, which `asyndgan inspect` lists count={}", warnings);
         }
         read.inspection().requireAccepted(properties.ignoreWarnings(), "--ignore-warnings");
-        return new SiteImages(run, dataset, bytes, smallest.get());
+        return new SiteImages(run, dataset, measured, bytes, smallest.get());
     }
 
     /** Returns the heap that a case will need at the run's scale. Refuses a scale that only magnifies its pixels. */
@@ -185,7 +187,7 @@ record SiteImages(RunSettings run, SiteDataset dataset, long heapBytes, CaseSize
         if (properties.withholdSliceOrder()) {
             masks = masks.withoutSliceOrder();
         }
-        return properties.sharesStatistics() ? masks.withStatistics(run) : masks;
+        return properties.sharesStatistics() ? masks.withStatistics(run, measured) : masks;
     }
 
     /** The patient id of each training image; empty if any is missing. */

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.core.protocol.CopyCheckStatus;
+import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.CopyCheck;
 import org.asyndgan.worker.setting.Flag;
@@ -31,7 +32,7 @@ public record SiteProperties(
         @Flag("Joins runs even if inspect reports warnings that make scores unreliable.")
                 @Bindable(defaultValue = "false")
                 boolean ignoreWarnings,
-        @Flag("Does not share body masks, which show each patient's outline. Synthetic anatomy is then worse.")
+        @Flag("Does not share body masks, which show each patient's outline. Best with reference scans.")
                 @Bindable(defaultValue = "false")
                 boolean withholdBody,
         @Flag("Does not share the mean and spread of each class's intensities. Other sites' are used instead.")
@@ -100,6 +101,11 @@ public record SiteProperties(
     /** Whether body masks may leave the site. They are derived from the images, so epsilon would not cover them. */
     boolean sharesBody() {
         return !withholdBody && privacyEpsilon == null;
+    }
+
+    /** Whether the site needs body masks: to share them, or only to measure the statistics of the tissue bands. */
+    boolean findsBody(RunSettings run) {
+        return sharesBody() || (run.usesReferences() && sharesStatistics());
     }
 
     /** Whether class statistics may leave the site. Epsilon would not cover them either. */

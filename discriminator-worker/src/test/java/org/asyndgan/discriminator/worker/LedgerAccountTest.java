@@ -121,7 +121,11 @@ class LedgerAccountTest {
         return LedgerAccount.plan(
                 properties,
                 new SiteImages(
-                        run, dataset, 0, new SiteImages.CaseSize("", run.image().size())),
+                        run,
+                        dataset,
+                        dataset,
+                        0,
+                        new SiteImages.CaseSize("", run.image().size())),
                 LedgerState.readOrEmpty(folder));
     }
 

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,9 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.core.protocol.RunSettings;
 import org.asyndgan.core.site.CopyCheck;
+import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.worker.setting.WorkerArguments;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +54,16 @@ class SiteImagesTest {
             2,
             "generator.siteCode",
             0));
+
+    private static final RunSettings WITH_REFERENCES = RUN.with(Map.of(
+            "generator.kind",
+            "REFINER",
+            "image.patch",
+            16,
+            "reference.channel",
+            "T1",
+            "reference.checksum",
+            "0".repeat(64)));
 
     @TempDir
     Path folder;
@@ -134,6 +147,41 @@ class SiteImagesTest {
         assertThat(sharedClasses()).containsExactly(0, 2);
     }
 
+    @Test
+    void withReferencesAWithheldBodyChangesOnlyTheStatistics() throws IOException {
+        for (int i = 2; i < 6; i++) {
+            int period = 90 + i;
+            write("images/doe-" + i + "_0000.nii", p -> distance(p) < 11 ? 100 + p % period : 0);
+            write("labels/doe-" + i + ".nii", p -> distance(p) < 3 ? 1 : 0);
+            Files.writeString(folder.resolve("data/manifest.csv"), "doe-" + i + ",train\n", StandardOpenOption.APPEND);
+        }
+
+        SharedMasks found = withheld(WITH_REFERENCES);
+        SharedMasks neverFound = withheld(WITH_REFERENCES.with("reference.checksum", ""));
+
+        assertThat(found.all()).isEqualTo(neverFound.all());
+        assertThat(found.fingerprint()).isEqualTo(neverFound.fingerprint());
+        assertThat(found.statistics().hasClass(WITH_REFERENCES.paintedClasses() - 1))
+                .isTrue();
+        assertThat(neverFound.statistics().hasClass(BodyMask.BODY)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theDryRunSaysWhetherAWithheldBodyIsMeasured(boolean withholdsStatistics) throws IOException {
+        String summary = dryRun(
+                WITH_REFERENCES,
+                Map.of("asyndgan.site.withhold-body", true, "asyndgan.site.withhold-statistics", withholdsStatistics));
+
+        assertThat(summary.contains("only to measure")).isEqualTo(!withholdsStatistics);
+        assertThat(sharedClasses()).containsExactly(0, 2);
+    }
+
+    private SharedMasks withheld(RunSettings run) {
+        return SiteImages.read(properties(true), folder.resolve("state"), run, 0)
+                .shared(properties(true), new byte[16]);
+    }
+
     private SiteImages read(RunSettings run, long heldBytes) {
         return SiteImages.read(properties(), folder.resolve("state"), run, heldBytes);
     }
@@ -147,12 +195,16 @@ class SiteImagesTest {
     }
 
     private SiteProperties properties() {
+        return properties(false);
+    }
+
+    private SiteProperties properties(boolean withholdsBody) {
         return new SiteProperties(
                 "mercy",
                 folder.resolve("data").toString(),
                 null,
                 true,
-                false,
+                withholdsBody,
                 false,
                 false,
                 false,
@@ -165,13 +217,17 @@ class SiteImagesTest {
     }
 
     private String dryRun(Map<String, Object> more) {
+        return dryRun(RUN, more);
+    }
+
+    private String dryRun(RunSettings run, Map<String, Object> more) {
         Map<String, Object> settings = new HashMap<>(more);
         settings.put("asyndgan.site.name", "mercy");
         settings.put("asyndgan.site.data", folder.resolve("data").toString());
         settings.put("asyndgan.site.ignore-warnings", true);
         settings.put("asyndgan.state", folder.resolve("state").toString());
         return DiscriminatorWorker.dryRun(
-                new WorkerArguments(settings, Map.of(), defaults -> RUN.with("steps", 10)), folder.resolve("leaves"));
+                new WorkerArguments(settings, Map.of(), defaults -> run.with("steps", 10)), folder.resolve("leaves"));
     }
 
     private Set<Integer> sharedClasses() throws IOException {

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.image.BodyMask;
@@ -12,87 +15,87 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 
 /**
- * Fills the body of a mask with the {@link TissueBands} of a reference slice that has a similar outline.
+ * Adds the {@link TissueBands} of a reference scan to a mask, as additional classes.
  *
- * <p>The slice is scaled so that the bounding boxes of the two bodies coincide. Labels cover the anatomy and do not
+ * <p>A case has one scan, in one orientation and with a linear map of slices. Labels cover the anatomy and do not
  * displace it. The result depends only on the scans, the mask and the seed. Immutable.
  */
 public final class ReferenceAnatomy {
 
-    /** Each image searches only a few random scans. Otherwise, a mask would always get the same patient's anatomy. */
+    /** Each case searches only a few random scans. Otherwise, a mask would always get the same patient's anatomy. */
     private static final int SEARCHED_SCANS = 4;
 
     private static final int CANDIDATES = 3;
+    private static final int PLACEMENTS_PER_SCAN = 3;
 
-    /** A reference slice has the background, the body and then the bands. */
-    private static final int FIRST_BAND = BodyMask.BODY + 1;
-
-    /** Where the mask's body reaches beyond the reference's, tissue is taken from nearer the centre. */
-    private static final double[] CONTRACTIONS = {1, 0.96, 0.92, 0.88, 0.84, 0.8};
-
-    private final List<List<BodyShape>> scans;
+    private final List<ReferenceBody> scans;
     private final Augmentation symmetry;
 
-    /** The masks may arrive in any orientation of {@code symmetry}. */
-    public ReferenceAnatomy(List<ReferenceScan> scans, Augmentation symmetry) {
-        this.scans = scans.stream()
-                .map(scan -> scan.slices().stream().map(BodyShape::new).toList())
-                .toList();
+    /** The masks may arrive in any orientation of {@code symmetry}; their slices are {@code sliceSpacing} mm apart. */
+    public ReferenceAnatomy(List<ReferenceScan> scans, Augmentation symmetry, double sliceSpacing) {
+        this.scans =
+                scans.stream().map(scan -> ReferenceBody.of(scan, sliceSpacing)).toList();
         this.symmetry = symmetry;
     }
 
-    /** Returns the mask with the bands as additional classes. Only pixels of the body class change. */
-    public LabelMap fill(LabelMap mask, Seed seed) {
-        int classes = mask.classes() + TissueBands.COUNT;
-        if (!BodyMask.hasBody(mask)) {
-            return LabelMap.adopt(mask.height(), mask.width(), classes, mask.toArray());
+    /** Fills the body with a scan that has similar outlines. Only pixels of the body class change. */
+    public CaseMask fill(CaseMask mask, Seed seed) {
+        if (!mask.contains(BodyMask.BODY)) {
+            return mask.map(ReferenceAnatomy::withEmptyBands);
         }
-        List<Match> best = bestMatches(mask, seed, SEARCHED_SCANS);
-        Match match = best.get(seed.at("slice").random().nextInt(best.size()));
-        LabelMap upright = match.body().mask();
-        return match.turn().inverse().of(LabelMap.generate(upright.height(), upright.width(), classes, match::classAt));
+        List<BodyMatch> best = bestMatches(mask, searched(seed));
+        BodyMatch match = best.get(seed.at("slice").random().nextInt(best.size()));
+        return CaseMask.generate(
+                mask.depth(),
+                z -> match.body().containsKey(z) ? match.fill(mask.slice(z), z) : withEmptyBands(mask.slice(z)));
     }
 
-    public CaseMask fill(CaseMask mask, Seed seed) {
-        return mask.map(slice -> fill(slice, seed));
+    /** Places a scan, with its outline, around the labels of a mask whose body is withheld. Only background changes. */
+    public CaseMask surround(CaseMask mask, Seed seed) {
+        SplittableRandom random = seed.at("placement").random();
+        LabelMap frame = mask.slice(0);
+        List<Placement> candidates = new ArrayList<>();
+        for (ReferenceBody scan : searched(seed)) {
+            double spare = scan.depth() - 1 - scan.stride() * (mask.depth() - 1);
+            for (int i = 0; i < PLACEMENTS_PER_SCAN; i++) {
+                // A case that is shorter than the scan, such as a single slice, may show any part of it.
+                double first = spare * (spare > 0 ? random.nextDouble() : 0.5);
+                var map = new SliceMap(first, scan.stride(), scan.depth());
+                candidates.add(new Placement(scan, symmetry.sample(random), frame, map));
+            }
+        }
+        Placement placement = Placement.around(mask, candidates);
+        return CaseMask.generate(mask.depth(), z -> placement.fill(mask.slice(z), z));
     }
 
     /** The {@linkplain BodyShape#distance distance} from a mask's body to the most similar reference slice. */
     double distance(LabelMap mask) {
-        return bestMatches(mask, new Seed(0), scans.size()).get(0).distance();
+        return bestMatches(CaseMask.of(mask), scans).get(0).distance();
     }
 
-    private List<Match> bestMatches(LabelMap mask, Seed seed, int searchedScans) {
-        List<BodyShape> slices = Arrays.stream(seed.at("scans").permutation(scans.size()))
-                .limit(searchedScans)
+    private List<ReferenceBody> searched(Seed seed) {
+        return Arrays.stream(seed.at("scans").permutation(scans.size()))
+                .limit(SEARCHED_SCANS)
                 .mapToObj(scans::get)
-                .flatMap(List::stream)
                 .toList();
-        List<Match> matches = new ArrayList<>();
+    }
+
+    private List<BodyMatch> bestMatches(CaseMask mask, List<ReferenceBody> searched) {
+        List<BodyMatch> matches = new ArrayList<>();
         for (Dihedral turn : symmetry.symmetries()) {
-            BodyShape body = new BodyShape(turn.of(mask));
-            slices.forEach(slice -> matches.add(new Match(turn, body, slice, body.distance(slice))));
+            NavigableMap<Integer, BodyShape> body = new TreeMap<>();
+            for (int z = 0; z < mask.depth(); z++) {
+                if (mask.packed().get(z).contains(BodyMask.BODY)) {
+                    body.put(z, new BodyShape(turn.of(mask.slice(z))));
+                }
+            }
+            searched.forEach(scan -> matches.addAll(BodyMatch.all(scan, turn, body)));
         }
-        matches.sort(Comparator.comparingDouble(Match::distance));
+        matches.sort(Comparator.comparingDouble(BodyMatch::distance));
         return matches.subList(0, Math.min(CANDIDATES, matches.size()));
     }
 
-    /** A reference slice, and a mask's body after the turn that gives it the slice's orientation. */
-    private record Match(Dihedral turn, BodyShape body, BodyShape slice, double distance) {
-
-        int classAt(int position) {
-            LabelMap mask = body.mask();
-            if (!TissueBands.isInterior(mask, position)) {
-                return mask.at(position);
-            }
-            for (double scale : CONTRACTIONS) {
-                int found =
-                        slice.classAt(0.5 + scale * (body.y(position) - 0.5), 0.5 + scale * (body.x(position) - 0.5));
-                if (found >= FIRST_BAND) {
-                    return mask.classes() + found - FIRST_BAND;
-                }
-            }
-            return BodyMask.BODY;
-        }
+    private static LabelMap withEmptyBands(LabelMap mask) {
+        return LabelMap.adopt(mask.height(), mask.width(), mask.classes() + TissueBands.COUNT, mask.toArray());
     }
 }

@@ -1,6 +1,8 @@
 package org.asyndgan.imaging.reference;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.EvenlySpaced;
@@ -25,28 +27,25 @@ public final class ReferenceFit {
     private ReferenceFit() {}
 
     /**
-     * Checks a sample of the masks, ignoring those without a body.
+     * Checks a sample of each site's masks. Where bodies are withheld, only the labels can be checked.
      *
      * @throws CodedException ADG-225 if the bodies differ from the references', or a label is normal anatomy
      */
-    public static void require(ReferenceAnatomy anatomy, List<LabelMap> masks, ClassTable labels) {
-        List<BodyShape> bodies = EvenlySpaced.of(masks, SAMPLED_MASKS).stream()
-                .filter(BodyMask::hasBody)
-                .map(BodyShape::new)
-                .toList();
-        double[] distances = bodies.stream()
-                .mapToDouble(body -> anatomy.distance(body.mask()))
-                .sorted()
-                .toArray();
-        if (distances.length > 0 && distances[distances.length / 2] > MAX_DISTANCE) {
-            throw new CodedException(
-                    ErrorCode.REFERENCE_MISFIT,
-                    "Most body outlines in the sites' masks differ in size or shape from every slice of the reference"
-                            + " scans. Use scans of the same body part, prepared like the sites' (such as without skull),"
-                            + " and images that show the whole outline; or start a run without --reference.");
-        }
+    public static void require(ReferenceAnatomy anatomy, Map<String, List<LabelMap>> masksBySite, ClassTable labels) {
+        List<LabelMap> inBodies = new ArrayList<>();
+        List<LabelMap> inFrames = new ArrayList<>();
+        masksBySite.forEach((site, masks) -> {
+            List<LabelMap> sample = EvenlySpaced.of(masks, SAMPLED_MASKS);
+            List<LabelMap> bodies = sample.stream().filter(BodyMask::hasBody).toList();
+            if (bodies.isEmpty()) {
+                sample.forEach(mask -> inFrames.add(Bounds.ofFrame(mask).onGrid(mask)));
+            } else {
+                requireSimilar(anatomy, site, bodies);
+                bodies.forEach(mask -> inBodies.add(Bounds.ofForeground(mask).onGrid(mask)));
+            }
+        });
         for (int k = 1; k < labels.classes(); k++) {
-            if (overlap(bodies, BodyMask.BODY + k) > MAX_OVERLAP) {
+            if (Math.max(overlap(inBodies, BodyMask.BODY + k), overlap(inFrames, BodyMask.BODY + k)) > MAX_OVERLAP) {
                 throw new CodedException(
                         ErrorCode.REFERENCE_MISFIT,
                         "The label '" + labels.name(k) + "' is in the same place in most masks, as normal anatomy is."
@@ -56,19 +55,31 @@ public final class ReferenceFit {
         }
     }
 
-    /** The probability that a point of class k in one body also has that class in another body with the class. */
-    static double overlap(List<BodyShape> bodies, int k) {
-        List<BodyShape> having =
-                bodies.stream().filter(body -> body.mask().histogram()[k] > 0).toList();
+    private static void requireSimilar(ReferenceAnatomy anatomy, String site, List<LabelMap> bodies) {
+        double[] distances =
+                bodies.stream().mapToDouble(anatomy::distance).sorted().toArray();
+        if (distances[distances.length / 2] > MAX_DISTANCE) {
+            throw new CodedException(
+                    ErrorCode.REFERENCE_MISFIT,
+                    "Most body outlines of site " + site + " differ in size or shape from every slice of the reference"
+                            + " scans. Use scans of the same body part, prepared like the site's (such as without skull),"
+                            + " and images that show the whole outline; or start a run without --reference.");
+        }
+    }
+
+    /** The probability that a cell of class k in one grid also has that class in another grid with the class. */
+    private static double overlap(List<LabelMap> grids, int k) {
+        List<LabelMap> having =
+                grids.stream().filter(grid -> grid.histogram()[k] > 0).toList();
         if (having.size() < MIN_MASKS_WITH_LABEL) {
             return 0;
         }
         double agreeing = 0;
         double pairs = 0;
-        for (int cell = 0; cell < BodyShape.CELLS; cell++) {
+        for (int cell = 0; cell < Bounds.CELLS; cell++) {
             double count = 0;
-            for (BodyShape body : having) {
-                count += body.classAt(cell) == k ? 1 : 0;
+            for (LabelMap grid : having) {
+                count += grid.at(cell) == k ? 1 : 0;
             }
             agreeing += count * (count - 1);
             pairs += count * (having.size() - 1);
