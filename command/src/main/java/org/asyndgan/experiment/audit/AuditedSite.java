@@ -1,5 +1,12 @@
 package org.asyndgan.experiment.audit;
 
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.base.LazyList;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.asyndgan.core.protocol.SharedMask;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
@@ -15,7 +22,7 @@ import org.asyndgan.nn.network.Network;
  * Everything that an auditor with full access to a site can read.
  *
  * @param dataset the data set that the discriminator was trained on
- * @param heldOut samples of other patients; the first 256 are cut to patches and quantised to 8 bits, like the members
+ * @param heldOutImages whole samples of other patients
  * @param masks the masks that the site shared
  * @param trained the discriminator with its final weights, which no attack changes
  */
@@ -23,20 +30,27 @@ public record AuditedSite(
         RunSettings run,
         References references,
         SiteDataset dataset,
-        List<TrainingSample> heldOut,
+        List<TrainingSample> heldOutImages,
         boolean hasDifferentialPrivacy,
         SharedMasks masks,
         Network trained) {
 
     static final int MAX_SAMPLES = 256;
 
-    public AuditedSite {
-        List<TrainingSample> whole = heldOut;
-        heldOut = IntStream.range(0, Math.min(MAX_SAMPLES, whole.size()))
-                .mapToObj(i -> whole.get(i)
-                        .cropped(SharedMasks.patchOf(run, whole.get(i).labels(), new Seed(i))))
-                .map(TrainingSample::inEightBits)
-                .toList();
+    /** Returns the first held-out samples, cut to patches and quantised to 8 bits like the members. */
+    List<TrainingSample> heldOut() {
+        return new LazyList<>(Math.min(MAX_SAMPLES, heldOutImages.size()), i -> heldOutImages.get(i).cropped(heldOutMask(i).patch()).inEightBits());
+    }
+
+    private SharedMask heldOutMask(int index) {
+        LabelMap labels = heldOutImages.get(index).labels();
+        return new SharedMask(masks.site(), "held-out", labels, SharedMasks.patchOf(run, labels, new Seed(index)), Optional.empty());
+    }
+
+    /** The whole mask of each shared or held-out patch. */
+    Map<LabelMap, SharedMask> masksByPatch() {
+        return Stream.concat(masks.all().stream(), IntStream.range(0, heldOut().size()).mapToObj(this::heldOutMask))
+                .collect(Collectors.toMap(SharedMask::patchLabels, mask -> mask, (first, equal) -> first));
     }
 
     /** Returns the first training samples as the discriminator saw them. */

@@ -1,5 +1,7 @@
 package org.asyndgan.experiment.audit;
 
+import java.util.Map;
+import org.asyndgan.core.protocol.SharedMask;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -29,6 +31,7 @@ final class SyntheticDatasetAttack {
     private final AuditedSite site;
     private final Network generator;
     private final Painter painter;
+    private final Map<LabelMap, SharedMask> masksByPatch;
     private final boolean hasBodies;
     private final RandomFeatures features;
     private final SplittableRandom noise = new SplittableRandom(1);
@@ -38,6 +41,7 @@ final class SyntheticDatasetAttack {
         this.site = site;
         this.generator = generator;
         this.painter = painter;
+ this.masksByPatch = run.usesReferences() ? site.masksByPatch() : Map.of();
         this.hasBodies =
                 run.image().body() && site.masks().all().stream().anyMatch(mask -> BodyMask.hasBody(mask.labels()));
         this.features = new RandomFeatures(run.channels(), run.classes());
@@ -104,12 +108,21 @@ final class SyntheticDatasetAttack {
         long seed = noise.nextLong();
         NamedTensors inputs = GeneratorInput.of(
                         site.run(),
-                        List.of(site.references().fill(mask, hasBodies, new Seed(seed))),
+                        List.of(filled(mask, new Seed(seed))),
                         site.masks().site(),
                         painter,
                         seed)
                 .tensors();
         return generator.forward(inputs, seed).get(GeneratorArchitecture.IMAGE).row(0);
+    }
+
+    /** As in training, a reference is fitted to the whole mask before the patch is cut. */
+    private LabelMap filled(LabelMap patch, Seed seed) {
+        if (!site.run().usesReferences()) {
+            return patch;
+        }
+        SharedMask whole = masksByPatch.get(patch);
+        return whole.patch().of(site.references().fill(whole.labels(), hasBodies, seed));
     }
 
     private static double[] sortedDistances(double[] from, Stream<double[]> to) {

@@ -249,7 +249,7 @@ function showWire() {
     ['Received: synthetic images', `${number(site.images)} in ${number(site.batches)} batches`, 'generated from your masks'],
     ['Received and refused', number(site.refused), 'batches that were unreadable or broke the rules of the run'],
     ['Outgoing: gradients', number(site.batches), 'how each synthetic image should change, one per batch'],
-    ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids'],
+    ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids and, for volumes, their order unless --withhold-slice-order is set'],
     ['Outgoing: class statistics', number(facts.statistics), 'numbers for the mean and spread of intensities; see --withhold-statistics'],
     ['Outgoing: losses on real images', scores, 'with their scores and compute times; set by --send-real-scores'],
     ['Outgoing in total', bytes(worker.bytesSent), 'since the worker started, with protocol overhead'],
