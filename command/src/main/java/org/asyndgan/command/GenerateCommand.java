@@ -77,6 +77,7 @@ public final class GenerateCommand implements Runnable {
         SyntheticFolder folder = new SyntheticFolder(out.toAbsolutePath().normalize());
         folder.requireNew();
         RunSettings run = file.run();
+        run.generatorMemory(1).require();
         References references = References.of(run, reference);
         var further = new FurtherCases(file, style.map(file::style), new Seed(seed).at("generate"));
         try (Screen screen = Screen.open();

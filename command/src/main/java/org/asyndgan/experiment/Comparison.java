@@ -268,7 +268,7 @@ public final class Comparison {
             int side = run.patchSize();
             bytes += run.samples(settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
             int rows = run.batchSize() * settings.sites().size();
-            MemoryEstimate gan = run.generatorNetwork().memory(rows, side, side);
+            MemoryEstimate gan = run.generatorMemory(rows);
             for (SiteFolder site : settings.siteFolders()) {
                 gan = gan.plus(run.discriminatorNetwork().memory(run.batchSize(), side, side))
                         .plusImages(CaseMemory.of(site, run.dataset()).kept());

@@ -189,6 +189,7 @@ class SyntheticVolumesTest {
         assertThat(refusalOf(TestVolume.of(SIZE, List.of(20, 20, 3), labels(0)))).contains("spacing", "ADG-716");
         assertThat(refusalOf(TestVolume.of(SIZE, List.of(6, 6, 3), labels(0)))).contains("outside that square", "ADG-716");
         assertThat(refusalOf(TestVolume.of(SIZE, SPACING, (x, y, z) -> x + y < 4 ? LESION : 0))).contains("outside the bodies", "ADG-716");
+        assertThat(refusalOf(TestVolume.of(SIZE, List.of(2, 2, 300), labels(0)))).contains("mm apart", "ADG-716");
         assertThat(folder.resolve("out")).doesNotExist();
     }
 

@@ -166,8 +166,8 @@ class VolumesTest {
                 "--image-size=" + SIDE,
                 "--dry-run=" + folder.resolve("leaves"));
 
-        assertThat(said).contains("site mercy would publish 1 mask");
-        assertThat(said.contains("SLICE ORDER") && said.contains("A FACE")).isEqualTo(!withholds);
+        assertThat(said).contains("site mercy would publish 1 mask", "A FACE", "--withhold-body");
+        assertThat(said.contains("SLICE ORDER")).isEqualTo(!withholds);
         assertThat(Files.readString(folder.resolve("leaves/masks.json"))).contains(withholds ? "\"slice\" : null" : "\"spacing\" : 5.0");
     }
 

@@ -63,6 +63,10 @@ public final class DataSettings {
         double spacing = run.image().spacing() > 0 ? run.image().spacing() : images.pixelSpacing();
         int unit = run.sizeMultiple();
         long size = (Math.round(images.fieldOfView() / spacing) + unit - 1) / unit * unit;
+        if (size > MAX_SIZE && run.image().spacing() > 0) {
+            throw new IllegalArgumentException("At --image-spacing " + spacing + ", whole slices need " + size + " pixels, more than the usual limit of "
+                    + MAX_SIZE + "; choose a larger spacing, or set --image-size, to which they are cropped");
+        }
         if (size > MAX_SIZE) {
             return Map.of(
                     "image.size",

@@ -1,5 +1,6 @@
 package org.asyndgan.command.plan;
 
+import org.asyndgan.core.segmentation.SampleFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import org.asyndgan.core.protocol.RunSettings;
 /**
  * Disk space for the Kafka log of a local run. The whole log is retained, so that the run can be replayed.
  *
- * @param log bytes of all synthetic images and gradients, before compression
+ * @param log bytes of all synthetic images and gradients and of the data set, before compression
  * @param free free bytes on the disk; {@code Long.MAX_VALUE} if unknown
  */
 public record RunDisk(long log, long free) {
@@ -18,10 +19,14 @@ public record RunDisk(long log, long free) {
     /** One byte per image element, plus one for its gradient. */
     private static final long BYTES_PER_ELEMENT = 2;
 
-    /** Estimates the log size of a run and reads the free space on the disk of {@code folder}. */
-    public static RunDisk of(RunSettings run, int sites, Path folder) {
+    /** In the log, at the trainer, for the export, and twice in the exported folder. */
+    private static final long DATASET_COPIES = 5;
+
+    /** Estimates the size of a run on this many real images, and reads the free space on the disk of {@code folder}. */
+    public static RunDisk of(RunSettings run, int sites, long images, Path folder) {
+ long dataset = DATASET_COPIES * run.samples(images * run.image().views()) * SampleFile.bytesPerSample(run);
         long elements = (long) run.channels() * run.patchSize() * run.patchSize();
-        return new RunDisk(RunPlan.imagesGenerated(run, sites) * elements * BYTES_PER_ELEMENT, free(folder));
+        return new RunDisk(RunPlan.imagesGenerated(run, sites) * elements * BYTES_PER_ELEMENT + dataset, free(folder));
     }
 
     /** Free bytes on the disk of a folder, which need not exist; {@code Long.MAX_VALUE} if unknown. */
@@ -45,7 +50,7 @@ public record RunDisk(long log, long free) {
                     ErrorCode.DISK_TOO_SMALL,
                     "The log of this run may take " + RunMemory.size(log) + ", and the disk has "
                             + RunMemory.size(free)
-                            + " available. Free up space, or use fewer steps (--steps), smaller images (--image-size)"
+                            + " available. Free up space, or use fewer steps (--steps) or samples (--generator-samples), smaller images (--image-size)"
                             + " or another disk (--runs).");
         }
     }

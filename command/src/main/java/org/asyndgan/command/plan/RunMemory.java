@@ -24,7 +24,7 @@ public record RunMemory(MemoryEstimate generator, MemoryEstimate discriminator, 
     public static RunMemory of(RunSettings run, int sites) {
         int side = run.patchSize();
         return new RunMemory(
-                run.generatorNetwork().memory(run.rowsPerPass(), side, side),
+                run.generatorMemory(run.rowsPerPass()),
                 run.discriminatorNetwork().memory(2 * run.batchSize(), side, side),
                 SegmentationTraining.memory(run),
                 sites);

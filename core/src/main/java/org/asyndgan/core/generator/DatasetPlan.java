@@ -20,9 +20,12 @@ import org.asyndgan.imaging.mask.MaskModel;
 /**
  * The mask and the style of each case of a synthetic data set. They do not depend on the generator's weights.
  *
- * <p>Cases are volumes if any site has shared its slice order, and otherwise single images.
+ * <p>Cases are volumes if enough sites have shared their slice order, and otherwise single images.
  */
 public final class DatasetPlan {
+
+    /** With fewer volumes, a site does not supply the shapes for others. */
+    private static final int MIN_LENT_VOLUMES = 5;
 
     private final RunSettings run;
     private final MaskLibrary library;
@@ -31,13 +34,22 @@ public final class DatasetPlan {
     private final List<Template> templates = new ArrayList<>();
     private final List<SiteId> styles = new ArrayList<>();
     private final List<CaseMask> masks;
+    private final List<String> warnings = new ArrayList<>();
 
     /** Builds all masks, and calls {@code progress} after each new one. */
     DatasetPlan(RunSettings run, MaskLibrary library, Map<SiteId, Double> shares, Runnable progress) {
         this.run = run;
         this.library = library;
-        shares.keySet().forEach(site -> real.put(site, run.asksForVolumes() ? library.volumes(site) : List.of()));
-        this.hasVolumes = real.values().stream().anyMatch(volumes -> !volumes.isEmpty());
+        for (SiteId site : shares.keySet()) {
+            List<CaseMask> volumes = run.asksForVolumes() ? library.volumes(site) : List.of();
+            real.put(site, volumes.stream().anyMatch(volume -> volume.depth() > 1) ? volumes : List.of());
+        }
+        this.hasVolumes = !real.isEmpty() && (real.values().stream().noneMatch(List::isEmpty) || real.get(lender()).size() >= MIN_LENT_VOLUMES);
+        List<SiteId> unordered = real.keySet().stream().filter(site -> real.get(site).isEmpty()).toList();
+        if (run.asksForVolumes() && !unordered.isEmpty()) {
+            warnings.add("Warning: the sites " + unordered + " shared no slice order, so "
+                    + (hasVolumes ? "their cases have the shapes of " + lender() : "the data set has unrelated slices instead of volumes") + ".");
+        }
         if (!hasVolumes) {
             real.replaceAll((site, none) -> library.singles(site));
         }
@@ -63,6 +75,11 @@ public final class DatasetPlan {
     /** The masks of the cases, with the body class. */
     public List<CaseMask> masks() {
         return masks;
+    }
+
+    /** Says what follows from a withheld slice order. */
+    List<String> warnings() {
+        return warnings;
     }
 
     boolean hasVolumes() {
@@ -129,7 +146,7 @@ public final class DatasetPlan {
                 .toArray();
         for (SiteId site : quotas.keySet()) {
             if (!sites.contains(site)) {
-                borrow(site, quotas.get(site), sites);
+                borrow(site, quotas.get(site));
                 continue;
             }
             templates.addAll(choose(site, quotas.get(site), site));
@@ -146,13 +163,20 @@ public final class DatasetPlan {
     }
 
     /** Gives a site that withholds its slice order the shapes of another. Its style can only be used if they have bodies like its own. */
-    private void borrow(SiteId site, int count, List<SiteId> withVolumes) {
-        SiteId lender = Collections.max(
-                withVolumes, Comparator.comparing(library::hasBodies).thenComparing(other -> real.get(other)
-                        .size()));
+    private void borrow(SiteId site, int count) {
+        SiteId lender = lender();
         templates.addAll(choose(lender, count, site));
         styles.addAll(
                 Collections.nCopies(count, library.hasBodies(site) && !library.hasBodies(lender) ? lender : site));
+    }
+
+    /** The largest site with enough volumes, preferably with bodies. */
+    private SiteId lender() {
+        return Collections.max(
+                real.keySet(),
+                Comparator.comparing((SiteId site) -> real.get(site).size() >= MIN_LENT_VOLUMES)
+                        .thenComparing(library::hasBodies)
+                        .thenComparing(library::count));
     }
 
     /** Takes a site's cases in a random order and orientation, each once per round. */
@@ -175,23 +199,19 @@ public final class DatasetPlan {
     /** The number of cases of each site. */
     private Map<SiteId, Integer> quotas(Map<SiteId, Double> shares) {
         int images = shares.keySet().stream().mapToInt(library::count).sum();
-        double count = (double) run.samples(images);
-        if (hasVolumes) {
-            double depth = real.values().stream()
-                    .flatMap(List::stream)
-                    .mapToInt(CaseMask::depth)
-                    .average()
-                    .orElseThrow();
-            count = Math.max(1, run.samples(images / run.image().views()) / depth);
-        }
+        long samples = run.samples(hasVolumes ? images / run.image().views() : images);
         Map<SiteId, Integer> quotas = new TreeMap<>();
-        double sharesSoFar = 0;
+        double casesSoFar = 0;
         for (SiteId site : shares.keySet()) {
-            long start = Math.round(count * sharesSoFar);
-            sharesSoFar += shares.get(site);
-            quotas.put(site, (int) (Math.round(count * sharesSoFar) - start));
+            long start = Math.round(casesSoFar);
+            casesSoFar += shares.get(site) * samples / (hasVolumes ? meanDepth(real.get(site).isEmpty() ? lender() : site) : 1);
+            quotas.put(site, (int) Math.max(hasVolumes ? 1 : 0, Math.round(casesSoFar) - start));
         }
         return quotas;
+    }
+
+    private double meanDepth(SiteId site) {
+        return real.get(site).stream().mapToInt(CaseMask::depth).average().orElseThrow();
     }
 
     /** A real case that a synthetic one follows, and its orientation. */

@@ -1,5 +1,6 @@
 package org.asyndgan.core.generator;
 
+import java.util.stream.Stream;
 import org.asyndgan.imaging.image.PackedLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,9 +66,9 @@ final class SyntheticDataset {
         return true;
     }
 
-    /** Describes the classes in which the new masks differ much from the real ones. */
+    /** Describes where the masks differ much from the real ones. */
     List<String> warnings() {
-        return origin.masks().warnings(run::className);
+        return Stream.concat(plan.warnings().stream(), origin.masks().warnings(run::className).stream()).toList();
     }
 
     /** Returns the generator that made this data set, with new masks even if the data set has real ones. */

@@ -1,5 +1,6 @@
 package org.asyndgan.core.protocol;
 
+import org.asyndgan.nn.backend.MemoryEstimate;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -221,6 +222,12 @@ public record RunSettings(
         int rows = Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (patchSize() * patchSize()));
         int maskCopies = generator.kind() == GeneratorKind.TRANSPOSED ? 1 + generator.siteCode() : 1;
         return Math.max(batchSize, rows / Math.max(1, maskCopies / 4));
+    }
+
+    /** The memory of the generator's network for passes of this many patches, and for one whole image. */
+    public MemoryEstimate generatorMemory(int rows) {
+        int tiles = (image.size() + patchSize() - 1) / patchSize();
+        return generatorNetwork().memory(tiles == 1 ? rows : rows + tiles * tiles, patchSize(), patchSize());
     }
 
     /**

@@ -244,7 +244,8 @@ final class DryRun {
         }
         return "Each mask includes a BODY MASK, derived from the image's pixels: "
                 + (run.dataset().hasVolumes()
-                        ? "the patient's outline in that slice."
+                        ? "the patient's outline in that slice. With or without the slice order, the centre can stack them into a surface,"
+ + " and the surface of a head is A FACE."
                         : "the shape of the large bright areas of the picture, whether or not they are a body.")
                 + " It can show a face, or burned-in text that is large or touches the body, so look at the masks."
                 + " --withhold-body keeps body masks at the site.\n"
@@ -265,9 +266,6 @@ final class DryRun {
         }
         return "It would publish the SLICE ORDER: which masks form a volume, and their distance."
                 + " The centre then has each scan's labels in 3-D."
-                + (run.image().body() && properties.sharesBody()
-                        ? " With body masks it also has the body's surface, and the surface of a head is A FACE."
-                        : "")
                 + " --withhold-slice-order keeps the order at the site.\n";
     }
 

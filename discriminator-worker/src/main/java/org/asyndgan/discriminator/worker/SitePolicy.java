@@ -91,6 +91,12 @@ final class SitePolicy {
                 violations.add(path + " is " + value + ", but must be " + wanted);
             }
         });
+        // The sizes in the run file are not always the size at which the site answers.
+        int patch = run.patchSize();
+        Rule patches = rules.get("image.patch");
+        if (patch > run.image().patch() && patches != null && !patches.allows().test(patch)) {
+            violations.add("its generator trains on whole images of size " + patch + ", but image.patch must be " + patches.allowed());
+        }
         if (flagged.isEmpty()) {
             violations.add("the site's run flags contradict its other settings");
         }

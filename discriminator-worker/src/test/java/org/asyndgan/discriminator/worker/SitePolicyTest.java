@@ -30,7 +30,9 @@ class SitePolicyTest {
         "discriminator.kind, MULTI_SCALE, PATCH",
         "loss, CROSS_ENTROPY, HINGE",
         "image.size, 32, 24",
-        "image.size, 256, 264",
+        "image.size, 512, 520",
+"image.patch, 32, 24",
+"image.patch, 256, 264",
         "image.views, 32, 33"
     })
     void declinesASettingBeyondItsDefaultRuleUnlessItIsAllowed(String path, String inside, String outside) {
@@ -48,6 +50,12 @@ class SitePolicyTest {
 
         assertThatThrownBy(() -> policy.check(RUN.with(Map.of("steps", 60_000, "loss", "HINGE"))))
                 .hasMessageContainingAll("steps is 60000", "1..50000", "loss is HINGE", "image.size is 64", "128");
+    }
+
+    @Test
+    void declinesAGeneratorThatIgnoresThePatchSize() {
+        assertThatThrownBy(() -> policy().check(RUN.with(Map.of("image.size", 512, "generator.kind", "TRANSPOSED"))))
+                .hasMessageContainingAll("whole images", "ADG-430");
     }
 
     @Test

@@ -100,12 +100,10 @@ public final class GeneratorWorker implements WorkerRole {
 
     /** The network, the index of the masks, and the weights: current, averaged, of open batches and of teachers. */
     static MemoryEstimate memory(RunSettings run, int sites) {
-        int side = run.patchSize();
         boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
         int staleness = run.allowedStaleness(sites);
         int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / RunSettings.STALENESS_PER_OPEN_BATCH + sites);
-        return run.generatorNetwork()
-                .memory(run.rowsPerPass(), side, side)
+        return run.generatorMemory(run.rowsPerPass())
                 .plus(run.generatorNetwork().memoryOfVersions(2 + earlier + sites))
                 .plusImages(MaskLibrary.maxIndexBytes(run, sites));
     }

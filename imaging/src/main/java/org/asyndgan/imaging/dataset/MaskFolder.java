@@ -57,6 +57,10 @@ public final class MaskFolder {
             return fitted(file, labels, List.of(labels), run.scaled(labels.height(), labels.width(), 1, 1), run.imageSize());
         }
         Slices grid = Slices.read(List.of(file), Optional.of(run.plane()));
+        double ratio = sliceSpacing > 0 && grid.count() > 1 ? grid.sliceSpacing() / sliceSpacing : 1;
+        if (Math.max(ratio, 1 / ratio) > Resize.MAX_STRETCH) {
+            throw misfit(file, "has slices " + grid.sliceSpacing() + " mm apart, but the generator's are " + sliceSpacing + ". Correct its spacing");
+        }
         Map<String, Integer> segments = new HashMap<>();
         classes.names().forEach((value, name) -> segments.put(name, value));
         LabelMap labels = classes.read(mapping.apply(grid.labels(file, segments)), file.toString());

@@ -25,7 +25,7 @@ import org.asyndgan.base.LazyList;
 public record Resize(int height, int width) {
 
     /** Limits the slices that a wrong or hostile spacing can create. */
-    private static final int MAX_STRETCH = 16;
+    public static final int MAX_STRETCH = 16;
 
     /** Objects smaller than this fraction of an output pixel are treated as noise. */
     private static final double MIN_OBJECT = 0.25;

@@ -96,7 +96,7 @@ class SchemaRegistryIT {
             var later = new GenericData.Record(
                     new Schema.Parser().parse(read.getSchema().toString().replaceFirst("\"fields\":\\[", note)));
             later.put("note", "new");
-            List.of("id", "labels").forEach(field -> later.put(field, read.get(field)));
+            read.getSchema().getFields().forEach(field -> later.put(field.name(), read.get(field.name())));
 
             assertThat(writer.serialize(MASKS.name(), read)).isEqualTo(ours);
             assertThat(registry.read(MASKS, writer.serialize(MASKS.name(), later)))
