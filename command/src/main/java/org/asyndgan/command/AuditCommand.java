@@ -27,7 +27,15 @@ import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.experiment.ResultFolder;
 import org.asyndgan.experiment.audit.AuditedSite;
 import org.asyndgan.experiment.audit.Hits;
-import org.asyndgan.experiment.audit.MaskLinkage;
+import java.util.Map;
+import java.util.TreeMap;
+import org.asyndgan.experiment.audit.MaskMembership;
+import org.asyndgan.experiment.audit.Attack;
+import org.asyndgan.core.generator.DatasetPlan;
+import org.asyndgan.core.protocol.SharedMask;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.experiment.audit.MaskMembership.Candidate;
 import org.asyndgan.experiment.audit.PrivacyAudit;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -42,7 +50,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "audit",
         description = {
-            "Runs membership inference, linkage and reconstruction attacks against a finished demo or train run, using its"
+            "Runs membership inference and reconstruction attacks against a finished demo or train run, using its"
                     + " synthetic images, masks, gradients and discriminators.",
             "Writes audit.html, audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
         },
@@ -80,20 +88,15 @@ public final class AuditCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         References references = References.of(folder.run(), folder.local().referenceFolder());
         List<PrivacyAudit> audits = new ArrayList<>();
-        List<LabelMap> masks = new ArrayList<>();
-        List<String> patients = new ArrayList<>();
+        Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
+List<SiteDataset> datasets = new ArrayList<>();
         for (SiteFolder site : data.sites()) {
             Function<RunSettings, SiteDataset> loader =
                     run -> folder.local().withholdsBody() ? data.load(site, run).withoutBody() : data.load(site, run);
             SiteDataset images = loader.apply(folder.run());
             byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
-            SharedMasks shared = SharedMasks.of(folder.run(), images, secret);
-            List<String> owners = images.patients().isEmpty() ? images.names() : images.patients();
-            List<List<String>> ids = shared.idsOfCases();
-            for (int i = 0; i < ids.size(); i++) {
-                ids.get(i).forEach(id -> masks.add(shared.labels(new MaskUse(id, 0))));
-                patients.addAll(Collections.nCopies(ids.get(i).size(), site.name() + "/" + owners.get(i)));
-            }
+            shared.put(new SiteId(images.site()), SharedMasks.of(folder.run(), images, secret).all());
+datasets.add(images);
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
                 PrivacyAudit audit = attack(folder, references, images, secret, loader);
                 out.println(site.name());
@@ -105,9 +108,7 @@ public final class AuditCommand implements Runnable {
                 audits.add(audit);
             }
         }
-        List<Hits> linkage = new MaskLinkage(folder.run(), masks, patients).attack();
-        out.println(PrivacyAudit.LINKAGE);
-        out.println(Hits.table(linkage).markdown());
+        List<Attack> linkage = attackMasks(folder.run(), DatasetPlan.of(folder.run(), shared), datasets, out);
         ResultFolder results = new ResultFolder(folder.path());
         results.writeJson("linkage.json", linkage);
         if (audits.isEmpty()) {
@@ -119,6 +120,26 @@ public final class AuditCommand implements Runnable {
         }
         results.writeJson("audit.json", audits.stream().collect(Collectors.toMap(PrivacyAudit::site, audit -> audit)));
         out.println("Report: " + results.writeText("audit.html", PrivacyAudit.page(name, audits, linkage)));
+    }
+
+    /** Prints how the published masks compare with the real ones, and what they tell about membership. */
+    private static List<Attack> attackMasks(RunSettings run, DatasetPlan plan, List<SiteDataset> sites, PrintWriter out) {
+        double sliceSpacing = plan.masks().stream().anyMatch(mask -> mask.depth() > 1) ? run.image().sliceSpacing() : 0;
+        List<Candidate> candidates = new ArrayList<>();
+        for (SiteDataset site : sites) {
+            for (Split split : List.of(Split.TRAIN, Split.TEST)) {
+                List<CaseMask> masks = site.caseMasks(split, sliceSpacing);
+                List<String> patients = site.casePatients(split, sliceSpacing);
+                for (int i = 0; i < masks.size(); i++) {
+                    candidates.add(new Candidate(site.site() + "/" + patients.get(i), split == Split.TRAIN, masks.get(i)));
+                }
+            }
+        }
+        List<Attack> attacks = new MaskMembership(candidates, plan.masks()).attack(run.image().body());
+        out.println(plan.comparison().markdown(run::className));
+        out.println(PrivacyAudit.MASKS);
+        out.println(attacks.isEmpty() ? "Not measured: it needs 4 training and 2 held-out patients with labels." : PrivacyAudit.table(attacks).markdown());
+        return attacks;
     }
 
     private PrivacyAudit attack(

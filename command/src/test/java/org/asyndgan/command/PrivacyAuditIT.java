@@ -47,7 +47,7 @@ class PrivacyAuditIT {
         }
         assertThat(path.resolve("audit.html")).content().contains("alt=\"reconstruction\"");
         assertThat(inside(path)).isEqualTo(with(before, "audit.html", "audit.json", "linkage.json"));
-        assertThat(path.resolve("linkage.json")).content().contains("structures: a contributing patient");
+        assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
 
         Files.delete(path.resolve("audit.json"));
         Files.delete(path.resolve("linkage.json"));
@@ -55,7 +55,7 @@ class PrivacyAuditIT {
 
         assertThat(TinyTraining.refused(audit(run))).contains("(ADG-325)");
         assertThat(path.resolve("audit.json")).doesNotExist();
-        assertThat(path.resolve("linkage.json")).content().contains("structures: a contributing patient");
+        assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
     }
 
     private String[] audit(TinyTraining run) {

@@ -34,8 +34,8 @@ public record PrivacyAudit(
         List<Reconstruction> reconstructions,
         @JsonIgnore String pictures) {
 
-    /** The title of the linkage results. */
-    public static final String LINKAGE = "Linking the masks of the synthetic data set to real ones";
+    /** The title of the attacks on masks. */
+    public static final String MASKS = "Membership of patients, from the masks of the synthetic data set";
 
     /**
      * Attacks a site.
@@ -89,8 +89,8 @@ public record PrivacyAudit(
                 .orElseThrow());
     }
 
-    /** Renders the audits of a run's sites and the {@link MaskLinkage} of its data set as one HTML page. */
-    public static String page(String run, List<PrivacyAudit> sites, List<Hits> linkage) {
+    /** Renders the audits of a run's sites and the {@link MaskMembership} of its data set as one HTML page. */
+    public static String page(String run, List<PrivacyAudit> sites, List<Attack> onMasks) {
         List<String> elements = new ArrayList<>();
         elements.add(
                 Html.note("These attacks try to distinguish training images (members) from held-out images. An area"
@@ -98,7 +98,7 @@ public record PrivacyAudit(
                         + " are 95 % confidence intervals. The control compares members with other members;"
                         + " an attack that does no better has found nothing. A failed attack does not prove"
                         + " privacy."));
-        elements.add(Html.heading(LINKAGE) + Hits.table(linkage).html());
+        elements.add(Html.heading(MASKS) + table(onMasks).html());
         for (PrivacyAudit audit : sites) {
             List<Curve> curves =
                     audit.membership.stream().map(PrivacyAudit::curve).toList();
@@ -124,7 +124,11 @@ public record PrivacyAudit(
     }
 
     public TextTable membershipTable() {
-        List<List<String>> rows = membership.stream()
+        return table(membership);
+}
+
+public static TextTable table(List<Attack> attacks) {
+List<List<String>> rows = attacks.stream()
                 .map(attack -> List.of(
                         attack.name(),
                         text(attack.auc()),

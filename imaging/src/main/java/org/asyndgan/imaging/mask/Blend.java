@@ -12,9 +12,9 @@ import org.asyndgan.imaging.image.LabelMap;
  * A new shape: a weighted sum of the signed distance maps of many aligned donors.
  *
  * <p>There is one map per layer. Layer i is the union of class i and all classes further in, so that a wall is the
- * difference of two solid shapes and stays closed. An organ is the mean of its donors. The mean of lesions would be a
- * ball, so they are turned at random and weighted by 1/n ± g/√n, which for g = 1 keeps the variance of the outline at
- * every scale. Their thresholds restore the donors' volumes.
+ * difference of two solid shapes and stays closed. The n donors are weighted by 1/n ± g/√n. A gain g of 0 gives their
+ * smooth mean, and 1 keeps the variance of their outlines at every scale. Lesions have a high gain, so that they stay
+ * ragged, and are turned at random before they are added. Thresholds restore the volumes.
  */
 final class Blend implements Deformation.Shape {
 
@@ -23,9 +23,11 @@ final class Blend implements Deformation.Shape {
 
     private static final int VOLUME_SIDE = 44;
     private static final int PICTURE_SIDE = 64;
-    private static final double GAIN = Double.parseDouble(System.getProperty("gain", "0.8"));
+    private static final double LESION_GAIN = 0.9;
 
-    private final int side;
+    private static final double ORGAN_GAIN = 0.3;
+
+private final int side;
     private final int depth;
     private final int[] classes;
     private final float[][] maps;
@@ -39,24 +41,29 @@ final class Blend implements Deformation.Shape {
         this.classes = nesting.inwards(wanted).stream().mapToInt(k -> k).toArray();
         this.maps = new float[classes.length][depth * side * side];
         this.thresholds = new float[classes.length];
-        long turns = random.nextLong();
+        // A body outline is the most identifying shape, and its variety matters least.
+double organGain = classes[0] == nesting.body() ? 0 : ORGAN_GAIN;
+double gain = isOrgan ? organGain : LESION_GAIN;
+double around = 0;
+long turns = random.nextLong();
         BitSet layer = new BitSet();
         layer.set(1, LabelMap.MAX_CLASSES);
         for (int i = 0; i < classes.length; i++) {
             int[] having = IntStream.range(0, donors.size()).filter(d -> donors.get(d).classes.intersects(layer)).toArray();
             double inside = 0;
-            // A lesion's proportions come from few donors, so that they vary.
-            int measured = isOrgan ? having.length : Math.min(2, having.length);
+            // The proportions come from few donors, so that they vary.
+int measured = Math.min(2, having.length);
             for (int d = 0; d < having.length; d++) {
                 byte[] map = cache.of(donors.get(having[d]), layer, side, isOrgan);
-                double sign = isOrgan || (d ^ 1) >= having.length ? 0 : 1 - 2 * (d % 2);
-                float weight = (float) (1.0 / having.length + sign * GAIN / Math.sqrt(having.length));
+                double sign = (d ^ 1) >= having.length ? 0 : 1 - 2 * (d % 2);
+                float weight = (float) (1.0 / having.length + sign * gain / Math.sqrt(having.length));
                 int count = add(maps[i], map, weight, offsets(!isOrgan, new Seed(turns).at(having[d])));
                 inside += d < measured ? (double) count / measured : 0;
             }
             // Where two layers of an organ share their outline, different thresholds would leave a sliver.
-            boolean sharesOutline = i > 0 && isOrgan && !nesting.isEnclosed(classes[i]);
-            thresholds[i] = sharesOutline ? thresholds[i - 1] : threshold(i, inside);
+boolean sharesOutline = i > 0 && isOrgan && inside > 0 && !nesting.isEnclosed(classes[i]);
+thresholds[i] = sharesOutline ? thresholds[i - 1] : threshold(i, i == 0 ? inside : inside / around * cells(i - 1));
+around = inside;
             layer.and(wanted);
             layer.clear(classes[i]);
         }
@@ -91,7 +98,15 @@ final class Blend implements Deformation.Shape {
         return inside;
     }
 
-    /** The level below which a layer has this many cells within the layer around it. */
+    private int cells(int layer) {
+int count = 0;
+for (float value : maps[layer]) {
+count += value < thresholds[layer] ? 1 : 0;
+}
+return count;
+}
+
+/** The level below which a layer has this many cells within the layer around it. */
     private float threshold(int layer, double inside) {
         int[] histogram = new int[1 << 12];
         int zero = histogram.length / 2;

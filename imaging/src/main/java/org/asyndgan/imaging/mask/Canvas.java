@@ -3,6 +3,7 @@ package org.asyndgan.imaging.mask;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import org.asyndgan.imaging.image.LabelMap;
 
 /** A new mask while its structures are added. */
 final class Canvas {
@@ -12,10 +13,14 @@ final class Canvas {
     /** Limits the rendered voxels, as a multiple of the mask's. Further structures are left out. */
     private static final int MAX_WORK = 20;
 
-    final Voxels voxels;
+    /** Limits the layers of all blends. Further structures come from single donors. */
+private static final int MAX_LAYERS = 2 * LabelMap.MAX_CLASSES;
+
+final Voxels voxels;
     private final int body;
     private final Pose frame;
     private long work;
+private int layers;
 
     /** Starts with a copy of a mask that is empty or has only a body, with these bounds. */
     Canvas(Voxels start, int body, Bounds outline) {
@@ -33,7 +38,13 @@ final class Canvas {
         return real.pose.moved(Pose.ofImage(real.source.depth(), voxels.width), Pose.ofImage(voxels.depth, voxels.width));
     }
 
-    boolean isExhausted() {
+    /** Counts a blend of this many layers, and returns whether it is within the limit. */
+boolean reserve(int count) {
+layers += count;
+return layers <= MAX_LAYERS;
+}
+
+boolean isExhausted() {
         return work > (long) MAX_WORK * voxels.labels.length;
     }
 
@@ -56,7 +67,7 @@ final class Canvas {
         deformation.render(shape, new Pose(axis -> half[axis] + 0.5, size::spread), box, random);
         int[] best = new int[3];
         double fewest = Double.POSITIVE_INFINITY;
-        for (int i = 0; i < PLACEMENTS && fewest > 0.02; i++) {
+        for (int i = 0; i < PLACEMENTS && fewest > (body > 0 ? 0.1 : 0); i++) {
             Pose at = positions.get();
             int[] start = new int[3];
             Arrays.setAll(start, axis -> Math.max(0, Math.min(voxels.length(axis) - 1, (int) at.centre(axis))) - half[axis]);

@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 /**
  * Renders a shape through a smooth random map, which keeps its topology.
  *
- * <p>Each coordinate of the shape is a sum of one function of each coordinate of the image: a shear plus a few waves.
+ * <p>Each coordinate of the shape is a sum of one function of each coordinate of the image: a linear map plus a few waves.
  */
 final class Deformation {
 
@@ -16,10 +16,12 @@ final class Deformation {
     private static final double MAX_TILTED_SLICE = 3;
 
     private final double strength;
+private final double rotation;
     private final boolean tiltsSlices;
 
     /** Creates a deformation whose displacements are about {@code strength} standard deviations of the shape. */
-    Deformation(double strength, double sliceDistance) {
+    Deformation(double strength, double rotation, double sliceDistance) {
+this.rotation = rotation;
         this.strength = strength;
         this.tiltsSlices = sliceDistance <= MAX_TILTED_SLICE;
     }
@@ -31,11 +33,18 @@ final class Deformation {
 
     /** Fills the box with a deformed shape; the pose is in the voxels of the box. */
     void render(Shape shape, Pose pose, Voxels box, SplittableRandom random) {
-        double[][][] terms = new double[3][3][];
+        double angle = rotation * normal(random);
+double sine = StrictMath.sin(angle);
+double cosine = StrictMath.cos(angle);
+double aspect = Math.max(0.5, Math.min(2, pose.spread(2) / pose.spread(1)));
+double[][] slopes = {{1, 0, 0}, {0, cosine, sine * aspect}, {0, -sine / aspect, cosine}};
+double[][][] terms = new double[3][3][];
         for (int to = 0; to < 3; to++) {
             for (int from = 0; from < 3; from++) {
                 boolean isFixed = box.depth == 1 ? to == 0 || from == 0 : to == 0 && from > 0 && !tiltsSlices;
-                terms[to][from] = term(pose, from, box.length(from), to == from, isFixed ? 0 : strength, random);
+                double size = isFixed ? 0 : strength;
+double slope = slopes[to][from] + (to == from ? 0 : size * normal(random));
+terms[to][from] = term(pose, from, box.length(from), slope, size, random);
             }
         }
         for (int row = 0; row < box.depth * box.height; row++) {
@@ -50,15 +59,15 @@ final class Deformation {
         }
     }
 
-    private static double[] term(Pose pose, int axis, int length, boolean isOwn, double strength, SplittableRandom random) {
+    private static double[] term(Pose pose, int axis, int length, double slope, double strength, SplittableRandom random) {
         double[] offsets = new double[length];
         Arrays.setAll(offsets, i -> (i + 0.5 - pose.centre(axis)) / pose.spread(axis));
-        double slope = isOwn ? 1 : strength * normal(random);
+        
         double[] term = new double[length];
         Arrays.setAll(term, i -> slope * offsets[i]);
         for (int wave = 1; wave <= WAVES; wave++) {
             double frequency = wave + 0.5 * random.nextDouble();
-            double amplitude = strength * normal(random) / wave / Math.sqrt(wave);
+            double amplitude = strength * normal(random) / (wave * wave);
             double phase = 2 * Math.PI * random.nextDouble();
             Arrays.setAll(term, i -> term[i] + amplitude * StrictMath.sin(frequency * offsets[i] + phase));
         }

@@ -10,7 +10,7 @@ final class DistanceMaps {
     private static final int MAX_BYTES = 96 << 20;
 
     /** Distances are in steps of one cell along an axis, and are cut off at this many. */
-    private static final int FAR = Integer.getInteger("far", 8);
+    private static final int FAR = 8;
 
     private static final int UNITS_PER_CELL = 8;
 

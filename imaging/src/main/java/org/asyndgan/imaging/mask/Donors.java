@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.Seed;
@@ -43,7 +42,6 @@ final class Donors {
                     .limit(1 + sketches.size() / 4)
                     .sum());
         }
-        if (Boolean.getBoolean("dbg")) System.out.println(all.size() + " " + all.get(0).classes + " " + (double) differences[1] / differences[0]);
         return differences[1] > ORIENTED * differences[0];
     }
 
@@ -64,25 +62,26 @@ final class Donors {
         return areOrgans;
     }
 
-    /** Samples up to {@code count} structures of other cases: those that {@code mismatch} rates 0, then the next best. */
-    List<Structure> sample(int count, int template, ToDoubleFunction<Structure> mismatch, SplittableRandom random) {
+    /** Samples up to {@code count} structures of other cases: those that match the slot, then the next best. */
+    List<Structure> sample(int count, Slot slot, SplittableRandom random) {
         Map<Structure, Double> rated = new LinkedHashMap<>();
         int[] order = all.size() > MAX_CANDIDATES ? new int[0] : new Seed(random.nextLong()).permutation(all.size());
         int matches = 0;
         for (int i = 0; i < Math.min(MAX_CANDIDATES, all.size()) && matches < count; i++) {
             Structure next = all.get(order.length > 0 ? order[i] : random.nextInt(all.size()));
-            if (next.source.index() != template && !rated.containsKey(next)) {
-                rated.put(next, mismatch.applyAsDouble(next));
+            if (next.source.index() != slot.old().source.index() && !rated.containsKey(next)) {
+                rated.put(next, slot.mismatch(next));
                 matches += rated.get(next) == 0 ? 1 : 0;
             }
         }
-        return rated.entrySet().stream().sorted(Map.Entry.comparingByValue()).limit(count).map(Map.Entry::getKey).toList();
+        double limit = 1 + rated.values().stream().min(Double::compare).orElse(0.0);
+return rated.entrySet().stream().filter(entry -> entry.getValue() < limit).sorted(Map.Entry.comparingByValue()).limit(count).map(Map.Entry::getKey).toList();
     }
 
-    /** The structures that resemble the first one most. Hearts that point in different directions have no useful mean. */
+    /** The structures that resemble the first most, with it last: hearts in different directions have no useful mean. */
     static List<Structure> mostAlike(List<Structure> structures, int count) {
-        byte[] first = sketch(structures.get(0));
+byte[] first = sketch(structures.get(0));
         int[] differences = structures.stream().mapToInt(one -> difference(first, sketch(one), false)).toArray();
-        return IntStream.range(0, differences.length).boxed().sorted(Comparator.comparingInt(i -> differences[i])).limit(count).map(structures::get).toList();
+        return IntStream.range(0, differences.length).boxed().sorted(Comparator.comparingInt(i -> differences[i])).limit(count).sorted(Comparator.reverseOrder()).map(structures::get).toList();
     }
 }

@@ -3,7 +3,6 @@ package org.asyndgan.imaging.mask;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,19 +32,24 @@ import org.asyndgan.imaging.image.PackedLabels;
  */
 public final class MaskModel {
 
-    private static final int BLENDED = Integer.getInteger("k", 16);
+    private static final int BLENDED = 16;
     private static final int ATTEMPTS = 6;
-    private static final double BODY_DEFORMATION = Double.parseDouble(System.getProperty("bd", "0.04"));
-    private static final double BLEND_DEFORMATION = Double.parseDouble(System.getProperty("od", "0.07"));
-    private static final double SINGLE_DEFORMATION = 0.13;
+    private static final double BODY_DEFORMATION = 0.04;
+    private static final double BLEND_DEFORMATION = 0.05;
+    private static final double SINGLE_DEFORMATION = 0.1;
 
-    /** The factors by which the volume of a donor may differ from the template's. */
-    private static final double BODY_RATIO = 1.5;
+    /** The standard deviation of a structure's rotation within the slices, in radians. */
+private static final double ROTATION = 0.2;
 
-    private static final double RATIO = 4;
+/** A blend of fewer donors is deformed as strongly as a single one. */
+private static final int MIN_BLENDED = 4;
 
-    /** From this many structures of one class on, as with cells, their number is varied too. */
-    private static final int CROWD = 8;
+/** A depth that this many cases share identifies none of them. */
+private static final int COMMON_DEPTH = 8;
+
+private static final double MAX_DEPTH_RATIO = 1.5;
+
+    
 
     /** The donors take at most about twice this heap. Cases are read in random order. */
     private static final long MAX_BYTES = 64 << 20;
@@ -54,7 +57,10 @@ public final class MaskModel {
     /** Once this many voxels are read, only cases with a class that still lacks donors are taken apart. */
     private static final long MAX_VOXELS = 1L << 31;
 
-    private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
+    /** A missing class counts like all three defects in every slice. */
+private static final double MISSING_CLASS = 3;
+
+private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
     private static final int SURVEYED_CASES = 200;
     private static final int CHECKED_SLICES = 16;
 
@@ -165,73 +171,75 @@ public final class MaskModel {
 
     /** The depth of a case of similar depth; varied unless many cases share it. */
     private int depth(int template, SplittableRandom random) {
-        int[] similar = IntStream.of(depths).filter(depth -> ratio(depth, depths[template]) <= BODY_RATIO).toArray();
+        int[] similar = IntStream.of(depths).filter(depth -> Slot.ratio(depth, depths[template]) <= MAX_DEPTH_RATIO).toArray();
         int depth = similar[random.nextInt(similar.length)];
-        boolean isCommon = IntStream.of(similar).filter(other -> other == depth).count() >= CROWD;
-        int varied = (int) Math.round(depth * (0.85 + 0.3 * random.nextDouble()));
+        boolean isCommon = IntStream.of(similar).filter(other -> other == depth).count() >= COMMON_DEPTH;
+        int varied = (int) Math.round(depth * (0.92 + 0.16 * random.nextDouble()));
         return isCommon ? depth : Math.min(varied, IntStream.of(depths).max().orElseThrow());
     }
 
     /** Adds a replacement for each structure, and returns the classes that the mask should now have. */
     private BitSet replace(List<Structure> structures, Canvas canvas, SplittableRandom random) {
         List<Slot> slots = new ArrayList<>();
-        byClass(structures.stream()).forEach((k, group) -> slots.addAll(Slot.of(k, group, random)));
-        slots.sort(Comparator.comparingDouble(slot -> -slot.old.volume));
+        byClass(structures.stream()).forEach((k, group) -> slots.addAll(Slot.of(k, group, k == nesting.body(), random)));
+        slots.sort(Comparator.comparingDouble(slot -> -slot.old().volume));
         BitSet expected = new BitSet();
         for (Slot slot : slots) {
-            if (donors.containsKey(slot.outerClass) && !canvas.isExhausted()) {
+            if (donors.containsKey(slot.outerClass()) && !canvas.isExhausted()) {
                 fill(slot, canvas, random);
-                expected.or(slot.old.classes);
+                expected.or(slot.old().classes);
             }
         }
         return expected;
     }
 
     private void fill(Slot slot, Canvas canvas, SplittableRandom random) {
-        Donors pool = donors.get(slot.outerClass);
-        boolean isBody = slot.outerClass == nesting.body();
-        IntFunction<List<Structure>> similar = count -> pool.sample(count, slot.old.source.index(), donor -> slot.mismatch(donor, isBody ? BODY_RATIO : RATIO), random);
-        boolean isBlended = isBody || (slot.isMain && !slot.old.isThin);
-        List<Structure> found = similar.apply(isBlended ? 2 * BLENDED : CROWD);
-        if (found.isEmpty()) {
-            return;
-        }
-        List<Structure> chosen = slot.usable(found);
-        if (!isBlended) {
-            Structure donor = chosen.get(0);
-            Supplier<Pose> positions = () -> canvas.poseOf(chosen.get(random.nextInt(chosen.size()))).shifted(random);
-            canvas.place(donor::classAt, canvas.poseOf(donor), positions, new Deformation(SINGLE_DEFORMATION, sliceDistance), random);
-            return;
-        }
-        int count = Math.min(BLENDED, chosen.size());
-        List<Structure> blended = pool.areOrgans() ? Donors.mostAlike(chosen, count) : chosen.subList(0, count);
-        Blend shape = new Blend(blended, slot.old.classes, pool.areOrgans(), nesting, maps, random);
-        var deformation = new Deformation(isBody ? BODY_DEFORMATION : BLEND_DEFORMATION, sliceDistance);
-        Pose pose = Pose.sample(blended.stream().map(canvas::poseOf).toList(), 0, random);
-        if (pool.areOrgans()) {
-            canvas.add(shape, pose, deformation, random);
-        } else {
-            List<Pose> poses = new ArrayList<>(chosen.stream().map(canvas::poseOf).toList());
-            Supplier<Pose> positions = () -> {
-                Collections.swap(poses, 0, random.nextInt(poses.size()));
-                return Pose.sample(poses, 0.7, random);
-            };
-            canvas.place(shape, pose, positions, deformation, random);
-        }
-    }
+Donors pool = donors.get(slot.outerClass());
+boolean isBlended = slot.isBlended() && canvas.reserve(slot.old().classes.cardinality());
+List<Structure> similar = pool.sample(isBlended ? 2 * BLENDED : BLENDED, slot, random);
+if (similar.isEmpty()) {
+return;
+}
+if (isBlended) {
+blend(slot, similar, pool.areOrgans(), canvas, random);
+} else {
+Structure donor = similar.get(0);
+Supplier<Pose> positions = () -> canvas.poseOf(similar.get(random.nextInt(similar.size()))).shifted(random);
+var deformation = new Deformation(SINGLE_DEFORMATION, ROTATION, sliceDistance);
+canvas.place(donor::classAt, canvas.poseOf(donor), positions, deformation, random);
+}
+}
 
-    /** Counts the missing classes, and adds by how much each rare defect is more frequent than in the real slices. */
+private void blend(Slot slot, List<Structure> similar, boolean isOrgan, Canvas canvas, SplittableRandom random) {
+int count = Math.min(BLENDED, similar.size());
+List<Structure> blended = isOrgan ? Donors.mostAlike(similar, count) : similar.subList(0, count);
+Blend shape = new Blend(blended, slot.old().classes, isOrgan, nesting, maps, random);
+boolean isBody = slot.role() == Slot.Role.BODY;
+double strength = isBody ? BODY_DEFORMATION : BLEND_DEFORMATION;
+var deformation = new Deformation(count < MIN_BLENDED ? SINGLE_DEFORMATION : strength, isBody ? 0 : ROTATION, sliceDistance);
+Pose pose = Pose.sample(blended.stream().map(canvas::poseOf).toList(), random);
+if (isOrgan) {
+canvas.add(shape, pose, deformation, random);
+} else {
+// The mean position of lesions on both sides would be the midline.
+boolean isLeft = similar.get(random.nextInt(similar.size())).isLeft();
+List<Pose> poses = similar.stream().filter(one -> one.isLeft() == isLeft).map(canvas::poseOf).toList();
+canvas.place(shape, pose, () -> Pose.sample(poses, random).shifted(random), deformation, random);
+}
+}
+
+/** Counts the missing classes, and adds by how much each rare defect exceeds twice its real frequency. */
     private double faults(CaseMask mask, BitSet expected) {
         List<PackedLabels> labelled = mask.packed().stream().filter(slice -> expected.stream().anyMatch(slice::contains)).toList();
         if (labelled.isEmpty()) {
-            return 3.0 * expected.cardinality();
+            return MISSING_CLASS * expected.cardinality();
         }
         Topology found = new Topology(EvenlySpaced.of(labelled, CHECKED_SLICES));
         double faults = 0;
         for (int k : expected.stream().toArray()) {
             MaskComparison.Summary real = normal.get(k);
             MaskComparison.Summary own = found.summary(k, 1, topology);
-            faults += mask.contains(k) ? 0 : 3;
+            faults += mask.contains(k) ? 0 : MISSING_CLASS;
             faults += excess(own.split(), real.split()) + excess(own.holes(), real.holes()) + excess(own.unusualContact(), real.unusualContact());
         }
         return faults;
@@ -241,45 +249,4 @@ public final class MaskModel {
         return real < Topology.RARE ? Math.max(0, found - 2 * real) : 0;
     }
 
-    private static double ratio(double one, double other) {
-        return Math.max(one / other, other / one);
-    }
-
-    /** A structure of the template that is to be replaced. One of a pair, like a kidney, keeps its side. */
-    private record Slot(int outerClass, Structure old, boolean isMain, boolean isPaired) {
-
-        /** A crowd is sampled with replacement, 0.7 to 1.6 times as often: some of it is lost to overlaps. */
-        static List<Slot> of(int k, List<Structure> group, SplittableRandom random) {
-            double total = group.stream().mapToDouble(one -> one.volume).reduce(0, Double::sum);
-            int main = (int) group.stream().filter(one -> 4 * one.volume > total && one.volume >= 20).count();
-            boolean isPair = main == 2 && isLeft(group.get(0)) != isLeft(group.get(1));
-            List<Slot> slots = new ArrayList<>();
-            group.subList(0, main).forEach(one -> slots.add(new Slot(k, one, true, isPair)));
-            int minor = group.size() - main;
-            long count = minor < CROWD ? minor : Math.round(minor * (0.7 + 0.9 * random.nextDouble()));
-            for (int i = 0; i < count; i++) {
-                slots.add(new Slot(k, group.get(main + (minor < CROWD ? i : random.nextInt(minor))), false, false));
-            }
-            return slots;
-        }
-
-        /** Rates a donor: 0 if it is of the same kind, and 1 or more if it should be a last resort. */
-        double mismatch(Structure donor, double maxRatio) {
-            double mismatch = Math.max(0, ratio(donor.volume, old.volume) / maxRatio - 1) / 2;
-            mismatch += donor.cuts == old.cuts || (isMain && old.source.isVolume()) ? 0 : isMain ? 0.3 : 1;
-            mismatch += donor.classes.equals(old.classes) ? 0 : 0.5;
-            mismatch += donor.isThin == old.isThin ? 0 : 0.5;
-            return mismatch + (isPaired && isLeft(donor) != isLeft(old) ? 10 : 0);
-        }
-
-        /** Leaves out the donors that are much worse than the first. */
-        List<Structure> usable(List<Structure> donors) {
-            double limit = mismatch(donors.get(0), RATIO) + 1;
-            return donors.stream().filter(donor -> mismatch(donor, RATIO) < limit).toList();
-        }
-
-        private static boolean isLeft(Structure one) {
-            return one.pose.centre(2) < one.source.frame().centre(2);
-        }
-    }
 }

@@ -24,14 +24,11 @@ final class Pose {
     }
 
     /**
-     * Samples a pose with the mean and covariance of the given ones, and with correlation {@code kept} to the first.
-     * Spreads are mixed as logarithms, and stay within the given range.
-     */
-    static Pose sample(List<Pose> poses, double kept, SplittableRandom random) {
+     * Samples a pose with the mean and covariance of the given ones. Spreads are mixed as logarithms. */
+    static Pose sample(List<Pose> poses,  SplittableRandom random) {
         int count = poses.size();
         double[] weights = new double[count];
-        Arrays.setAll(weights, i -> Deformation.normal(random) * Math.sqrt((1 - kept * kept) / count));
-        weights[0] += kept;
+        Arrays.setAll(weights, i -> Deformation.normal(random) / Math.sqrt(Math.max(1, count - 1)));
         double rest = (1 - Arrays.stream(weights).reduce(0, Double::sum)) / count;
         ToDoubleFunction<ToDoubleFunction<Pose>> mix = value -> IntStream.range(0, count)
                 .mapToDouble(i -> (weights[i] + rest) * value.applyAsDouble(poses.get(i)))
@@ -51,12 +48,12 @@ final class Pose {
         return spread[axis];
     }
 
-    /** The same relative position in another frame. What spans most of the frame along an axis is scaled with it. */
+    /** The same relative position in another frame. What spans most of the slices is scaled with the frame. */
     Pose moved(Pose from, Pose to) {
         IntToDoubleFunction scale = axis -> to.spread[axis] / from.spread[axis];
         return new Pose(
                 axis -> to.centre[axis] + (centre[axis] - from.centre[axis]) * scale.applyAsDouble(axis),
-                axis -> spread[axis] * (spread[axis] > 0.6 * from.spread[axis] ? scale.applyAsDouble(axis) : 1));
+                axis -> spread[axis] * (axis == 0 && spread[axis] > 0.6 * from.spread[axis] ? scale.applyAsDouble(axis) : 1));
     }
 
     /** Moves it at random, by about a voxel plus a third of its spread. */

@@ -75,7 +75,11 @@ final class Structure {
         return cuts;
     }
 
-    /** Its approximate heap. */
+    boolean isLeft() {
+return pose.centre(2) < source.frame().centre(2);
+}
+
+/** Its approximate heap. */
     int bytes() {
         return 400 + crop.labels.length;
     }

@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.image;
+package org.asyndgan.imaging.mask;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -12,14 +12,17 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.Seed;
+import org.asyndgan.imaging.image.CaseMask;
+import org.asyndgan.imaging.image.ConnectedComponents;
+import org.asyndgan.imaging.image.LabelMap;
 import org.junit.jupiter.api.Test;
 
-class MaskMixerTest {
+class MaskModelTest {
 
     private static final int SIDE = 48;
     private static final int COUNT = 60;
     private static final Seed SEED = new Seed(1);
-    private static final List<LabelMap> HEADS = masks(MaskMixerTest::head);
+    private static final List<LabelMap> HEADS = masks(MaskModelTest::head);
 
     @Test
     void publishesNoRealMaskAndNoMaskTwice() {
@@ -47,7 +50,7 @@ class MaskMixerTest {
         assertThat(contacts(mixed, 3, 2)).isGreaterThan(20 * (contacts(mixed, 3, 1) + contacts(mixed, 3, 0)));
     }
 
-    /** Like a liver with a tumour in every third slice. Sectors of unlike donors would put a piece into most masks. */
+    /** Like a liver with a tumour in every third slice. Unlike donors would put a piece into most masks. */
     @Test
     void doesNotSpreadALesionOverOrgansWithoutOne() {
         List<LabelMap> livers = masks(random -> liver(random.nextInt(3) == 0 ? 0.5 : 0, random));
@@ -56,32 +59,23 @@ class MaskMixerTest {
     }
 
     @Test
-    void doesNotTakeEverySectorFromTheOnlyOrganWithALesion() {
-        List<LabelMap> livers =
-                new ArrayList<>(masks(random -> liver(0, random)).subList(0, 12));
-        livers.add(liver(0.5, new SplittableRandom(2)));
-        MaskMixer mixer = new MaskMixer(livers, false, SEED);
+    void doesNotPublishTheOnlyLesion() {
+List<LabelMap> livers = new ArrayList<>(masks(random -> liver(0, random)).subList(0, 12));
+livers.add(liver(0.5, new SplittableRandom(2)));
 
-        // The sources are the template, the donors of the sectors, and the donor of the position.
-        long fewSources = IntStream.range(0, 1000)
-                .mapToObj(i -> mixer.mix(0, i))
-                .filter(mixed ->
-                        mixed.mask().histogram()[2] > 0 && mixed.structures().size() <= 3)
-                .count();
-
-        assertThat(fewSources).isLessThan(10);
+assertThat(mix(livers, false)).allMatch(mask -> mask.histogram()[1] > 0 && mask.histogram()[2] == 0);
     }
 
     @Test
     void treatsAClassThatEnclosesTheOthersAsTheBody() {
-        assertThat(new MaskMixer(HEADS, false, SEED).body()).isEqualTo(1);
-        assertThat(new MaskMixer(masks(MaskMixerTest::organs), false, SEED).body())
+        assertThat(body(HEADS, false)).isEqualTo(1);
+        assertThat(body(masks(MaskModelTest::organs), false))
                 .isZero();
     }
 
     @Test
     void leavesOrgansOnTheirSide() {
-        for (LabelMap mask : mix(masks(MaskMixerTest::organs), false)) {
+        for (LabelMap mask : mix(masks(MaskModelTest::organs), false)) {
             assertThat(IntStream.range(0, mask.size()).filter(p -> mask.at(p) == 1))
                     .isNotEmpty()
                     .allMatch(p -> p % SIDE < SIDE / 2);
@@ -96,7 +90,7 @@ class MaskMixerTest {
         List<LabelMap> masks = new ArrayList<>(HEADS);
         masks.set(0, lesion(HEADS.get(0)));
 
-        int[] areas = new MaskMixer(masks, true, SEED).mix(0, 0).mask().histogram();
+        int[] areas = model(masks, true).sample(0, 0).slice(0).histogram();
 
         assertThat(areas[1]).isZero();
         assertThat(areas[2]).isPositive();
@@ -127,28 +121,28 @@ class MaskMixerTest {
         List<LabelMap> masks = new ArrayList<>(HEADS);
         IntStream.range(3, COUNT).forEach(i -> masks.set(i, lesion(masks.get(i))));
 
-        assertThat(new MaskMixer(masks, true, SEED).body()).isEqualTo(1);
-        assertThat(new MaskMixer(masks.subList(3, COUNT), true, SEED).body()).isZero();
+        assertThat(body(masks, true)).isEqualTo(1);
+        assertThat(body(masks.subList(3, COUNT), true)).isZero();
     }
 
     @Test
     void dependsOnTheMasksAndNotOnlyOnThePublishedSeed() {
         List<LabelMap> others = new ArrayList<>(HEADS);
         others.set(COUNT - 1, HEADS.get(COUNT - 1).mapped(k -> k == 3 ? 2 : k));
-        MaskMixer.Mixed mixed = new MaskMixer(HEADS, true, SEED).mix(0, 7);
+        CaseMask sampled = model(HEADS, true).sample(0, 7);
 
-        assertThat(new MaskMixer(HEADS, true, SEED).mix(0, 7)).isEqualTo(mixed);
-        assertThat(new MaskMixer(others, true, SEED).mix(0, 7).bodies()).isNotEqualTo(mixed.bodies());
+assertThat(model(HEADS, true).sample(0, 7)).isEqualTo(sampled);
+assertThat(model(others, true).sample(0, 7).slice(0).mapped(k -> Math.min(k, 1))).isNotEqualTo(sampled.slice(0).mapped(k -> Math.min(k, 1)));
     }
 
     @Test
-    void mixesStructuresWhoseClassesOccurInNoOtherMask() {
+    void leavesOutStructuresWhoseClassesOccurInNoOtherMask() {
         List<LabelMap> masks = IntStream.range(0, COUNT)
                 .mapToObj(i ->
                         LabelMap.generate(SIDE, SIDE, 128, p -> HEADS.get(i).at(p) > 1 ? 2 * i + 1 : 0))
                 .toList();
 
-        assertThat(new MaskMixer(masks, false, SEED).mix(0, 0).structures()).hasSizeGreaterThan(2);
+        assertThat(model(masks, false).sample(0, 0).slice(0).histogram()[0]).isEqualTo(SIDE * SIDE);
     }
 
     @Test
@@ -164,26 +158,29 @@ class MaskMixerTest {
     }
 
     @Test
-    void doesNotKeepARareCombinationOfClasses() {
+    void keepsTheClassesOfTheTemplate() {
         List<LabelMap> masks = new ArrayList<>(HEADS);
         for (int i = 0; i < 10; i++) {
             masks.set(i, HEADS.get(i).mapped(k -> Math.min(k, 2)));
         }
 
-        assertThat(area(mix(masks, true).subList(0, 10), 3)).isPositive();
+        List<LabelMap> mixed = mix(masks, true);
+
+assertThat(frequency(mixed.subList(0, 10), 3)).isZero();
+assertThat(frequency(mixed.subList(10, COUNT), 3)).isEqualTo(1);
     }
 
     @Test
     void neverFallsBackOnTheTemplatesOwnStructures() {
         LabelMap only = lesion(HEADS.get(0));
 
-        assertThat(new MaskMixer(List.of(only), false, SEED).mix(0, 0).mask().histogram()[0])
+        assertThat(model(List.of(only), false).sample(0, 0).slice(0).histogram()[0])
                 .isEqualTo(only.size());
     }
 
-    /** The bounding boxes of the stripes in one mask take more than the heap for all donors. */
+    /** The bounding boxes of the stripes overlap, and would take gigabytes. */
     @Test
-    void keepsDonorsOfEachClassWhenAnotherFillsTheHeap() {
+    void keepsDonorsOfEachClassAmongMasksOfStripes() {
         int side = 512;
         List<LabelMap> masks = new ArrayList<>();
         for (LabelMap head : HEADS.subList(0, 10)) {
@@ -196,25 +193,100 @@ class MaskMixerTest {
         masks.addAll(
                 Collections.nCopies(30, LabelMap.generate(side, side, 4, p -> (p / side + p % side) % 4 == 0 ? 3 : 0)));
 
-        MaskMixer.Mixed mixed = new MaskMixer(masks, false, SEED).mix(0, 0);
-
-        assertThat(mixed.structures()).hasSizeGreaterThan(2).allMatch(source -> source < 10);
+        assertThat(model(masks, false).sample(0, 0).contains(2)).isTrue();
     }
 
-    /** As in a parcellation, all structures have the same largest class, and exceed its part of the heap. */
     @Test
-    void takesDonorsFromManyMasksWhenThereAreManyClasses() {
-        int side = 256;
-        LabelMap square = LabelMap.generate(
-                side, side, 128, p -> Math.min(p / side, p % side) > 9 && Math.max(p / side, p % side) < 200 ? 1 : 0);
-        MaskMixer mixer = new MaskMixer(Collections.nCopies(COUNT, square), false, SEED);
+void keepsEachClassOfAParcellation() {
+List<LabelMap> parcels = masks(random -> {
+Ellipse organ = Ellipse.sample(24, 24, 2, 19, random);
+return LabelMap.generate(SIDE, SIDE, 10, p -> organ.distance(p) < 1 ? 1 + p / SIDE / 16 * 3 + p % SIDE / 16 : 0);
+});
 
-        assertThat(IntStream.range(0, 8)
-                        .boxed()
-                        .flatMap(i -> mixer.mix(0, i).structures().stream())
-                        .distinct())
-                .hasSizeGreaterThan(15);
-    }
+assertThat(MaskComparison.of(cases(parcels), cases(mix(parcels, false))).warnings(String::valueOf)).isEmpty();
+}
+
+@Test
+void keepsTheWallOfAHeartClosedAndItsChambersWhole() {
+for (int depth : new int[] {1, 8}) {
+List<CaseMask> hearts = volumes(random -> {
+Ellipse left = Ellipse.sample(24, 28, 2, 11, random);
+Ellipse right = Ellipse.sample(24, 16, 2, 10, random);
+return CaseMask.generate(depth + random.nextInt(depth), z -> LabelMap.generate(SIDE, SIDE, 4, p -> {
+double wall = left.distance(p) + z / 40.0;
+return wall < 0.75 ? 3 : wall < 1 ? 2 : right.distance(p) + z / 40.0 < 1 ? 1 : 0;
+}));
+});
+
+List<MaskComparison.Row> rows = MaskComparison.of(hearts, sample(hearts, 6)).rows();
+
+assertThat(rows.get(1).generated().holes()).isGreaterThan(0.97);
+assertThat(rows).hasSize(3).allSatisfy(row -> {
+assertThat(row.generated().split()).isLessThanOrEqualTo(0.03);
+assertThat(row.generated().unusualContact()).isLessThanOrEqualTo(0.03);
+assertThat(row.generated().size()).isCloseTo(row.real().size(), withinPercentage(20));
+});
+}
+}
+
+@Test
+void keepsOneOfAPairOnEachSide() {
+for (int depth : new int[] {1, 9}) {
+List<CaseMask> kidneys = volumes(random -> {
+LabelMap pair = organs(random);
+return CaseMask.generate(depth, z -> pair.mapped(k -> Math.abs(z - depth / 2) < 4 ? Math.min(k, 1) : 0));
+});
+
+assertThat(sample(kidneys, 1)).allSatisfy(mask -> assertThat(structures(mask).subList(0, 2)).extracting(Structure::isLeft).containsExactlyInAnyOrder(true, false));
+}
+}
+
+@Test
+void keepsAVesselThinAndConnected() {
+for (int depth : new int[] {1, 24}) {
+List<CaseMask> vessels = volumes(random -> {
+double phase = 6 * random.nextDouble();
+return CaseMask.generate(depth, z -> LabelMap.generate(SIDE, SIDE, 2, p -> {
+int row = p / SIDE;
+double across = p % SIDE - 24 - 7 * Math.sin(row / 7.0 + phase);
+double deep = z - (depth - 1) * (0.5 + 0.15 * Math.cos(row / 7.0 + phase));
+return row > 7 && row < 40 && Math.hypot(across, deep) < 1.3 ? 1 : 0;
+}));
+});
+double volume = structures(vessels.get(0)).get(0).volume;
+
+assertThat(sample(vessels, 1)).allSatisfy(mask -> {
+assertThat(structures(mask)).hasSize(1);
+assertThat(structures(mask).get(0).volume).isBetween(0.6 * volume, 2 * volume);
+});
+}
+}
+
+@Test
+void scattersACrowdThroughAVolume() {
+CaseMask cells = CaseMask.generate(24, z -> LabelMap.generate(SIDE, SIDE, 2, p -> z % 12 / 3 == 1 && p % 12 / 3 == 1 && p / SIDE % 12 / 3 == 1 ? 1 : 0));
+
+// The real volumes have 2 x 4 x 4 cells.
+assertThat(sample(Collections.nCopies(4, cells), 1)).allSatisfy(mask -> assertThat(structures(mask)).hasSizeBetween(16, 52));
+}
+
+@Test
+void returnsNoRealMaskForTinyEmptyFullOrNoisyCases() {
+SplittableRandom random = new SplittableRandom(3);
+for (int trial = 0; trial < 60; trial++) {
+int classes = 2 + random.nextInt(3);
+int maxDepth = trial % 5 == 0 ? 3 : 1;
+List<CaseMask> real = new ArrayList<>();
+for (int i = 0; i <= trial % 3; i++) {
+double density = List.of(0.0, 0.004, 0.1, 0.5, 1.0).get(random.nextInt(5));
+real.add(CaseMask.generate(1 + random.nextInt(maxDepth), z -> LabelMap.generate(16, 16, classes, p -> random.nextDouble() < density ? 1 + random.nextInt(classes - 1) : 0)));
+}
+
+CaseMask mask = new MaskModel(real, 1, trial % 2 == 0, SEED).sample(0, trial);
+
+assertThat(structures(mask).isEmpty() || !real.contains(mask)).as("trial %d", trial).isTrue();
+}
+}
 
     @Test
     void doesNotCutLabelsThatFillTheBodyToAnotherBody() {
@@ -253,7 +325,7 @@ class MaskMixerTest {
 
     @Test
     void takesNoDonorFromAMaskOfSpecks() {
-        List<LabelMap> masks = new ArrayList<>(masks(MaskMixerTest::organs));
+        List<LabelMap> masks = new ArrayList<>(masks(MaskModelTest::organs));
         masks.add(LabelMap.generate(SIDE, SIDE, 3, p -> p % 2 == 0 && p / SIDE % 2 == 0 ? 1 : 0));
 
         assertThat(area(mix(masks, false).subList(0, COUNT), 1))
@@ -272,14 +344,39 @@ class MaskMixerTest {
                 2,
                 p -> Math.min(p / side, p % side) > 0 && Math.max(p / side, p % side) < side - 1 ? 1 : 0));
 
-        assertThat(new MaskMixer(masks, false, SEED).mix(8, 0).mask().histogram()[1])
+        assertThat(model(masks, false).sample(8, 0).slice(0).histogram()[1])
                 .isPositive();
     }
 
-    private static List<LabelMap> mix(List<LabelMap> real, boolean hasBody) {
-        MaskMixer mixer = new MaskMixer(real, hasBody, SEED);
+    private static List<Structure> structures(CaseMask mask) {
+return Parts.of(mask, 0, 0, mask.depth() > 1).structures();
+}
+
+private static List<CaseMask> volumes(Function<SplittableRandom, CaseMask> mask) {
+return IntStream.range(0, 12).mapToObj(i -> mask.apply(SEED.at(i).random())).toList();
+}
+
+private static List<CaseMask> sample(List<CaseMask> real, double sliceDistance) {
+MaskModel model = new MaskModel(real, sliceDistance, false, SEED);
+return IntStream.range(0, real.size()).mapToObj(i -> model.sample(i, i)).toList();
+}
+
+private static List<CaseMask> cases(List<LabelMap> pictures) {
+return pictures.stream().map(CaseMask::of).toList();
+}
+
+private static MaskModel model(List<LabelMap> real, boolean hasBody) {
+return new MaskModel(cases(real), 1, hasBody, SEED);
+}
+
+private static int body(List<LabelMap> real, boolean hasBody) {
+return new Nesting(real.stream(), real.get(0).classes(), hasBody).body();
+}
+
+private static List<LabelMap> mix(List<LabelMap> real, boolean hasBody) {
+        MaskModel model = model(real, hasBody);
         return IntStream.range(0, 2 * real.size())
-                .mapToObj(i -> mixer.mix(i % real.size(), i).mask())
+                .mapToObj(i -> model.sample(i % real.size(), i).slice(0))
                 .toList();
     }
 
