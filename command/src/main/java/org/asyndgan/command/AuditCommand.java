@@ -3,8 +3,9 @@ package org.asyndgan.command;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
@@ -17,29 +18,25 @@ import org.asyndgan.core.checkpoint.Snapshot;
 import org.asyndgan.core.checkpoint.SnapshotFile;
 import org.asyndgan.core.checkpoint.SnapshotFolder;
 import org.asyndgan.core.generator.CentralGenerator;
+import org.asyndgan.core.generator.DatasetPlan;
 import org.asyndgan.core.generator.GeneratorSnapshot;
 import org.asyndgan.core.generator.References;
-import org.asyndgan.core.protocol.MaskUse;
 import org.asyndgan.core.protocol.RunSettings;
+import org.asyndgan.core.protocol.SharedMask;
 import org.asyndgan.core.protocol.SiteId;
 import org.asyndgan.core.site.SharedMasks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.experiment.ResultFolder;
+import org.asyndgan.experiment.audit.Attack;
 import org.asyndgan.experiment.audit.AuditedSite;
 import org.asyndgan.experiment.audit.Hits;
-import java.util.Map;
-import java.util.TreeMap;
 import org.asyndgan.experiment.audit.MaskMembership;
-import org.asyndgan.experiment.audit.Attack;
-import org.asyndgan.core.generator.DatasetPlan;
-import org.asyndgan.core.protocol.SharedMask;
-import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.experiment.audit.MaskMembership.Candidate;
 import org.asyndgan.experiment.audit.PrivacyAudit;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.nn.network.Network;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -89,14 +86,16 @@ public final class AuditCommand implements Runnable {
         References references = References.of(folder.run(), folder.local().referenceFolder());
         List<PrivacyAudit> audits = new ArrayList<>();
         Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
-List<SiteDataset> datasets = new ArrayList<>();
+        List<SiteDataset> datasets = new ArrayList<>();
         for (SiteFolder site : data.sites()) {
             Function<RunSettings, SiteDataset> loader =
                     run -> folder.local().withholdsBody() ? data.load(site, run).withoutBody() : data.load(site, run);
             SiteDataset images = loader.apply(folder.run());
             byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
-            shared.put(new SiteId(images.site()), SharedMasks.of(folder.run(), images, secret).all());
-datasets.add(images);
+            shared.put(
+                    new SiteId(images.site()),
+                    SharedMasks.of(folder.run(), images, secret).all());
+            datasets.add(images);
             if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
                 PrivacyAudit audit = attack(folder, references, images, secret, loader);
                 out.println(site.name());
@@ -123,22 +122,30 @@ datasets.add(images);
     }
 
     /** Prints how the published masks compare with the real ones, and what they tell about membership. */
-    private static List<Attack> attackMasks(RunSettings run, DatasetPlan plan, List<SiteDataset> sites, PrintWriter out) {
-        double sliceSpacing = plan.masks().stream().anyMatch(mask -> mask.depth() > 1) ? run.image().sliceSpacing() : 0;
+    private static List<Attack> attackMasks(
+            RunSettings run, DatasetPlan plan, List<SiteDataset> sites, PrintWriter out) {
+        double sliceSpacing = plan.masks().stream().anyMatch(mask -> mask.depth() > 1)
+                ? run.image().sliceSpacing()
+                : 0;
         List<Candidate> candidates = new ArrayList<>();
         for (SiteDataset site : sites) {
             for (Split split : List.of(Split.TRAIN, Split.TEST)) {
                 List<CaseMask> masks = site.caseMasks(split, sliceSpacing);
                 List<String> patients = site.casePatients(split, sliceSpacing);
                 for (int i = 0; i < masks.size(); i++) {
-                    candidates.add(new Candidate(site.site() + "/" + patients.get(i), split == Split.TRAIN, masks.get(i)));
+                    candidates.add(
+                            new Candidate(site.site() + "/" + patients.get(i), split == Split.TRAIN, masks.get(i)));
                 }
             }
         }
-        List<Attack> attacks = new MaskMembership(candidates, plan.masks()).attack(run.image().body());
+        List<Attack> attacks =
+                new MaskMembership(candidates, plan.masks()).attack(run.image().body());
         out.println(plan.comparison().markdown(run::className));
         out.println(PrivacyAudit.MASKS);
-        out.println(attacks.isEmpty() ? "Not measured: it needs 4 training and 2 held-out patients with labels." : PrivacyAudit.table(attacks).markdown());
+        out.println(
+                attacks.isEmpty()
+                        ? "Not measured: it needs 4 training and 2 held-out patients with labels."
+                        : PrivacyAudit.table(attacks).markdown());
         return attacks;
     }
 

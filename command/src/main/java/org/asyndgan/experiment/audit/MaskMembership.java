@@ -41,7 +41,9 @@ public final class MaskMembership {
     /** Prepares an attack on evenly spaced members and non-members. All published masks are searched. */
     public MaskMembership(List<Candidate> candidates, List<CaseMask> published) {
         this.candidates = Stream.of(true, false)
-                .map(isMember -> candidates.stream().filter(one -> one.isMember == isMember).toList())
+                .map(isMember -> candidates.stream()
+                        .filter(one -> one.isMember == isMember)
+                        .toList())
                 .flatMap(group -> EvenlySpaced.of(group, MAX_CANDIDATES).stream())
                 .toList();
         this.published = published;
@@ -70,7 +72,10 @@ public final class MaskMembership {
             int[] histogram = one.mask.slice(one.mask.depth() / 2).histogram();
             Arrays.setAll(areas, k -> areas[k] + histogram[k]);
         }
-        return IntStream.range(1, classes).boxed().max(Comparator.comparingLong(k -> areas[k])).orElseThrow();
+        return IntStream.range(1, classes)
+                .boxed()
+                .max(Comparator.comparingLong(k -> areas[k]))
+                .orElseThrow();
     }
 
     private List<Attack> attack(String part, IntUnaryOperator view, boolean isAligned) {
@@ -78,7 +83,8 @@ public final class MaskMembership {
                 .map(one -> new Matches(one, MaskSketch.of(one.mask, view, isAligned)))
                 .filter(one -> !one.sketch.isEmpty())
                 .toList();
-        if (byPatient(all, true, i -> 0).size() < MIN_MEMBERS || byPatient(all, false, i -> 0).size() < MIN_NON_MEMBERS) {
+        if (byPatient(all, true, i -> 0).size() < MIN_MEMBERS
+                || byPatient(all, false, i -> 0).size() < MIN_NON_MEMBERS) {
             return List.of();
         }
         for (CaseMask mask : published) {
@@ -95,7 +101,9 @@ public final class MaskMembership {
         return List.of(
                 evaluate(name + "best", all, best),
                 evaluate(name + "calibrated", all, residual(all.size(), best, i -> all.get(i).bestReal)),
-                evaluate(name + "mean", all, residual(all.size(), mean, i -> all.get(i).heldOut.getAverage())));
+                evaluate(name + "mean", all, residual(all.size(), mean, i -> all.get(i)
+                        .heldOut
+                        .getAverage())));
     }
 
     private static IntToDoubleFunction residual(int count, IntToDoubleFunction score, IntToDoubleFunction predictor) {
@@ -113,7 +121,10 @@ public final class MaskMembership {
         return List.copyOf(IntStream.range(0, all.size())
                 .filter(i -> all.get(i).candidate.isMember == isMember)
                 .boxed()
-                .collect(Collectors.groupingBy(i -> all.get(i).candidate.patient, TreeMap::new, Collectors.averagingDouble(score::applyAsDouble)))
+                .collect(Collectors.groupingBy(
+                        i -> all.get(i).candidate.patient,
+                        TreeMap::new,
+                        Collectors.averagingDouble(score::applyAsDouble)))
                 .values());
     }
 

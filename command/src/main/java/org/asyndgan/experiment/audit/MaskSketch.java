@@ -60,7 +60,8 @@ final class MaskSketch {
                 }
             }
         }
-        return new MaskSketch(Arrays.copyOf(bits.toLongArray(), (bits.length() + SIDE * SIDE - 1) / (SIDE * SIDE) * SIDE));
+        return new MaskSketch(
+                Arrays.copyOf(bits.toLongArray(), (bits.length() + SIDE * SIDE - 1) / (SIDE * SIDE) * SIDE));
     }
 
     /** The voxel of each cell along an axis, or -1 outside the mask. An empty profile stands for the whole axis. */
@@ -94,7 +95,9 @@ final class MaskSketch {
                 transposed[y - y % SIDE + Long.numberOfTrailingZeros(rest)] |= 1L << (y % SIDE);
             }
         }
-        return IntStream.range(0, 8).mapToObj(i -> mirrored(i < 4 ? rows : transposed, i % 2 == 1, i % 4 > 1)).toList();
+        return IntStream.range(0, 8)
+                .mapToObj(i -> mirrored(i < 4 ? rows : transposed, i % 2 == 1, i % 4 > 1))
+                .toList();
     }
 
     private static MaskSketch mirrored(long[] rows, boolean vertically, boolean horizontally) {

@@ -125,10 +125,10 @@ public record PrivacyAudit(
 
     public TextTable membershipTable() {
         return table(membership);
-}
+    }
 
-public static TextTable table(List<Attack> attacks) {
-List<List<String>> rows = attacks.stream()
+    public static TextTable table(List<Attack> attacks) {
+        List<List<String>> rows = attacks.stream()
                 .map(attack -> List.of(
                         attack.name(),
                         text(attack.auc()),

@@ -150,7 +150,10 @@ class PrivacyAuditTest {
             assertThat(holdsHalf(audit.membership().get(0).auc())).isTrue();
             // All masks are equal, so only the order of the questions could single one out.
             assertThat(audit.other().get(0).share()).isLessThan(0.4);
-            assertThat(PrivacyAudit.page("a<b", List.of(audit), List.of(Attack.of("body", List.of(1, 2, 3, 4), List.of(0, 2), score -> score))))
+            assertThat(PrivacyAudit.page(
+                            "a<b",
+                            List.of(audit),
+                            List.of(Attack.of("body", List.of(1, 2, 3, 4), List.of(0, 2), score -> score))))
                     .contains(
                             "run a&lt;b",
                             "<h2>mercy</h2>",

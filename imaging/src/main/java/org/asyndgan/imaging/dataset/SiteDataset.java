@@ -305,8 +305,10 @@ public final class SiteDataset {
 
     /** The patient of each of the {@link #caseMasks}, or the name of the case if it has no patient id. */
     public List<String> casePatients(Split split, double sliceSpacing) {
-        return grouped(split, sliceSpacing).stream().map(slices -> slices.get(0))
-                .map(first -> first.patient().isEmpty() ? first.name() : first.patient()).toList();
+        return grouped(split, sliceSpacing).stream()
+                .map(slices -> slices.get(0))
+                .map(first -> first.patient().isEmpty() ? first.name() : first.patient())
+                .toList();
     }
 
     /** Views of the same cases as {@link #caseMasks}, with their images. */

@@ -131,16 +131,6 @@ public final class Warp {
         return LabelMap.adopt(height, width, labels.classes(), warped);
     }
 
-    /** The row that an output position samples, before reflection. */
-    double row(int position) {
-        return rows[position];
-    }
-
-    /** The column that an output position samples, before reflection. */
-    double column(int position) {
-        return columns[position];
-    }
-
     /** Reflects a position into 0 … length − 1 without repeating the border pixel. */
     private static int mirrored(int position, int length) {
         if (position >= 0 && position < length) {

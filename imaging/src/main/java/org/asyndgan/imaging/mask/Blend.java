@@ -27,14 +27,20 @@ final class Blend implements Deformation.Shape {
 
     private static final double ORGAN_GAIN = 0.3;
 
-private final int side;
+    private final int side;
     private final int depth;
     private final int[] classes;
     private final float[][] maps;
     private final float[] thresholds;
 
     /** Blends donors; the result has the given classes. */
-    Blend(List<Structure> donors, BitSet wanted, boolean isOrgan, Nesting nesting, DistanceMaps cache, SplittableRandom random) {
+    Blend(
+            List<Structure> donors,
+            BitSet wanted,
+            boolean isOrgan,
+            Nesting nesting,
+            DistanceMaps cache,
+            SplittableRandom random) {
         boolean isVolume = donors.get(0).source.isVolume();
         this.side = isVolume ? VOLUME_SIDE : PICTURE_SIDE;
         this.depth = isVolume ? side : 1;
@@ -42,17 +48,19 @@ private final int side;
         this.maps = new float[classes.length][depth * side * side];
         this.thresholds = new float[classes.length];
         // A body outline is the most identifying shape, and its variety matters least.
-double organGain = classes[0] == nesting.body() ? 0 : ORGAN_GAIN;
-double gain = isOrgan ? organGain : LESION_GAIN;
-double around = 0;
-long turns = random.nextLong();
+        double organGain = classes[0] == nesting.body() ? 0 : ORGAN_GAIN;
+        double gain = isOrgan ? organGain : LESION_GAIN;
+        double around = 0;
+        long turns = random.nextLong();
         BitSet layer = new BitSet();
         layer.set(1, LabelMap.MAX_CLASSES);
         for (int i = 0; i < classes.length; i++) {
-            int[] having = IntStream.range(0, donors.size()).filter(d -> donors.get(d).classes.intersects(layer)).toArray();
+            int[] having = IntStream.range(0, donors.size())
+                    .filter(d -> donors.get(d).classes.intersects(layer))
+                    .toArray();
             double inside = 0;
             // The proportions come from few donors, so that they vary.
-int measured = Math.min(2, having.length);
+            int measured = Math.min(2, having.length);
             for (int d = 0; d < having.length; d++) {
                 byte[] map = cache.of(donors.get(having[d]), layer, side, isOrgan);
                 double sign = (d ^ 1) >= having.length ? 0 : 1 - 2 * (d % 2);
@@ -61,9 +69,10 @@ int measured = Math.min(2, having.length);
                 inside += d < measured ? (double) count / measured : 0;
             }
             // Where two layers of an organ share their outline, different thresholds would leave a sliver.
-boolean sharesOutline = i > 0 && isOrgan && inside > 0 && !nesting.isEnclosed(classes[i]);
-thresholds[i] = sharesOutline ? thresholds[i - 1] : threshold(i, i == 0 ? inside : inside / around * cells(i - 1));
-around = inside;
+            boolean sharesOutline = i > 0 && isOrgan && inside > 0 && !nesting.isEnclosed(classes[i]);
+            thresholds[i] =
+                    sharesOutline ? thresholds[i - 1] : threshold(i, i == 0 ? inside : inside / around * cells(i - 1));
+            around = inside;
             layer.and(wanted);
             layer.clear(classes[i]);
         }
@@ -99,14 +108,14 @@ around = inside;
     }
 
     private int cells(int layer) {
-int count = 0;
-for (float value : maps[layer]) {
-count += value < thresholds[layer] ? 1 : 0;
-}
-return count;
-}
+        int count = 0;
+        for (float value : maps[layer]) {
+            count += value < thresholds[layer] ? 1 : 0;
+        }
+        return count;
+    }
 
-/** The level below which a layer has this many cells within the layer around it. */
+    /** The level below which a layer has this many cells within the layer around it. */
     private float threshold(int layer, double inside) {
         int[] histogram = new int[1 << 12];
         int zero = histogram.length / 2;

@@ -20,7 +20,8 @@ final class DistanceMaps {
     synchronized byte[] of(Structure structure, BitSet classes, int side, boolean continues) {
         BitSet own = (BitSet) classes.clone();
         own.and(structure.classes);
-        byte[] map = cache.computeIfAbsent(new Key(structure, own, continues), key -> compute(structure.aligned(side, continues), own));
+        byte[] map = cache.computeIfAbsent(
+                new Key(structure, own, continues), key -> compute(structure.aligned(side, continues), own));
         if (cache.size() > MAX_BYTES / map.length) {
             cache.remove(cache.keySet().iterator().next());
         }

@@ -32,15 +32,20 @@ final class Donors {
     private boolean haveOrientation() {
         Map<Integer, Structure> largest = new TreeMap<>();
         all.forEach(one -> largest.merge(one.source.index(), one, (a, b) -> a.volume >= b.volume ? a : b));
-        List<byte[]> sketches = EvenlySpaced.of(List.copyOf(largest.values()), MAX_COMPARED).stream().map(Donors::sketch).toList();
+        List<byte[]> sketches = EvenlySpaced.of(List.copyOf(largest.values()), MAX_COMPARED).stream()
+                .map(Donors::sketch)
+                .toList();
         long[] differences = new long[2];
         for (byte[] one : sketches) {
-            Arrays.setAll(differences, turned -> differences[turned] + sketches.stream()
-                    .filter(other -> other != one)
-                    .mapToInt(other -> difference(one, other, turned == 1))
-                    .sorted()
-                    .limit(1 + sketches.size() / 4)
-                    .sum());
+            Arrays.setAll(
+                    differences,
+                    turned -> differences[turned]
+                            + sketches.stream()
+                                    .filter(other -> other != one)
+                                    .mapToInt(other -> difference(one, other, turned == 1))
+                                    .sorted()
+                                    .limit(1 + sketches.size() / 4)
+                                    .sum());
         }
         return differences[1] > ORIENTED * differences[0];
     }
@@ -75,13 +80,26 @@ final class Donors {
             }
         }
         double limit = 1 + rated.values().stream().min(Double::compare).orElse(0.0);
-return rated.entrySet().stream().filter(entry -> entry.getValue() < limit).sorted(Map.Entry.comparingByValue()).limit(count).map(Map.Entry::getKey).toList();
+        return rated.entrySet().stream()
+                .filter(entry -> entry.getValue() < limit)
+                .sorted(Map.Entry.comparingByValue())
+                .limit(count)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The structures that resemble the first most, with it last: hearts in different directions have no useful mean. */
     static List<Structure> mostAlike(List<Structure> structures, int count) {
-byte[] first = sketch(structures.get(0));
-        int[] differences = structures.stream().mapToInt(one -> difference(first, sketch(one), false)).toArray();
-        return IntStream.range(0, differences.length).boxed().sorted(Comparator.comparingInt(i -> differences[i])).limit(count).sorted(Comparator.reverseOrder()).map(structures::get).toList();
+        byte[] first = sketch(structures.get(0));
+        int[] differences = structures.stream()
+                .mapToInt(one -> difference(first, sketch(one), false))
+                .toArray();
+        return IntStream.range(0, differences.length)
+                .boxed()
+                .sorted(Comparator.comparingInt(i -> differences[i]))
+                .limit(count)
+                .sorted(Comparator.reverseOrder())
+                .map(structures::get)
+                .toList();
     }
 }

@@ -39,17 +39,15 @@ public final class MaskModel {
     private static final double SINGLE_DEFORMATION = 0.1;
 
     /** The standard deviation of a structure's rotation within the slices, in radians. */
-private static final double ROTATION = 0.2;
+    private static final double ROTATION = 0.2;
 
-/** A blend of fewer donors is deformed as strongly as a single one. */
-private static final int MIN_BLENDED = 4;
+    /** A blend of fewer donors is deformed as strongly as a single one. */
+    private static final int MIN_BLENDED = 4;
 
-/** A depth that this many cases share identifies none of them. */
-private static final int COMMON_DEPTH = 8;
+    /** A depth that this many cases share identifies none of them. */
+    private static final int COMMON_DEPTH = 8;
 
-private static final double MAX_DEPTH_RATIO = 1.5;
-
-    
+    private static final double MAX_DEPTH_RATIO = 1.5;
 
     /** The donors take at most about twice this heap. Cases are read in random order. */
     private static final long MAX_BYTES = 64 << 20;
@@ -58,9 +56,9 @@ private static final double MAX_DEPTH_RATIO = 1.5;
     private static final long MAX_VOXELS = 1L << 31;
 
     /** A missing class counts like all three defects in every slice. */
-private static final double MISSING_CLASS = 3;
+    private static final double MISSING_CLASS = 3;
 
-private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
+    private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
     private static final int SURVEYED_CASES = 200;
     private static final int CHECKED_SLICES = 16;
 
@@ -103,12 +101,16 @@ private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
         this.secret = key;
         this.isVolume = IntStream.of(depths).anyMatch(depth -> depth > 1);
         int[] order = secret.permutation(cases.size());
-        Stream<LabelMap> slices = IntStream.of(order).limit(SURVEYED_CASES).mapToObj(cases::get)
+        Stream<LabelMap> slices = IntStream.of(order)
+                .limit(SURVEYED_CASES)
+                .mapToObj(cases::get)
                 .flatMap(mask -> EvenlySpaced.of(mask.packed(), 5).stream())
                 .map(PackedLabels::unpack);
         this.nesting = new Nesting(slices, classes, hasBody);
-        this.topology = MaskComparison.survey(cases, new double[0]);
-        this.normal = IntStream.range(0, classes).mapToObj(k -> topology.summary(k, 1, topology)).toList();
+        this.topology = Topology.of(cases);
+        this.normal = IntStream.range(0, classes)
+                .mapToObj(k -> topology.summary(k, 1, topology))
+                .toList();
         collect(order).forEach((k, group) -> donors.put(k, new Donors(group, k == nesting.body())));
     }
 
@@ -120,28 +122,35 @@ private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
         long voxels = 0;
         for (int index : order) {
             CaseMask mask = cases.get(index);
-            int[] scarce = IntStream.range(1, classes).filter(k -> seen[k] < 4 * BLENDED && mask.contains(k)).toArray();
+            int[] scarce = IntStream.range(1, classes)
+                    .filter(k -> seen[k] < 4 * BLENDED && mask.contains(k))
+                    .toArray();
             if (voxels > MAX_VOXELS && scarce.length == 0) {
                 continue;
             }
             IntStream.of(scarce).forEach(k -> seen[k]++);
             voxels += (long) mask.depth() * side * side;
             Parts parts = Parts.of(mask, index, nesting.body(), isVolume);
-            byClass(Stream.concat(parts.body().stream(), parts.structures().stream())).forEach((k, group) -> {
-                int step = 1 + (group.size() - 1) / MAX_DONORS_PER_CASE_AND_CLASS;
-                for (int i = 0; i < group.size(); i += step) {
-                    if (bytes[k] < MAX_BYTES / (classes - 1) || Arrays.stream(bytes).sum() < MAX_BYTES) {
-                        bytes[k] += group.get(i).bytes();
-                        collected.computeIfAbsent(k, unused -> new ArrayList<>()).add(group.get(i));
-                    }
-                }
-            });
+            byClass(Stream.concat(parts.body().stream(), parts.structures().stream()))
+                    .forEach((k, group) -> {
+                        int step = 1 + (group.size() - 1) / MAX_DONORS_PER_CASE_AND_CLASS;
+                        for (int i = 0; i < group.size(); i += step) {
+                            if (bytes[k] < MAX_BYTES / (classes - 1)
+                                    || Arrays.stream(bytes).sum() < MAX_BYTES) {
+                                bytes[k] += group.get(i).bytes();
+                                collected
+                                        .computeIfAbsent(k, unused -> new ArrayList<>())
+                                        .add(group.get(i));
+                            }
+                        }
+                    });
         }
         return collected;
     }
 
     private Map<Integer, List<Structure>> byClass(Stream<Structure> structures) {
-        return structures.collect(Collectors.groupingBy(one -> nesting.inwards(one.classes).get(0), TreeMap::new, Collectors.toList()));
+        return structures.collect(
+                Collectors.groupingBy(one -> nesting.inwards(one.classes).get(0), TreeMap::new, Collectors.toList()));
     }
 
     /**
@@ -171,7 +180,9 @@ private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
 
     /** The depth of a case of similar depth; varied unless many cases share it. */
     private int depth(int template, SplittableRandom random) {
-        int[] similar = IntStream.of(depths).filter(depth -> Slot.ratio(depth, depths[template]) <= MAX_DEPTH_RATIO).toArray();
+        int[] similar = IntStream.of(depths)
+                .filter(depth -> Slot.ratio(depth, depths[template]) <= MAX_DEPTH_RATIO)
+                .toArray();
         int depth = similar[random.nextInt(similar.length)];
         boolean isCommon = IntStream.of(similar).filter(other -> other == depth).count() >= COMMON_DEPTH;
         int varied = (int) Math.round(depth * (0.92 + 0.16 * random.nextDouble()));
@@ -181,7 +192,8 @@ private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
     /** Adds a replacement for each structure, and returns the classes that the mask should now have. */
     private BitSet replace(List<Structure> structures, Canvas canvas, SplittableRandom random) {
         List<Slot> slots = new ArrayList<>();
-        byClass(structures.stream()).forEach((k, group) -> slots.addAll(Slot.of(k, group, k == nesting.body(), random)));
+        byClass(structures.stream())
+                .forEach((k, group) -> slots.addAll(Slot.of(k, group, k == nesting.body(), random)));
         slots.sort(Comparator.comparingDouble(slot -> -slot.old().volume));
         BitSet expected = new BitSet();
         for (Slot slot : slots) {
@@ -194,43 +206,51 @@ private static final int MAX_DONORS_PER_CASE_AND_CLASS = 32;
     }
 
     private void fill(Slot slot, Canvas canvas, SplittableRandom random) {
-Donors pool = donors.get(slot.outerClass());
-boolean isBlended = slot.isBlended() && canvas.reserve(slot.old().classes.cardinality());
-List<Structure> similar = pool.sample(isBlended ? 2 * BLENDED : BLENDED, slot, random);
-if (similar.isEmpty()) {
-return;
-}
-if (isBlended) {
-blend(slot, similar, pool.areOrgans(), canvas, random);
-} else {
-Structure donor = similar.get(0);
-Supplier<Pose> positions = () -> canvas.poseOf(similar.get(random.nextInt(similar.size()))).shifted(random);
-var deformation = new Deformation(SINGLE_DEFORMATION, ROTATION, sliceDistance);
-canvas.place(donor::classAt, canvas.poseOf(donor), positions, deformation, random);
-}
-}
+        Donors pool = donors.get(slot.outerClass());
+        boolean isBlended =
+                slot.isBlended() && canvas.reserve(slot.old().classes.cardinality());
+        List<Structure> similar = pool.sample(isBlended ? 2 * BLENDED : BLENDED, slot, random);
+        if (similar.isEmpty()) {
+            return;
+        }
+        if (isBlended) {
+            blend(slot, similar, pool.areOrgans(), canvas, random);
+        } else {
+            Structure donor = similar.get(0);
+            Supplier<Pose> positions = () ->
+                    canvas.poseOf(similar.get(random.nextInt(similar.size()))).shifted(random);
+            var deformation = new Deformation(SINGLE_DEFORMATION, ROTATION, sliceDistance);
+            canvas.place(donor::classAt, canvas.poseOf(donor), positions, deformation, random);
+        }
+    }
 
-private void blend(Slot slot, List<Structure> similar, boolean isOrgan, Canvas canvas, SplittableRandom random) {
-int count = Math.min(BLENDED, similar.size());
-List<Structure> blended = isOrgan ? Donors.mostAlike(similar, count) : similar.subList(0, count);
-Blend shape = new Blend(blended, slot.old().classes, isOrgan, nesting, maps, random);
-boolean isBody = slot.role() == Slot.Role.BODY;
-double strength = isBody ? BODY_DEFORMATION : BLEND_DEFORMATION;
-var deformation = new Deformation(count < MIN_BLENDED ? SINGLE_DEFORMATION : strength, isBody ? 0 : ROTATION, sliceDistance);
-Pose pose = Pose.sample(blended.stream().map(canvas::poseOf).toList(), random);
-if (isOrgan) {
-canvas.add(shape, pose, deformation, random);
-} else {
-// The mean position of lesions on both sides would be the midline.
-boolean isLeft = similar.get(random.nextInt(similar.size())).isLeft();
-List<Pose> poses = similar.stream().filter(one -> one.isLeft() == isLeft).map(canvas::poseOf).toList();
-canvas.place(shape, pose, () -> Pose.sample(poses, random).shifted(random), deformation, random);
-}
-}
+    private void blend(Slot slot, List<Structure> similar, boolean isOrgan, Canvas canvas, SplittableRandom random) {
+        int count = Math.min(BLENDED, similar.size());
+        List<Structure> blended = isOrgan ? Donors.mostAlike(similar, count) : similar.subList(0, count);
+        Blend shape = new Blend(blended, slot.old().classes, isOrgan, nesting, maps, random);
+        boolean isBody = slot.role() == Slot.Role.BODY;
+        double strength = isBody ? BODY_DEFORMATION : BLEND_DEFORMATION;
+        var deformation = new Deformation(
+                count < MIN_BLENDED ? SINGLE_DEFORMATION : strength, isBody ? 0 : ROTATION, sliceDistance);
+        Pose pose = Pose.sample(blended.stream().map(canvas::poseOf).toList(), random);
+        if (isOrgan) {
+            canvas.add(shape, pose, deformation, random);
+        } else {
+            // The mean position of lesions on both sides would be the midline.
+            boolean isLeft = similar.get(random.nextInt(similar.size())).isLeft();
+            List<Pose> poses = similar.stream()
+                    .filter(one -> one.isLeft() == isLeft)
+                    .map(canvas::poseOf)
+                    .toList();
+            canvas.place(shape, pose, () -> Pose.sample(poses, random).shifted(random), deformation, random);
+        }
+    }
 
-/** Counts the missing classes, and adds by how much each rare defect exceeds twice its real frequency. */
+    /** Counts the missing classes, and adds by how much each rare defect exceeds twice its real frequency. */
     private double faults(CaseMask mask, BitSet expected) {
-        List<PackedLabels> labelled = mask.packed().stream().filter(slice -> expected.stream().anyMatch(slice::contains)).toList();
+        List<PackedLabels> labelled = mask.packed().stream()
+                .filter(slice -> expected.stream().anyMatch(slice::contains))
+                .toList();
         if (labelled.isEmpty()) {
             return MISSING_CLASS * expected.cardinality();
         }
@@ -240,7 +260,9 @@ canvas.place(shape, pose, () -> Pose.sample(poses, random).shifted(random), defo
             MaskComparison.Summary real = normal.get(k);
             MaskComparison.Summary own = found.summary(k, 1, topology);
             faults += mask.contains(k) ? 0 : MISSING_CLASS;
-            faults += excess(own.split(), real.split()) + excess(own.holes(), real.holes()) + excess(own.unusualContact(), real.unusualContact());
+            faults += excess(own.split(), real.split())
+                    + excess(own.holes(), real.holes())
+                    + excess(own.unusualContact(), real.unusualContact());
         }
         return faults;
     }
@@ -248,5 +270,4 @@ canvas.place(shape, pose, () -> Pose.sample(poses, random).shifted(random), defo
     private static double excess(double found, double real) {
         return real < Topology.RARE ? Math.max(0, found - 2 * real) : 0;
     }
-
 }

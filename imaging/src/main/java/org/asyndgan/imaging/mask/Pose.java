@@ -25,7 +25,7 @@ final class Pose {
 
     /**
      * Samples a pose with the mean and covariance of the given ones. Spreads are mixed as logarithms. */
-    static Pose sample(List<Pose> poses,  SplittableRandom random) {
+    static Pose sample(List<Pose> poses, SplittableRandom random) {
         int count = poses.size();
         double[] weights = new double[count];
         Arrays.setAll(weights, i -> Deformation.normal(random) / Math.sqrt(Math.max(1, count - 1)));
@@ -36,7 +36,10 @@ final class Pose {
         return new Pose(
                 axis -> mix.applyAsDouble(pose -> pose.centre[axis]),
                 axis -> Math.min(
-                        poses.stream().mapToDouble(pose -> pose.spread[axis]).max().orElseThrow(),
+                        poses.stream()
+                                .mapToDouble(pose -> pose.spread[axis])
+                                .max()
+                                .orElseThrow(),
                         StrictMath.exp(mix.applyAsDouble(pose -> StrictMath.log(pose.spread[axis])))));
     }
 
@@ -53,7 +56,8 @@ final class Pose {
         IntToDoubleFunction scale = axis -> to.spread[axis] / from.spread[axis];
         return new Pose(
                 axis -> to.centre[axis] + (centre[axis] - from.centre[axis]) * scale.applyAsDouble(axis),
-                axis -> spread[axis] * (axis == 0 && spread[axis] > 0.6 * from.spread[axis] ? scale.applyAsDouble(axis) : 1));
+                axis -> spread[axis]
+                        * (axis == 0 && spread[axis] > 0.6 * from.spread[axis] ? scale.applyAsDouble(axis) : 1));
     }
 
     /** Moves it at random, by about a voxel plus a third of its spread. */

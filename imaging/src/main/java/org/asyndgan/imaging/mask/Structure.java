@@ -69,17 +69,18 @@ final class Structure {
             int[] areas = sections[axis];
             int largest = IntStream.of(areas).max().orElseThrow();
             boolean start = box.min(axis) == 0 && 3 * areas[0] >= largest;
-            boolean end = box.min(axis) + box.length(axis) == mask.length(axis) && 3 * areas[areas.length - 1] >= largest;
+            boolean end =
+                    box.min(axis) + box.length(axis) == mask.length(axis) && 3 * areas[areas.length - 1] >= largest;
             cuts |= ((start ? 1 : 0) + (end ? 2 : 0)) << (2 * axis);
         }
         return cuts;
     }
 
     boolean isLeft() {
-return pose.centre(2) < source.frame().centre(2);
-}
+        return pose.centre(2) < source.frame().centre(2);
+    }
 
-/** Its approximate heap. */
+    /** Its approximate heap. */
     int bytes() {
         return 400 + crop.labels.length;
     }
@@ -89,7 +90,8 @@ return pose.centre(2) < source.frame().centre(2);
         Voxels grid = new Voxels(source.isVolume() ? side : 1, side, side);
         int[][] at = new int[3][];
         Arrays.setAll(at, axis -> IntStream.range(0, grid.length(axis))
-                .map(i -> (int) Math.round(position(axis, Blend.REACH * ((2.0 * i + 1) / grid.length(axis) - 1), continues)))
+                .map(i -> (int)
+                        Math.round(position(axis, Blend.REACH * ((2.0 * i + 1) / grid.length(axis) - 1), continues)))
                 .toArray());
         int p = 0;
         for (int z : at[0]) {
