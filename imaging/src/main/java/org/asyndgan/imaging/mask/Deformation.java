@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * Renders a shape through a smooth random map, which keeps its topology.
+ * Renders a shape through a smooth random map, which is too weak to change its topology much.
  *
  * <p>Each coordinate of the shape is a sum of one function of each coordinate of the image: a linear map plus a few waves.
  */
@@ -43,7 +43,7 @@ final class Deformation {
             for (int from = 0; from < 3; from++) {
                 boolean isFixed = box.depth == 1 ? to == 0 || from == 0 : to == 0 && from > 0 && !tiltsSlices;
                 double size = isFixed ? 0 : strength;
-                double slope = slopes[to][from] + (to == from ? 0 : size * normal(random));
+                double slope = slopes[to][from] + (to == from ? 0 : size * bounded(random));
                 terms[to][from] = term(pose, from, box.length(from), slope, size, random);
             }
         }
@@ -69,11 +69,16 @@ final class Deformation {
         Arrays.setAll(term, i -> slope * offsets[i]);
         for (int wave = 1; wave <= WAVES; wave++) {
             double frequency = wave + 0.5 * random.nextDouble();
-            double amplitude = strength * normal(random) / (wave * wave);
+            double amplitude = strength * bounded(random) / (wave * wave);
             double phase = 2 * Math.PI * random.nextDouble();
             Arrays.setAll(term, i -> term[i] + amplitude * StrictMath.sin(frequency * offsets[i] + phase));
         }
         return term;
+    }
+
+    /** A uniform number. The tails of a normal one would fold the map, and tear thin structures. */
+    private static double bounded(SplittableRandom random) {
+        return 3 * random.nextDouble() - 1.5;
     }
 
     /** A structure without a position or size. */
