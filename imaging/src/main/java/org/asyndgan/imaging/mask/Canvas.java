@@ -23,7 +23,7 @@ final class Canvas {
     private int layers;
 
     /** Starts with a copy of a mask that is empty or has only a body, with these bounds. */
-    Canvas(Voxels start, int body, Bounds outline) {
+    Canvas(Voxels start, int body, Extent outline) {
         this.voxels = new Voxels(start.depth, start.height, start.width);
         this.body = outline.count() > 0 ? body : 0;
         this.frame = new Pose(outline::centre, outline::spread);

@@ -160,10 +160,10 @@ public final class MaskModel {
     public CaseMask sample(int template, long number) {
         SplittableRandom random = secret.at(number).at(template).random();
         Parts parts = Parts.of(cases.get(template), template, nesting.body(), isVolume);
-        Canvas body = new Canvas(new Voxels(depth(template, random), side, side), 0, new Bounds());
+        Canvas body = new Canvas(new Voxels(depth(template, random), side, side), 0, new Extent());
         CaseMask best = body.voxels.pack(classes);
         replace(parts.body(), body, random);
-        Bounds outline = body.voxels.foreground();
+        Extent outline = body.voxels.foreground();
         double fewest = Double.POSITIVE_INFINITY;
         for (int i = 0; i < ATTEMPTS && fewest > 0; i++) {
             Canvas canvas = new Canvas(body.voxels, nesting.body(), outline);

@@ -29,7 +29,7 @@ record Parts(List<Structure> body, List<Structure> structures) {
         int side = real.slice(0).width();
         Source source = new Source(index, isVolume, real.depth(), side, false, Pose.ofImage(real.depth(), side));
         List<Structure> body = new ArrayList<>();
-        Bounds outline = bodyClass > 0 && real.contains(bodyClass) ? mask.foreground() : new Bounds();
+        Extent outline = bodyClass > 0 && real.contains(bodyClass) ? mask.foreground() : new Extent();
         if (outline.count() > 0) {
             body.add(new Structure(source, mask, outline, p -> labels[p] > 0 ? bodyClass : 0));
             source = new Source(index, isVolume, real.depth(), side, true, body.get(0).pose);
@@ -38,7 +38,7 @@ record Parts(List<Structure> body, List<Structure> structures) {
         long work = (long) MAX_WORK * labels.length;
         for (int p = 0; p < labels.length && work > 0 && structures.size() < MAX_STRUCTURES; p++) {
             if (labels[p] > 0 && labels[p] != bodyClass) {
-                Bounds box = new Bounds();
+                Extent box = new Extent();
                 IntStream members = flood(mask, p, bodyClass, box);
                 structures.add(new Structure(source, mask, box, q -> Math.max(0, -labels[q])));
                 members.forEach(q -> labels[q] = 0);
@@ -53,7 +53,7 @@ record Parts(List<Structure> body, List<Structure> structures) {
     }
 
     /** Negates the 26-connected component at {@code start}, adds it to {@code box} and returns its indices. */
-    private static IntStream flood(Voxels mask, int start, int bodyClass, Bounds box) {
+    private static IntStream flood(Voxels mask, int start, int bodyClass, Extent box) {
         int[] queue = {start};
         int size = 1;
         mask.labels[start] = (byte) -mask.labels[start];

@@ -28,7 +28,7 @@ final class Structure {
     private final Pose local;
 
     /** Copies a structure from a mask; {@code classAt} gives its class at an index of the mask, or 0. */
-    Structure(Parts.Source source, Voxels mask, Bounds box, IntUnaryOperator classAt) {
+    Structure(Parts.Source source, Voxels mask, Extent box, IntUnaryOperator classAt) {
         double across = (double) source.side() / mask.width;
         double[] scale = {(double) source.depth() / mask.depth, across, across};
         this.source = source;
@@ -63,7 +63,7 @@ final class Structure {
     }
 
     /** A face cuts a structure if it touches a third of its largest cross-section. */
-    private static int cuts(int[][] sections, Voxels mask, Bounds box) {
+    private static int cuts(int[][] sections, Voxels mask, Extent box) {
         int cuts = 0;
         for (int axis = 0; axis < 3; axis++) {
             int[] areas = sections[axis];

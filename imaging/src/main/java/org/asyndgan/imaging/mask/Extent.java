@@ -1,7 +1,7 @@
 package org.asyndgan.imaging.mask;
 
 /** Accumulates the bounding box and the moments of a set of voxels. Voxel i extends from i to i + 1. */
-final class Bounds {
+final class Extent {
 
     private final int[] min = {Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE};
     private final int[] max = new int[3];
