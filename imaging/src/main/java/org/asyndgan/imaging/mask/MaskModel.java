@@ -170,12 +170,18 @@ public final class MaskModel {
             BitSet expected = replace(parts.structures(), canvas, random);
             CaseMask mask = canvas.voxels.pack(classes);
             double faults = faults(mask, expected);
-            if (faults < fewest && !hashes.contains(mask.packed().hashCode())) {
+            if (faults < fewest && !isReal(mask)) {
                 fewest = faults;
                 best = mask;
             }
         }
         return best;
+    }
+
+    /** Whether a real case has this mask. A body that fills the image and has no labels shows as little as an empty one. */
+    private boolean isReal(CaseMask mask) {
+        return hashes.contains(mask.packed().hashCode())
+                && IntStream.range(0, classes).anyMatch(k -> k != nesting.body() && mask.contains(k));
     }
 
     /** The depth of a case of similar depth; varied unless many cases share it. */

@@ -117,6 +117,13 @@ class MaskModelTest {
     }
 
     @Test
+    void keepsABodyThatFillsTheImage() {
+        LabelMap full = LabelMap.generate(16, 16, 3, p -> 1);
+
+        assertThat(mix(Collections.nCopies(10, full), true)).containsOnly(full);
+    }
+
+    @Test
     void findsTheBodyIfFewMasksHaveOne() {
         List<LabelMap> masks = new ArrayList<>(HEADS);
         IntStream.range(3, COUNT).forEach(i -> masks.set(i, lesion(masks.get(i))));
@@ -311,7 +318,8 @@ class MaskModelTest {
 
             CaseMask mask = new MaskModel(real, 1, trial % 2 == 0, SEED).sample(0, trial);
 
-            assertThat(structures(mask).isEmpty() || !real.contains(mask))
+            boolean isOnlyBody = trial % 2 == 0 && mask.equals(mask.map(slice -> slice.mapped(k -> 1)));
+            assertThat(isOnlyBody || structures(mask).isEmpty() || !real.contains(mask))
                     .as("trial %d", trial)
                     .isTrue();
         }
