@@ -141,6 +141,11 @@ public final class LocalRun {
         }
         await(read, () -> {
             screen.progress("steps", recorder.step(), run.steps(), recorder.status());
+            return recorder.step() >= run.steps() || workers.isDone(GENERATOR);
+        });
+        screen.stage("Building the masks and generating the data set");
+        await(read, () -> {
+            recorder.showPublishing(screen);
             return workers.isDone(GENERATOR);
         });
     }

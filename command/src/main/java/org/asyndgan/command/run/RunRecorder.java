@@ -1,5 +1,6 @@
 package org.asyndgan.command.run;
 
+import org.asyndgan.command.progress.Screen;
 import static org.asyndgan.command.run.ManagedWorkers.GENERATOR;
 
 import java.time.Instant;
@@ -87,6 +88,11 @@ final class RunRecorder {
                     .ifPresent(loss -> line.append(String.format(Locale.ROOT, "%s %.2f ", site, loss.getValue())));
         }
         return line.toString().strip();
+    }
+
+    /** Shows how many samples the generator has published, once it has started. */
+    void showPublishing(Screen screen) {
+        watch.value(GENERATOR, "count").ifPresent(total -> screen.progress("images", count(GENERATOR, "samples"), total.longValue(), ""));
     }
 
     RunReport writeReport(RunFolder folder, List<UNetScore> scores, SampleFile samples, LocalBroker broker) {

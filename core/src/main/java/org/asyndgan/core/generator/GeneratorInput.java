@@ -45,8 +45,10 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
         if (!run.generatorNetwork().paints()) {
             return new Condition(mask, siteCode, seed);
         }
+        // Textures grow with the image, as far as a patch can still show them.
+        int extent = Math.min(run.image().size(), 2 * run.patchSize());
         Painter.Painting painting =
-                painter.paint(labels, run.classes(), new Seed(seed), run.patchSize(), z * run.sliceDistance());
+                painter.paint(labels, run.classes(), new Seed(seed), extent, z * run.sliceDistance());
         return new Condition(
                 mask, asRow(painting.image()), asRow(painting.noise()), painter::isMeasured, siteCode, seed);
     }

@@ -67,12 +67,12 @@ public record Painter(int channels, ClassStatistics own, ClassStatistics fallbac
     /**
      * Paints one slice of a volume. Slices with the same seed show one patient, with textures that continue between them.
      *
-     * @param patchSize the side of the masks that were painted in training, whose textures the slice must match
+     * @param extent the length in pixels to which the sizes of textures are relative; equal for patches and whole slices
      * @param depth the distance from the volume's first slice, in pixels
      */
-    public Painting paint(LabelMap mask, int firstBand, Seed seed, int patchSize, double depth) {
+    public Painting paint(LabelMap mask, int firstBand, Seed seed, int extent, double depth) {
         var field = new RandomField(
-                mask.height(), mask.width(), patchSize, depth, seed.at("noise").random());
+                mask.height(), mask.width(), extent, depth, seed.at("noise").random());
         // Unlike SplittableRandom's, these normal variates are the same in every JDK.
         Random random = new Random(seed.at("appearance").value());
         FloatTensor softMask = soften(mask, firstBand, field);
