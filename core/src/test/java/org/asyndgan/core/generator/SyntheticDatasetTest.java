@@ -282,7 +282,7 @@ class SyntheticDatasetTest {
         assertThat(dataset.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("Warning: class " + run.classTable().name(1) + " covers 0 pixels in 0 new masks");
+                .startsWith("Warning: in the new masks, class " + run.classTable().name(1) + " is lost");
     }
 
     private void promise(SiteId site, Optional<PrivacyStatement> privacy) {
